@@ -145,9 +145,11 @@ pub(crate) fn check_disruption_allowed(
     if budget.is_paused {
         return Err(DisruptionDenial::Paused);
     }
+
     // An unhealthy machine is unavailable already. If idle machines counted, two dead ones would block each other.
     let is_working = candidate != Availability::Unhealthy;
     budget.window.check_allows_disruption(is_working)?;
+
     // The same holds for two cordoned machines, because monitoring tools cordon a node before they request its restart.
     let cordoned = match candidate {
         Availability::Cordoned => 0,
@@ -163,6 +165,7 @@ pub(crate) fn check_disruption_allowed(
     if unavailable >= limit {
         return Err(DisruptionDenial::MaxParallel { unavailable, limit });
     }
+
     match budget.reserve {
         _ if !is_working => Ok(()),
         CapacityReserve::MinAvailable { available, minimum }

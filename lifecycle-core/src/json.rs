@@ -140,11 +140,13 @@ fn unknown_field_refusal(path: &str, message: &str) -> Option<Refusal> {
         .or_else(|| rest.rsplit_once("`, there are no "))?;
     let known: Vec<&str> = known.split('`').skip(1).step_by(2).collect();
     let shown = sanitize_for_display(name);
+
     // The path inside a tagged value lacks the field name, so append it.
     let path = match path.rsplit('/').next() {
         Some(last) if last == escape_pointer_token(name) => path.to_owned(),
         _ => format!("{path}/{}", escape_pointer_token(name)),
     };
+
     let (code, message, hint) = if RESERVED_FIELDS.contains(&name) {
         let message = format!("{path}: field `{shown}` is not supported yet");
         (Code::Unsupported, message, "remove the field".to_owned())
@@ -157,6 +159,7 @@ fn unknown_field_refusal(path: &str, message: &str) -> Option<Refusal> {
         let message = format!("{path}: unknown field `{shown}`");
         (Code::UnknownField, message, hint)
     };
+
     let args = facts! {"field": shown, "path": path};
     Some(Refusal::new(code, message).hint(hint).args(args))
 }

@@ -156,6 +156,7 @@ fn count_machines(fleet: &Fleet<'_>, pool: &PoolSpec) -> PoolCapacity {
     };
     let coming = compute_supply_forecast(fleet, fleet.index.memory, pool);
     (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
+
     for machine in &fleet.index.machines {
         let state = unavailability_reason(fleet, fleet.index.memory, machine);
         // Both the machine and the pool can report `Excluded`.
@@ -163,6 +164,7 @@ fn count_machines(fleet: &Fleet<'_>, pool: &PoolSpec) -> PoolCapacity {
             .unmet_constraints(pool)
             .filter(|miss| Some(*miss) != state);
         let why: Vec<Constraint> = state.into_iter().chain(misses).collect();
+
         for why in &why {
             *found.excluded.entry(*why).or_default() += 1;
         }
@@ -175,6 +177,7 @@ fn count_machines(fleet: &Fleet<'_>, pool: &PoolSpec) -> PoolCapacity {
             _ => {}
         }
     }
+
     found
 }
 
@@ -200,6 +203,7 @@ impl<'a> FreeMachineSupply<'a> {
         let of = |is_meant: fn(State) -> bool| {
             fleet.clusters_in_request_order(|c| c.id != subject && is_meant(states.state_of(c)))
         };
+
         let stand = of(State::is_serving).into_iter();
         let pools = stand.flat_map(|c| c.pools.iter().map(move |p| (c, p)));
         let mut kept: Vec<(&Cluster<'_>, &Pool<'_>)> = pools.collect();
@@ -209,13 +213,16 @@ impl<'a> FreeMachineSupply<'a> {
             let missing = pool.size.saturating_sub(pool.live);
             supply.take_machines(pool.spec, missing, node_counts_by_zone(pool));
         }
+
         let surges = |p: &Pool<'_>| p.is_cp && p.outdated > 0 && p.surge > 0 && p.live == p.size;
         for (_, pool) in kept.iter().filter(|(_, p)| surges(p)) {
             supply.take_machines(pool.spec, 1, BTreeMap::new());
         }
+
         for cluster in of(|s| matches!(s, State::Provisioning | State::Installing)) {
             supply.assign_to_cluster(fleet, cluster.spec);
         }
+
         for cluster in of(|s| s == State::Pending) {
             let before = supply.free.clone();
             if !supply.assign_to_cluster(fleet, cluster.spec).enough {
@@ -224,6 +231,7 @@ impl<'a> FreeMachineSupply<'a> {
                 supply.free.retain(|m| !fits(m));
             }
         }
+
         supply
     }
 
@@ -317,10 +325,12 @@ impl<'a> FreeMachineSupply<'a> {
         if need == 0 {
             return 0;
         }
+
         let mut zones: BTreeMap<&str, Vec<&Machine>> = BTreeMap::new();
         for machine in self.free.iter().copied().filter(|m| m.fits(pool)) {
             zones.entry(&machine.zone).or_default().push(machine);
         }
+
         let failures = |m: &Machine| {
             let known = self.failures.get(m.system_id.as_str());
             known.copied().unwrap_or(0)
@@ -332,6 +342,7 @@ impl<'a> FreeMachineSupply<'a> {
                 (key(b), &b.system_id).cmp(&(key(a), &a.system_id))
             });
         }
+
         let mut taken: BTreeSet<&str> = BTreeSet::new();
         for _ in 0..need {
             let left = zones
@@ -344,6 +355,7 @@ impl<'a> FreeMachineSupply<'a> {
             taken.extend(machines.pop().map(|m| m.system_id.as_str()));
             *load.entry((*zone).to_owned()).or_default() += 1;
         }
+
         self.free.retain(|m| !taken.contains(m.system_id.as_str()));
         to_u32(taken.len())
     }

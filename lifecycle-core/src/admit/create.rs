@@ -18,6 +18,7 @@ impl<'a> AdmissionContext<'a> {
         queue_if_short: bool,
     ) -> AdmissionResult {
         self.check_name_is_free(&wanted.id)?;
+
         let mut spec = ClusterSpec {
             requested_ms: self.clock.t,
             resumed_ms: None,
@@ -31,12 +32,14 @@ impl<'a> AdmissionContext<'a> {
         for pool in spec.control_plane.iter_mut().chain(&mut spec.workers) {
             pool.resumed_ms = None;
         }
+
         let mut desired = self.desired_without(&spec.id);
         let path = format!("/clusters/{}", desired.clusters.len());
         desired.clusters.push(spec.clone());
         let mut warnings = self.validate_at_path(&desired, &path)?;
         self.check_gateway_usable(&spec)?;
         self.check_zones_and_networks(&spec, None, &desired, &path, &mut warnings)?;
+
         let report = self
             .free_machines_for(&spec.id)
             .assign_to_cluster(self.fleet, &spec);
@@ -47,6 +50,7 @@ impl<'a> AdmissionContext<'a> {
             let hint = "add matching machines; the cluster stays queued until there are enough";
             warnings.push(short.hint(hint).into_warning());
         }
+
         Ok(crate::Admission { desired, warnings })
     }
 
@@ -77,6 +81,7 @@ impl<'a> AdmissionContext<'a> {
         if is_free {
             return Ok(());
         }
+
         let hint = if named
             .is_some_and(|cluster| refusal_if_terminating(id, self.state(cluster)).is_some())
         {
@@ -101,11 +106,13 @@ impl<'a> AdmissionContext<'a> {
         let Some(id) = &spec.pcg_id else {
             return Ok(());
         };
+
         let named = self.fleet.find_cluster(id);
         let ours = named.filter(|g| g.is_pcg).map(|g| self.state(g));
         // A gateway that Palette manages is known only from the observed state.
         let observed = self.w.observed.pcgs.get(id);
         let theirs = || observed.map(|_| convert_gateway_state(observed, false));
+
         let another = "use another gateway";
         let (message, hint) = match ours.or_else(theirs) {
             Some(State::Deleted) => (format!("gateway \"{id}\" has been deleted"), another),
@@ -120,6 +127,7 @@ impl<'a> AdmissionContext<'a> {
                 (message, "check the name, or install the gateway first")
             }
         };
+
         let args = facts! {"gateway": id.as_str()};
         refuse(Code::PcgMissing, message, hint, args)
     }
@@ -136,6 +144,7 @@ impl<'a> AdmissionContext<'a> {
         if zones.is_empty() {
             return Ok(());
         }
+
         for pool in spec.pools() {
             let had = before.and_then(|b| b.pool(&pool.id)).map(|p| &p.azs);
             let is_new = |zone: &String| had.is_none_or(|azs| !azs.contains(zone));
@@ -150,6 +159,7 @@ impl<'a> AdmissionContext<'a> {
                 return refuse(Code::AzUnknown, message, hint, args);
             }
         }
+
         Ok(())
     }
 

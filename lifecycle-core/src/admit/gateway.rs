@@ -44,6 +44,7 @@ impl<'a> AdmissionContext<'a> {
         if !matches!(size, 1 | 3) {
             return Err(finding_to_refusal(gateway_size_error(size, "")));
         }
+
         // A scale-up can be reverted as long as the new nodes have not joined.
         let is_reverted = size < was && joined_nodes(gateway).count() <= to_usize(size);
         if is_reverted {
@@ -55,11 +56,13 @@ impl<'a> AdmissionContext<'a> {
             let args = facts! {"id": id, "from": was, "to": size};
             return refuse(Code::PcgShrink, message, hint, args);
         }
+
         self.check_gateway_idle(gateway)?;
         if !is_healthy(self.fleet, gateway) {
             return Err(unhealthy_gateway_refusal(id, "resized"));
         }
         self.check_observation_fresh()?;
+
         let mut admission = self.admit_with_gateway_change(id, |g| g.pool.size = size);
         // Palette reports the number of gateway nodes, but not the nodes themselves.
         let unseen = match spec.managed_by {
@@ -71,9 +74,11 @@ impl<'a> AdmissionContext<'a> {
                 .get(id)
                 .map_or(0, |gateway| gateway.size),
         };
+
         let mut wanted = spec.clone();
         wanted.pool.size = size.saturating_sub(unseen);
         self.check_gateway_capacity(&gateway_as_cluster(&wanted), "")?;
+
         let mut pcgs = admission.desired.pcgs.iter();
         let place = pcgs.position(|g| g.id == id).unwrap_or(0);
         admission.warnings =
@@ -83,6 +88,7 @@ impl<'a> AdmissionContext<'a> {
             // The resize has enough addresses. Only the next rolling update would lack one.
             warning.code = Code::IpHeadroom;
         }
+
         Ok(admission)
     }
 
@@ -99,11 +105,13 @@ impl<'a> AdmissionContext<'a> {
         if wanted == *spec {
             return self.admit_unchanged();
         }
+
         // Reverting to the running revision is always allowed.
         let made_from = |node: &NodeView<'_>| node.revision() == Some(revision);
         if joined_nodes(gateway).next().is_some() && joined_nodes(gateway).all(made_from) {
             return Ok(self.admit_with_gateway_change(id, |g| *g = wanted));
         }
+
         self.check_gateway_idle(gateway)?;
         // A suspended upgrade leaves the gateway degraded. While etcd has quorum, another upgrade may repair it.
         let has_quorum = match spec.managed_by {
@@ -115,6 +123,7 @@ impl<'a> AdmissionContext<'a> {
         }
         update::check_version_change(gateway, Some(&spec.pool), &wanted.pool)?;
         self.check_observation_fresh()?;
+
         let warnings = self.check_rollout_capacity(
             &gateway_as_cluster(&wanted),
             &mut self.free_machines_for(id),
@@ -129,6 +138,7 @@ impl<'a> AdmissionContext<'a> {
         if matches!(self.state(gateway), State::Deleting | State::Deleted) {
             return self.admit_unchanged();
         }
+
         let states = ClusterStates::new(self.fleet);
         let users = clusters_using_gateway(self.fleet, &states, id);
         if users.is_empty() {
@@ -139,12 +149,14 @@ impl<'a> AdmissionContext<'a> {
                 .extend(self.orphaned_machines_warning(id));
             return Ok(admission);
         }
+
         let states = users.iter().map(|user| (user.id, states.state_of(user)));
         let list = states.clone();
         let list = list.map(|(id, state)| format!("{id} ({})", state_name(state)));
         let list: Vec<String> = list.collect();
         let is_unfinished = |state| matches!(state, State::Pending | State::Provisioning);
         let unfinished = states.clone().any(|(_, state)| is_unfinished(state));
+
         let clusters = count_with_noun(users.len(), "cluster", "clusters");
         let message = format!(
             "gateway \"{id}\" is still used by {clusters}: {}",
@@ -222,6 +234,7 @@ impl<'a> AdmissionContext<'a> {
         if only_waits_for_machine(self.fleet, gateway) {
             return Ok(());
         }
+
         let message = format!("gateway \"{id}\" is being {doing}");
         let args = facts! {"id": id, "state": state.to_string()};
         let refused = refuse(

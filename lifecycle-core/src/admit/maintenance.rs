@@ -15,6 +15,7 @@ impl AdmissionContext<'_> {
         if self.w.desired.maintenance.contains(machines) {
             return Ok(admission);
         }
+
         self.check_observation_fresh()?;
         if !self.fleet.index.machines.iter().any(|m| machines.has(m)) {
             let message = format!(
@@ -24,6 +25,7 @@ impl AdmissionContext<'_> {
             let hint = "check the system ID, zone or tag in MAAS";
             return refuse(Code::NotFound, message, hint, facts! {});
         }
+
         let clusters = self.fleet.clusters.iter();
         let stays =
             |c: &&Cluster<'_>| !c.is_palette && self.state(c).is_not_terminating_or_deleted();
@@ -38,10 +40,12 @@ impl AdmissionContext<'_> {
                 let message = format!("cannot read all nodes and etcd members of cluster \"{id}\"");
                 return Err(stale_input_refusal(message).arg("id", id));
             }
+
             let is_new = |node: &NodeView<'_>| node.machine.is_some_and(|m| machines.has(m));
             if !pool.nodes.iter().any(is_new) {
                 continue;
             }
+
             // Include nodes that an earlier maintenance request covers.
             let goes = |node: &NodeView<'_>| is_new(node) || node.is_maintenance_requested;
             let voters = count_nodes(&pool.nodes, |node| goes(node) && node.is_healthy_voter());
@@ -53,6 +57,7 @@ impl AdmissionContext<'_> {
                 let args = facts! {"id": id, "members": voters};
                 return refuse(Code::QuorumLost, message, hint, args);
             }
+
             let available = count_nodes(&pool.nodes, |node| goes(node) && node.avail);
             let left = pool.avail - available;
             let (key, nodes) = (
@@ -71,6 +76,7 @@ impl AdmissionContext<'_> {
                 warnings.add(Code::BelowFloor, key, message, hint, facts! {});
             }
         }
+
         let is_meant = |node: &NodeView<'_>| node.machine.is_some_and(|m| machines.has(m));
         for cluster in self.fleet.clusters.iter().filter(|c| c.is_palette) {
             if cluster.nodes().any(is_meant) {
@@ -83,6 +89,7 @@ impl AdmissionContext<'_> {
                 admission.warnings.push(finding.hint(hint));
             }
         }
+
         admission.desired.maintenance.push(machines.clone());
         Ok(admission)
     }
@@ -99,6 +106,7 @@ impl AdmissionContext<'_> {
         let nodes = cluster.nodes();
         let known: BTreeMap<&str, bool> = nodes.map(|n| (n.id, n.ready().is_true())).collect();
         let args = facts! {"id": id, "node": sanitize_for_display(node)};
+
         match known.get(node) {
             Some(false) => Ok(self.admit_with_cluster_change(id, |spec| {
                 // Forget nodes that no longer exist, because their names can be reused.

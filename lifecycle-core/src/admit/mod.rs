@@ -58,6 +58,7 @@ pub fn admit(request: &Request, world: &World) -> Result<Admission, Refusal> {
         fleet: &fleet,
         clock: clock::read_monotonic_clock(world.now_ms, &world.memory),
     };
+
     match request {
         Request::Create {
             cluster,

@@ -53,6 +53,7 @@ impl AdmissionContext<'_> {
             let hint = "ask a tenant admin or project admin to force delete the cluster";
             return refuse(Code::ForbiddenRole, message, hint, facts! {"id": id});
         }
+
         match self.state(cluster) {
             State::Deleted => return self.admit_unchanged(),
             State::Deleting | State::Aborting => {}
@@ -70,6 +71,7 @@ impl AdmissionContext<'_> {
                 return refuse(Code::ForceNotDeleting, message, hint, args);
             }
         }
+
         let started = clock::termination_start_ms(self.w, cluster, &self.clock);
         let remaining = clock::ms_until_force_delete(self.w, started, &self.clock);
         if remaining > 0 {
@@ -81,6 +83,7 @@ impl AdmissionContext<'_> {
             let refused = refuse(Code::ForceTooEarly, message, hint, args);
             return refused.map_err(|refusal| refusal.retry_after_ms(remaining));
         }
+
         let forced = ForceDelete {
             requested_ms: self.clock.t,
             actor_role: role,
@@ -93,6 +96,7 @@ impl AdmissionContext<'_> {
                 spec.force_delete = Some(forced);
             }
         });
+
         let left = cluster.machines.iter().map(|m| m.system_id.clone());
         admission
             .warnings

@@ -23,6 +23,7 @@ impl AdmissionContext<'_> {
         let Some(cluster) = cluster.filter(|_| spec.repave == Repave::Approved) else {
             return Ok(warnings);
         };
+
         for (place, pool) in spec.pools().enumerate() {
             let Some(now) = cluster.pool(&pool.id) else {
                 continue;
@@ -31,6 +32,7 @@ impl AdmissionContext<'_> {
             if outdated.is_empty() || pool.skip_update {
                 continue;
             }
+
             let path = match (cluster.is_pcg, pool.role) {
                 (true, _) => "/pool".to_owned(),
                 (false, PoolRole::ControlPlane) => "/control_plane".to_owned(),
@@ -39,6 +41,7 @@ impl AdmissionContext<'_> {
                     format!("/workers/{}", place - before)
                 }
             };
+
             let (surge, _) = pool.surge_and_unavailable();
             let free = supply.count_matching_machines(pool);
             if surge > 0 {
@@ -56,6 +59,7 @@ impl AdmissionContext<'_> {
                 self.check_machines_reusable(cluster.id, pool, &outdated)?;
             }
         }
+
         Ok(warnings)
     }
 
@@ -73,6 +77,7 @@ impl AdmissionContext<'_> {
         let Some((node, machine, why)) = lost else {
             return Ok(());
         };
+
         let mut args = facts! {
             "pool": pool.id.as_str(), "node": node.id, "machine": machine.system_id.as_str(),
             "hostname": self.w.names().machine_name(&machine.system_id),
@@ -91,6 +96,7 @@ impl AdmissionContext<'_> {
                 hint,
             )
         };
+
         let names = self.w.names();
         let name = names.node_name(cluster, node.id);
         let host = names.get(&machine.system_id).unwrap_or(&machine.hostname);
@@ -98,6 +104,7 @@ impl AdmissionContext<'_> {
             "replacing {name} would shrink pool \"{}\": {host} {cause}",
             pool.id
         );
+
         let refusal = Refusal::new(Code::ContractWouldLoseCapacity, message);
         let mut refusal = refusal.hint(hint).args(args);
         refusal.retry_after_ms = self.ms_until_machine_free(pool);
@@ -125,6 +132,7 @@ impl AdmissionContext<'_> {
         if free > 0 && has_address {
             return Ok(None);
         }
+
         let single = pool.role == PoolRole::ControlPlane && pool.size == 1;
         let can_contract = pool.role == PoolRole::Worker || pool.size >= 3;
         let subnet = cluster.subnet_for_pool(pool).unwrap_or_default();
@@ -145,6 +153,7 @@ impl AdmissionContext<'_> {
                 facts! {"pool": id, "subnet": subnet},
             )
         };
+
         match pool.on_no_spare {
             OnNoSpare::Refuse if single => {
                 let message =

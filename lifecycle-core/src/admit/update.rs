@@ -19,10 +19,12 @@ impl AdmissionContext<'_> {
         if let Some(refusal) = refusal_if_terminating(id, state) {
             return Err(refusal);
         }
+
         let spec = merge_updated_spec(old, wanted);
         if spec == *old {
             return self.admit_unchanged();
         }
+
         check_immutable_fields(old, &spec, state)?;
         if spec.pcg_id != old.pcg_id {
             self.check_gateway_usable(&spec)?;
@@ -38,6 +40,7 @@ impl AdmissionContext<'_> {
             check_control_plane_scale_down(cluster, pool)?;
         }
         self.check_zones_and_networks(&spec, Some(old), &admission.desired, &path, &mut warnings)?;
+
         // The capacity of a queued cluster is checked when it leaves the queue.
         if state != State::Pending {
             let mut supply = self.free_machines_for(id);
@@ -53,12 +56,14 @@ impl AdmissionContext<'_> {
                     live
                 };
             }
+
             let report = supply.assign_to_cluster(self.fleet, &grown);
             if let Some(short) = self.first_shortage_finding(&grown, &report, &path) {
                 return Err(self.capacity_refusal(short));
             }
             warnings.extend(self.check_rollout_capacity(&spec, &mut supply)?);
         }
+
         admission.warnings = warnings;
         Ok(admission)
     }
@@ -78,6 +83,7 @@ fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
         paused: old.paused || wanted.paused,
         ..wanted.clone()
     };
+
     for pool in spec.control_plane.iter_mut().chain(&mut spec.workers) {
         let before = old.pool(&pool.id);
         pool.resumed_ms = before.and_then(|p| p.resumed_ms);
@@ -94,6 +100,7 @@ fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
             None => (None, None),
         };
     }
+
     // A reverted repave stays reverted, but a later change needs its own approval.
     let is_new = |pool: &PoolSpec| {
         let made_from = |p: &PoolSpec| (p.revision.clone(), p.k8s_version);
@@ -102,6 +109,7 @@ fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
     if spec.repave == Repave::Reverted && spec.pools().any(is_new) {
         spec.repave = Repave::Pending;
     }
+
     spec
 }
 
@@ -119,12 +127,14 @@ fn check_immutable_fields(
         );
         refuse(Code::Unsupported, message, hint, args)
     };
+
     if old.managed_by != spec.managed_by {
         return fixed("managed_by");
     }
     if state == State::Pending {
         return Ok(());
     }
+
     if old.etcd != spec.etcd {
         return fixed("etcd");
     }
@@ -134,6 +144,7 @@ fn check_immutable_fields(
     if old.network.service_cidr != spec.network.service_cidr {
         return fixed("network.service_cidr");
     }
+
     match (&old.control_plane, &spec.control_plane) {
         (Some(_), None) => {
             let message = format!("cannot remove the control plane of cluster \"{}\"", old.id);
@@ -155,6 +166,7 @@ pub(super) fn check_version_change(
     let Some(wanted) = pool.k8s_version else {
         return Ok(());
     };
+
     let nodes: Vec<Version> = cluster
         .control_plane_pool()
         .into_iter()
@@ -163,6 +175,7 @@ pub(super) fn check_version_change(
     let before = old.and_then(|p| p.k8s_version);
     let minor = |v: &Version| (v.major, v.minor);
     let args = |was: &Version| facts! {"from": was.to_string(), "to": wanted.to_string()};
+
     let highest = nodes.iter().max_by_key(|v| minor(v));
     if let Some(highest) = highest.filter(|v| minor(v) > minor(&wanted)) {
         let message =
@@ -170,9 +183,11 @@ pub(super) fn check_version_change(
         let hint = format!("use Kubernetes {highest} or later");
         return refuse(Code::Downgrade, message, hint, args(highest));
     }
+
     if nodes.is_empty() && !cluster.is_palette && cluster.provisioned_ms.is_none() {
         return Ok(());
     }
+
     // Without nodes, compare with the previous spec.
     let lowest = nodes.iter().min_by_key(|v| minor(v)).or(before.as_ref());
     let skips = |v: &&Version| v.major != wanted.major || wanted.minor > v.minor.saturating_add(1);
@@ -182,6 +197,7 @@ pub(super) fn check_version_change(
         let hint = "upgrade one minor version at a time";
         return refuse(Code::VersionSkip, message, hint, args(lowest));
     }
+
     for worker in cluster.workers() {
         let is_behind = |v: &Version| minor(v) < minor(&wanted) && !is_skew_allowed(wanted, *v);
         if let Some(behind) = worker.joined_node_versions().find(is_behind) {
@@ -195,6 +211,7 @@ pub(super) fn check_version_change(
             return refuse(Code::VersionSkew, message, hint, args);
         }
     }
+
     Ok(())
 }
 
@@ -206,11 +223,13 @@ fn check_control_plane_scale_down(cluster: &Cluster<'_>, pool: &PoolSpec) -> Res
     else {
         return Ok(());
     };
+
     // A scale-up can be reverted as long as the new nodes have not joined, even if the control plane is unhealthy.
     let is_there = |view: &NodeView<'_>| view.is_joined() && view.phase.is_live();
     if count_nodes(&now.nodes, is_there) <= pool.size {
         return Ok(());
     }
+
     let is_sick = |view: &&NodeView<'_>| is_there(view) && !view.ready().is_true();
     let by_node = now.nodes.iter().find(is_sick).map(|view| view.id);
     let by_member = || {
@@ -222,6 +241,7 @@ fn check_control_plane_scale_down(cluster: &Cluster<'_>, pool: &PoolSpec) -> Res
     let Some(node) = by_node.or_else(by_member).or(unseen) else {
         return Ok(());
     };
+
     let message = format!(
         "cannot scale down the control plane: {} is unhealthy or unreachable",
         sanitize_for_display(node)

@@ -53,6 +53,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
         let mut views = finder.build_node_views(&self);
         let listed = finder.listed;
         diagnostics.append(&mut finder.diagnostics);
+
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
         let cp = cp_id.and_then(|id| views.get(id));
         let etcd_view = snapshot.observed.etcd.get(spec.id.as_str());
@@ -72,6 +73,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
             ];
             evidence::find_untrusted_sources(snapshot, spec, known)
         };
+
         let etcd = if cp_id.is_some() {
             let cp_joined = cp.is_some_and(|nodes| nodes.iter().any(NodeView::is_joined));
             let is_believed = doubts.iter().all(|d| d.source != ObservationSource::Etcd);
@@ -84,9 +86,11 @@ impl<'a> ClusterBuilder<'_, 'a> {
         } else {
             EtcdState::NONE
         };
+
         let pools = self.build_pools(&etcd, &mut views);
         let others = views.values().flatten();
         let unplanned = others.filter_map(NodeView::system_id).collect();
+
         let recorded = |p: &&PendingAction| match p.action.verb {
             Verb::Record {
                 field: RecordField::ProvisionedMs,
@@ -97,6 +101,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
         };
         let provisioned_ms = self.obs.provisioned_ms;
         let provisioned_ms = provisioned_ms.or_else(|| self.pending.iter().find_map(recorded));
+
         // Each observed node has its own machine, whose owner names that node.
         let nodes = pools.iter().flat_map(|p| &p.nodes);
         let theirs = nodes.filter_map(|view| view.observed.and(view.machine));
@@ -106,6 +111,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
         let owners = left_over.filter_map(|m| m.owner.as_ref()?.node.as_deref());
         let called = self.pending.iter().filter_map(|p| p.action.node());
         let named = owners.chain(called).collect();
+
         self.machines.retain(|m| is_owned_and_unreleased(m));
         Cluster {
             number: self.number,
@@ -143,6 +149,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
         sort_deterministically(&mut specs, |a, b| a.id.cmp(&b.id));
         specs.dedup_by(|a, b| a.id == b.id);
         specs.retain(|p| Some(p.id.as_str()) != cp_id);
+
         let mut returning: BTreeMap<Option<&str>, Vec<&Machine>> = BTreeMap::new();
         for machine in self.machines.iter().filter(|it| it.status.is_returning()) {
             returning
@@ -150,6 +157,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
                 .or_default()
                 .push(machine);
         }
+
         let all = spec.control_plane.iter().chain(specs);
         let pool = |pool: &'a PoolSpec| {
             let is_cp = pool.role == PoolRole::ControlPlane && Some(pool.id.as_str()) == cp_id;
@@ -161,6 +169,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
                 etcd: spec.etcd,
                 view: etcd.view,
             };
+
             let mut nodes = views.remove(pool.id.as_str()).unwrap_or_default();
             for node in &mut nodes {
                 if is_cp && spec.etcd == Etcd::Stacked {
@@ -173,6 +182,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
                     set_revision_flags(node, pool, target);
                 }
             }
+
             let back = nodes.iter().filter(|node| node.phase == Phase::Returning);
             let known: BTreeSet<&str> = back.filter_map(NodeView::system_id).collect();
             let is_stray = |m: &&&Machine| {
@@ -189,6 +199,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
             );
             Pool::new(index, &context, target, nodes, stray)
         };
+
         all.map(pool).collect()
     }
 
@@ -210,10 +221,12 @@ impl<'a> ClusterBuilder<'_, 'a> {
                 is_empty,
             };
         }
+
         let used = nodes().filter(|node| node.observed.is_some() && node.machine.is_some());
         if used.count() == self.machines.len() {
             return CrossCheckCounts::default();
         }
+
         let on: BTreeSet<&str> = nodes().filter_map(NodeView::system_id).collect();
         let on_nodes = |m: &Machine| on.contains(m.system_id.as_str());
         let mut known = evidence::count_machines_without_nodes(&self.machines, on_nodes, is_empty);
@@ -267,6 +280,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
                 pending_of.entry(node).or_default().push(p);
             }
         }
+
         let mut views = NodesByPool::new();
         // Adjacent nodes usually belong to the same pool, so look the pool up once for each run.
         for run in nodes.chunk_by(|a, b| a.pool == b.pool) {
@@ -290,6 +304,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
                 of_pool.push(view);
             }
         }
+
         for p in &parts.pending {
             if let Verb::Allocate {
                 node, system_id, ..
@@ -308,18 +323,21 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
                 of_pool.insert(at, planned);
             }
         }
+
         // A cluster that has started provisioning has machines, so an empty machine list is incomplete.
         let is_begun = parts.obs.initialized || parts.obs.provisioned_ms.is_some();
         if self.index.machines.is_empty() && is_begun {
             self.listed.is_empty = true;
             self.listed.missing = self.listed.missing.max(1);
         }
+
         if self.future.0 > 0 {
             let (id, (moments, by_ms)) = (self.spec.id.as_str(), self.future);
             let args = facts! {"cluster": id, "moments": moments, "by_ms": by_ms};
             let future = Diagnostic::new(DiagnosticCode::TimeInFuture, args);
             self.diagnostics.push(future);
         }
+
         views
     }
 
@@ -340,6 +358,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
             let by = at.saturating_sub(index.now);
             self.future = (self.future.0.saturating_add(1), self.future.1.max(by));
         }
+
         let machine = self.match_machine(n);
         let mut node = NodeView {
             id: &n.id,
@@ -355,6 +374,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
             phase: Phase::Gone,
             ..NodeView::default()
         };
+
         for p in pending {
             match &p.action.verb {
                 Verb::Record {
@@ -367,6 +387,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
                 _ => {}
             }
         }
+
         node.left_alone = find_node_override(index, self.spec, &node)
             .or_else(|| self.protect_misplaced_node(n, machine));
         if node.is_taken_out_of_service() {
@@ -376,6 +397,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
             node.pending |= index.is_releasing(m);
             node.stuck = m.status.is_returning() && returning::is_release_stuck(index, m, erase);
         }
+
         node
     }
 
@@ -386,8 +408,10 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
         let at = self.ids.find_with_hint(self.next, id);
         self.next = at.map_or(self.next, |at| at + 1);
         let machine = at.map(|at| self.machines[at]).or_else(|| index.machine(id));
+
         self.listed.all += 1;
         self.listed.missing += usize::from(machine.is_none());
+
         let m = machine.filter(|m| !m.status.is_gone())?;
         let of_it = match (&m.owner, at) {
             (Some(o), Some(_)) => {
@@ -401,6 +425,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
         if !of_it {
             return None;
         }
+
         let is_first = match at {
             Some(at) => !core::mem::replace(&mut self.claimed[at], true),
             None => self.claimed_beside.insert(id),
@@ -429,9 +454,11 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
         if machine.is_some() || self.is_palette || !reports {
             return None;
         }
+
         const fn unknown_machine_override(why: &'static str) -> NodeOverride<'static> {
             NodeOverride::new(why, "find out which machine runs the node", true)
         }
+
         let id = n.system_id.as_deref().unwrap_or("");
         match self.index.machine(id) {
             None => {

@@ -63,12 +63,14 @@ pub(crate) fn describe_near_misses(
         }
         by
     };
+
     let near = count(true);
     let (lead, by) = if near.is_empty() {
         ("free machines that fail several constraints", count(false))
     } else {
         ("free machines that fail one constraint", near)
     };
+
     let list = by
         .iter()
         .map(|(why, n)| format!("{n} {}", why.describe_violation(pool)));
@@ -136,6 +138,7 @@ pub(crate) fn compute_supply_forecast(
     let (mut returning, mut in_quarantine, mut excluded) = (0, 0, 0);
     let mut first_ms: Option<Millis> = None;
     let mut due = |t: Millis| first_ms = Some(first_ms.map_or(t, |first| first.min(t)));
+
     let machines = index.returning.iter().chain(&index.ready);
     for m in machines.filter(|m| m.fits(pool)) {
         if m.status.is_returning() {
@@ -155,6 +158,7 @@ pub(crate) fn compute_supply_forecast(
             due(until);
         }
     }
+
     // A machine that is about to be released counts like one that MAAS is already releasing.
     for own in fleet.clusters.iter().flat_map(|cluster| &cluster.pools) {
         for m in own
@@ -168,6 +172,7 @@ pub(crate) fn compute_supply_forecast(
             }
         }
     }
+
     SupplyForecast {
         returning,
         quarantined: in_quarantine,

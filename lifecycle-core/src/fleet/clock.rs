@@ -26,6 +26,7 @@ pub(crate) fn read_monotonic_clock(now: Millis, memory: &Memory) -> ClockReading
         let by = facts! {"by_ms": later.saturating_sub(earlier)};
         diagnostics.push(Diagnostic::new(code, by));
     };
+
     let mut jumped = false;
     let hwm = match memory.clock_hwm_ms {
         Some(mark) if mark.saturating_sub(now) > DAY_MS => {
@@ -43,6 +44,7 @@ pub(crate) fn read_monotonic_clock(now: Millis, memory: &Memory) -> ClockReading
         }
         _ => now,
     };
+
     ClockReading {
         t: now.max(hwm),
         hwm,

@@ -68,10 +68,12 @@ impl<'a> EtcdState<'a> {
             .unwrap_or_default();
         sort_deterministically(&mut members, |a, b| a.member_id.cmp(&b.member_id));
         members.dedup_by(|a, b| a.member_id == b.member_id);
+
         let count =
             |p: &dyn Fn(&EtcdMember) -> bool| to_u32(members.iter().filter(|m| p(m)).count());
         let (voters, learners) = (count(&|m| !m.learner), count(&|m| m.learner));
         let healthy = count(&EtcdMember::is_healthy_voter);
+
         let is_known = |m: &EtcdMember| member_node_name(m).is_some_and(&is_node);
         let strange = count(&|m| m.is_healthy_voter() && !is_known(m)) > 0;
         let known = observed.is_some_and(|v| {
@@ -90,6 +92,7 @@ impl<'a> EtcdState<'a> {
         } else {
             QuorumState::Good
         };
+
         Self {
             kind,
             view,

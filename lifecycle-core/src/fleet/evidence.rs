@@ -98,6 +98,7 @@ pub(crate) fn find_untrusted_sources(
     let is_confirmed = spec
         .resumed_ms
         .is_some_and(|r| since.is_some_and(|t| r >= t));
+
     let doubt = |(source, k): (ObservationSource, CrossCheckCounts)| {
         let is_unread = !unread.is_empty()
             && match source {
@@ -113,6 +114,7 @@ pub(crate) fn find_untrusted_sources(
             missing,
         })
     };
+
     let is_confirmed = is_confirmed && known.iter().any(|(_, k)| k.is_implausible());
     (known.into_iter().filter_map(doubt).collect(), is_confirmed)
 }

@@ -87,6 +87,7 @@ impl<'a> WorldIndex<'a> {
         machines.sort_unstable_by_key(|(id_prefix, ..)| *id_prefix);
         sort_deterministically(&mut machines, by_id);
         machines.dedup_by(|b, a| by_id(a, b).is_eq());
+
         let machine_ids = machines.iter().map(|(b, _, m)| (*b, m.system_id.as_str()));
         let machine_ids = SortedIdIndex::from_prefixes(machine_ids);
         let with_status = |p: &dyn Fn(MachineStatus) -> bool| {
@@ -101,6 +102,7 @@ impl<'a> WorldIndex<'a> {
         } else {
             machines.clone()
         };
+
         let mut index = Self {
             ready,
             returning,
@@ -125,15 +127,18 @@ impl<'a> WorldIndex<'a> {
                 .filter_map(|(k, m)| k.split_once('/').map(|k| (k, m)))
                 .collect(),
         };
+
         sort_deterministically(&mut index.pending, |a, b| {
             (&a.action.id, a.issued_ms).cmp(&(&b.action.id, b.issued_ms))
         });
+
         for s in &w.observed.subnets {
             let entry = index.subnets.entry(&s.id).or_insert(s);
             if s.free_ips < entry.free_ips {
                 *entry = s;
             }
         }
+
         for p in &index.pending {
             index.pending_ids.insert(&p.action.id);
             match &p.action.verb {
@@ -146,6 +151,7 @@ impl<'a> WorldIndex<'a> {
                 _ => {}
             }
         }
+
         index
     }
 
@@ -189,6 +195,7 @@ pub(crate) fn report_duplicate_machines(index: &WorldIndex<'_>, world: &World) -
     if index.machines.len() == world.observed.machines.len() {
         return Vec::new();
     }
+
     let mut ids: Vec<&str> = world
         .observed
         .machines
@@ -196,12 +203,14 @@ pub(crate) fn report_duplicate_machines(index: &WorldIndex<'_>, world: &World) -
         .map(|m| m.system_id.as_str())
         .collect();
     ids.sort_unstable();
+
     let mut duplicates: Vec<&str> = ids
         .windows(2)
         .filter(|p| p[0] == p[1])
         .map(|p| p[0])
         .collect();
     duplicates.dedup();
+
     duplicates
         .into_iter()
         .map(|id| Diagnostic {

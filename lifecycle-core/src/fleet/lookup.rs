@@ -94,6 +94,7 @@ impl<'a> SortedIdIndex<'a> {
                 last
             })
             .collect();
+
         let mut shares: Vec<Vec<&T>> = sizes.into_iter().map(Vec::with_capacity).collect();
         for (x, place) in list.iter().zip(places) {
             shares[place].push(x);

@@ -58,12 +58,14 @@ impl SyntheticSpecs {
         clusters.stable_sort_by(|a, b| a.id.cmp(&b.id));
         let named: Vec<&[&ClusterSpec]> = clusters.chunk_by(|a, b| a.id == b.id).collect();
         let ids = SortedIdIndex::new(named.iter().map(|alike| alike[0].id.as_str()));
+
         let mut near = 0;
         let mut is_unknown = |cluster: &str, pool: &str| {
             let at = ids.find_with_hint(near, cluster);
             near = at.unwrap_or(near);
             at.is_some_and(|at| named[at].iter().all(|c| c.pool(pool).is_none()))
         };
+
         // Adjacent nodes usually belong to the same pool.
         let is_alike = |a: &Node, b: &Node| a.pool == b.pool && a.cluster == b.cluster;
         let runs = world.observed.nodes.chunk_by(is_alike);
@@ -71,6 +73,7 @@ impl SyntheticSpecs {
         let unknown = named.filter(|(cluster, pool)| is_unknown(cluster, pool));
         let pools = unknown.collect::<BTreeSet<_>>().into_iter();
         let pools = pools.map(|(c, p)| (c.to_owned(), PoolSpec::worker(p, 0)));
+
         Self {
             gateways,
             pools: pools.collect(),
@@ -141,6 +144,7 @@ impl<'a> Fleet<'a> {
         let mut diagnostics = report_duplicate_machines(&snapshot, world);
         let specs = sorted_unique_specs(world, synthetic, &mut diagnostics);
         let ids = SortedIdIndex::new(specs.iter().map(|(c, _)| c.id.as_str()));
+
         let observed: Vec<&Node> = world.observed.nodes.iter().collect();
         let (mut nodes, _) = ids.group_by_id(&observed, |n| &n.cluster);
         let owned = snapshot
@@ -155,17 +159,20 @@ impl<'a> Fleet<'a> {
                 own.sort_by_cached_key(|m| (id_prefix(&m.system_id), &m.system_id));
             }
         }
+
         let mut pending: BTreeMap<&str, Vec<&crate::PendingAction>> = BTreeMap::new();
         for p in snapshot.pending.iter().copied() {
             let cluster = p.action.cluster().unwrap_or("");
             pending.entry(cluster).or_default().push(p);
         }
+
         let mut extra: BTreeMap<&str, Vec<&PoolSpec>> = BTreeMap::new();
         for (cluster, pool) in &synthetic.pools {
             extra.entry(cluster).or_default().push(pool);
             let args = facts! {"cluster": cluster.as_str(), "pool": pool.id.as_str()};
             diagnostics.push(Diagnostic::new(DiagnosticCode::UnknownPool, args));
         }
+
         let mut clusters = Vec::with_capacity(specs.len());
         for (number, (spec, is_pcg)) in specs.into_iter().enumerate() {
             let id = spec.id.as_str();
@@ -175,6 +182,7 @@ impl<'a> Fleet<'a> {
                 .get(id)
                 .unwrap_or(&synthetic.nothing);
             let is_new = belongs_to_earlier_cluster(record, spec);
+
             let mut own = core::mem::take(&mut nodes[number]);
             let mut machines = core::mem::take(&mut machines[number]);
             let mut left = Vec::new();
@@ -185,6 +193,7 @@ impl<'a> Fleet<'a> {
                 left = mine.filter(|m| is_owned_and_unreleased(m)).collect();
             }
             sort_and_deduplicate(&mut own, id, &mut diagnostics);
+
             let parts = ClusterBuilder {
                 index: &snapshot,
                 omitted,
@@ -201,11 +210,13 @@ impl<'a> Fleet<'a> {
             };
             clusters.push(parts.build_cluster(&mut diagnostics));
         }
+
         strangers.stable_sort_by_key(|m| (owning_cluster_id(m), &m.system_id));
         for m in strangers.into_iter().filter(|m| is_owned_and_unreleased(m)) {
             let args = facts! {"cluster": owning_cluster_id(m), "system_id": m.system_id.as_str()};
             diagnostics.push(Diagnostic::new(DiagnosticCode::Unmanaged, args));
         }
+
         let kinds = assign_pool_numbers_and_kinds(&mut clusters);
         Self {
             supply: SupplyCache::new(&clusters),

@@ -23,6 +23,7 @@ pub(crate) fn derive_palette_node_phase(
     if view.joined_ms.is_none() && ready {
         view.joined_ms = Some(node.ready_since_ms.unwrap_or(node.created_ms));
     }
+
     let updating =
         obs.update_started_ms.is_some() && (obs.state.is_none() || obs.is_running_or_updating());
     view.outdated = match (node.revision.as_deref(), target) {
@@ -32,6 +33,7 @@ pub(crate) fn derive_palette_node_phase(
         _ => updating && obs.update_started_ms.is_some_and(|t| node.created_ms < t),
     };
     view.up_to_date = !view.outdated;
+
     view.avail = view.phase == Phase::Active && !view.is_taken_out_of_service();
     if !ready {
         view.suspect_ms = Some(node.ready_since_ms.unwrap_or(index.now));
@@ -49,6 +51,7 @@ pub(crate) fn cluster_state(cluster: &Cluster<'_>) -> State {
             State::Pending
         };
     };
+
     match word.to_ascii_lowercase().as_str() {
         "deleted" => State::Deleted,
         "deleting" if cluster.record.abort_started_ms.is_some() => State::Aborting,

@@ -77,17 +77,20 @@ fn compute_node_phase(
         (true, false) => Phase::Suspect,
         (false, _) => Phase::Active,
     };
+
     let Some(machine) = node.machine else {
         return node.left_alone.map_or(Phase::Gone, |_| at_rest);
     };
     if machine.status.is_returning() {
         return Phase::Returning;
     }
+
     let drained_out =
         node.drain_ms.is_some() && cluster.health_depends_on_etcd() && node.member.is_none();
     if index.is_releasing(machine) || drained_out {
         return Phase::Leaving;
     }
+
     if !node.is_joined() {
         let step = match machine.status {
             s if s.is_allocated() && !node.deploys => Phase::Allocated,
@@ -100,6 +103,7 @@ fn compute_node_phase(
         let is_given_up = !node.settled && (failed || late && node.not_ready_reason().is_none());
         return if is_given_up { Phase::Discarded } else { step };
     }
+
     if let Some(started) = node.drain_ms {
         let for_ms = index.now.saturating_sub(started);
         let is_kept = !node.is_power_state_known()
@@ -115,6 +119,7 @@ fn compute_node_phase(
             Phase::Draining
         };
     }
+
     at_rest
 }
 
@@ -154,6 +159,7 @@ pub(crate) fn find_node_override<'a>(
     ) -> NodeOverride<'static> {
         NodeOverride::new(why, back, false)
     }
+
     let (node, machine) = (view.observed?, view.machine);
     if node.maintenance == Maintenance::Locked || machine.is_some_and(|m| m.locked) {
         return Some(NodeOverride::new("locked", "unlock the machine", true));
@@ -162,10 +168,12 @@ pub(crate) fn find_node_override<'a>(
         let back = "resolve the reason why the node is being kept";
         return Some(NodeOverride::new(why, back, true));
     }
+
     // Cluster API replaces a node regardless of operator overrides.
     if !view.is_joined() || index.planner != Planner::Engine {
         return None;
     }
+
     let tag = &index.policy.maintenance_tag;
     // A node that is no longer Ready is assumed to be powered off already.
     let pool = || cluster.pool(&node.pool);

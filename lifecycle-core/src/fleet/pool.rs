@@ -73,6 +73,7 @@ impl<'a> Pool<'a> {
             }
             _ => size.saturating_sub(unavailable),
         };
+
         let key = crate::cluster_pool_key(cluster.cluster, &spec.id);
         let mem = index.memory.pools.get(&key);
         let mut pool = Self {
@@ -104,6 +105,7 @@ impl<'a> Pool<'a> {
             spec,
             nodes,
         };
+
         pool.compute_node_counts(stray_returning);
         pool
     }
@@ -127,6 +129,7 @@ impl<'a> Pool<'a> {
             self.held += one(matches!(phase, Phase::Leaving | Phase::Discarded));
             returning = returning.saturating_add(one(phase == Phase::Returning && !view.stuck));
         }
+
         self.held += self.live;
         let absent = |view: &NodeView<'_>| view.is_taken_out_of_service() && view.phase.is_live();
         self.absent = count_nodes(&self.nodes, absent);
@@ -227,6 +230,7 @@ impl<'a> Pool<'a> {
         if left == 0 {
             return None;
         }
+
         let t = &index.policy.timings;
         let mut create = t.creation_p50_s();
         let back = total_p50_s(&[t.release, self.erase_time(t)]);
@@ -239,6 +243,7 @@ impl<'a> Pool<'a> {
                 _ => {}
             }
         }
+
         let rounds = left.div_ceil(if self.is_cp {
             1
         } else {
@@ -323,6 +328,7 @@ impl<'a> Pool<'a> {
         if list.len() < 2 {
             return list;
         }
+
         let class = |node: &NodeView<'a>| (turn(node), !node.unhealthy, !node.outdated);
         let mut list: Vec<_> = list.into_iter().map(|node| (class(node), node)).collect();
         let age = |node: &NodeView<'a>| {
@@ -330,6 +336,7 @@ impl<'a> Pool<'a> {
             (leads, node.created_ms, node.id)
         };
         list.sort_unstable_by(|(a, node), (b, y)| a.cmp(b).then_with(|| age(node).cmp(&age(y))));
+
         let mut list = self.sort_by_fullest_domain(list);
         list.truncate(n);
         list

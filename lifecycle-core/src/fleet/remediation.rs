@@ -59,6 +59,7 @@ pub(crate) fn next_repair_step(
     if !eligible {
         return None;
     }
+
     match machine.power {
         Power::Off if !happened_within(index, mem.and_then(|m| m.power_on_ms), HOUR_MS) => {
             Some(PowerRepairStep::On)

@@ -51,6 +51,7 @@ pub(crate) fn derive_cluster_state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> 
             palette::cluster_state(cluster)
         };
     }
+
     if cluster.record.is_deleted() {
         State::Deleted
     } else if cluster.is_pcg {

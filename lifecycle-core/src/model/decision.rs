@@ -51,10 +51,12 @@ impl fmt::Display for Decision {
             None => "next check when the observed state changes".to_owned(),
         };
         writeln!(f, "Decision: {count}; {next}")?;
+
         let mut actions = Table::default();
         for action in &self.actions {
             actions.add_row(action.table_cells());
         }
+
         let mut conditions = Table::default();
         let all = || self.status.clusters.iter().chain(&self.status.pcgs);
         for (id, status) in all() {
@@ -62,14 +64,17 @@ impl fmt::Display for Decision {
                 conditions.add_row([id.clone(), format!("{:?}", c.code), args_text(&c.args)]);
             }
         }
+
         let mut why = Table::default();
         for e in &self.explain {
             why.add_row(e.table_cells());
         }
+
         let mut diagnostics = Table::default();
         for d in &self.diagnostics {
             diagnostics.add_row([format!("{:?}", d.code), args_text(&d.args)]);
         }
+
         write!(f, "{actions}{}", self.status)?;
         for (title, table) in [
             ("conditions", conditions),
@@ -106,6 +111,7 @@ impl fmt::Display for FleetStatus {
             "machines",
             "rollout",
         ]);
+
         for (id, status) in self.clusters.iter().chain(&self.pcgs) {
             let state = match status.queue_position {
                 Some(place) => format!("{}, queue position {place}", status.state),
@@ -118,6 +124,7 @@ impl fmt::Display for FleetStatus {
                 format!("{}/{}", status.progress.done, status.progress.total),
                 end.unwrap_or_default(),
             ]);
+
             for (pool, p) in &status.pools {
                 let figures = [p.size, p.live, p.available, p.up_to_date, p.held];
                 let mut cells = vec![format!("{id}/{pool}")];
@@ -126,6 +133,7 @@ impl fmt::Display for FleetStatus {
                 pools.add_row(cells);
             }
         }
+
         for table in [fleet, pools] {
             if !table.has_only_header() {
                 write!(f, "\n{table}")?;

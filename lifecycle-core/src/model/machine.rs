@@ -281,6 +281,7 @@ impl Constraint {
             let has = format!("{of} {value}");
             (has, value.into(), needs.to_owned(), needs.into())
         };
+
         match self {
             Self::Memory => number(machine.mem_mib, "MiB memory", pool.min_mem_mib),
             Self::Disk => number(machine.boot_disk_gb(), "GB disk", pool.min_disk_gb),

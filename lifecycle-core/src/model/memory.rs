@@ -55,6 +55,7 @@ impl Memory {
             };
             (persistent != MachineMemory::default()).then(|| (id.clone(), persistent))
         });
+
         let pools = self.pools.iter().filter_map(|(key, pool)| {
             let fails = |it: &&RolloutMemory| it.failures > 0 || it.frozen_ms.is_some();
             let rollout = pool.rollout.as_ref().filter(fails)?;
@@ -68,6 +69,7 @@ impl Memory {
             };
             Some((key.clone(), pool))
         });
+
         Self {
             machines: machines.collect(),
             pools: pools.collect(),

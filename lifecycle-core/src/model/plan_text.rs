@@ -46,6 +46,7 @@ fn describe_action(action: &Action, plan: &Plan) -> String {
     let Some(subject) = action.id.strip_suffix(action.verb.name()) else {
         return action.id.clone();
     };
+
     let node = match action.node() {
         Some(node) if !shows_pool => node,
         None if !shows_pool && action.pool().is_some() => "a node",
@@ -54,6 +55,7 @@ fn describe_action(action: &Action, plan: &Plan) -> String {
             path => path,
         },
     };
+
     match (
         &action.verb,
         action.verb.system_id().filter(|it| !it.is_empty()),
@@ -137,9 +139,11 @@ impl fmt::Display for Plan {
             ));
         }
         rows.push(("steps", self.steps.len().to_string()));
+
         for (name, value) in rows {
             write_line!(f, "  {name:<20} {value}")?;
         }
+
         for pool in &self.pools {
             if let Some(causes) = &pool.replaced_because {
                 write_line!(
@@ -153,6 +157,7 @@ impl fmt::Display for Plan {
         for note in &self.notes {
             write_line!(f, "note: {note}")?;
         }
+
         for finding in self.risks.iter().chain(&self.blockers) {
             let path = self.short_path(&finding.path).to_owned();
             writeln!(
@@ -164,6 +169,7 @@ impl fmt::Display for Plan {
                 }
             )?;
         }
+
         for a in &self.alternatives {
             let change = match a.change {
                 Change::OtherStrategy => "other strategy",
@@ -181,6 +187,7 @@ impl fmt::Display for Plan {
                 self.format_counts(&a.min_available)
             )?;
         }
+
         if !self.steps.is_empty() {
             writeln!(f, "Steps:")?;
         }
@@ -230,6 +237,7 @@ impl Plan {
                 )
             )
         };
+
         // With many pools, a cycle may continue in the next pool.
         let shapes = Vec::from_iter(self.steps.iter().map(|step| {
             let actions = step.actions.iter().map(|it| {
@@ -240,6 +248,7 @@ impl Plan {
             });
             BTreeSet::from_iter(actions)
         }));
+
         let mut index = 0;
         while index < shapes.len() {
             let (length, repeats) = find_repeating_steps(&shapes[index..]).unwrap_or((1, 0));
@@ -249,6 +258,7 @@ impl Plan {
                     join_shortened(step.actions.iter().map(|it| describe_action(it, self)));
                 write_line!(f, "  {number:>4}  {:>9}  {actions}", time(step))?;
             }
+
             index = last + length * repeats;
             if repeats > 0 {
                 let times = count_with_noun(repeats, "more time", "more times");
@@ -265,6 +275,7 @@ impl Plan {
                 )?;
             }
         }
+
         Ok(())
     }
 }

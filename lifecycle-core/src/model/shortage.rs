@@ -99,10 +99,12 @@ impl Args {
                 parts.push(count_with_noun(self.u64_or_zero(name), one, many));
             }
         }
+
         parts.push(match self["resource_pool"].as_str() {
             None | Some("") => "any resource pool".to_owned(),
             Some(name) => format!("resource pool \"{name}\""),
         });
+
         for (name, label, separator) in [("zones", "zone", " or "), ("tags", "tag", " and ")] {
             let names = self[name]
                 .as_array()
@@ -117,6 +119,7 @@ impl Args {
         for (name, label) in [("arch", "architecture"), ("reservation", "reserved for")] {
             parts.extend(self[name].as_str().map(|value| format!("{label} {value}")));
         }
+
         parts.join(", ")
     }
 

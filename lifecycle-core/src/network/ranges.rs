@@ -134,6 +134,7 @@ impl AddressConsumer<'_> {
                 services,
             ));
         }
+
         let Some(vip) = self.network.vip else { return };
         for (_, what, net) in self
             .configured_cidrs()
@@ -163,6 +164,7 @@ impl AddressConsumer<'_> {
         let named: BTreeSet<&str> = named.collect();
         let own = named.iter().filter_map(|id| by_id.get(id).copied());
         let own: Vec<&Subnet> = own.collect();
+
         for (field, what, net) in self.configured_cidrs() {
             if named.is_empty() {
                 // The machines may come from any subnet.
@@ -181,6 +183,7 @@ impl AddressConsumer<'_> {
                 }));
             }
         }
+
         self.check_default_pod_cidr(&own, every, findings);
         if let Some(vip) = self.network.vip {
             self.check_vip_in_subnet(vip, by_id, findings);
@@ -197,6 +200,7 @@ impl AddressConsumer<'_> {
         let Ok(default) = DEFAULT_POD_CIDR.parse::<IpNet>() else {
             return;
         };
+
         let meets = |a: IpNet| Interval::from(a).intersection(default.into()).is_some();
         let met = match self.network.pod_cidr {
             None => own.iter().copied().find(|s| meets(s.cidr)),
@@ -207,6 +211,7 @@ impl AddressConsumer<'_> {
                 met.filter(|subnet| !own.is_empty() && own.iter().all(|o| o.id != subnet.id))
             }
         };
+
         if let Some(subnet) = met {
             let cidr = subnet.cidr;
             let message = match self.network.pod_cidr {
@@ -237,6 +242,7 @@ impl AddressConsumer<'_> {
         let Some(subnet) = place.and_then(|id| by_id.get(id)) else {
             return;
         };
+
         let cidr = subnet.cidr;
         let args = facts! {"vip": vip.to_string(), "subnet": cidr.to_string()};
         if !cidr.contains(&vip) {
@@ -291,6 +297,7 @@ impl AddressConsumer<'_> {
                 );
             }
         }
+
         let Some(pods) = self.network.pod_cidr else {
             return;
         };
@@ -304,6 +311,7 @@ impl AddressConsumer<'_> {
             );
             return findings.add(Code::Invalid, path, message, hint, facts! {});
         }
+
         let room = mask.checked_sub(pods.prefix_len()).map_or(0, |bits| {
             1_u128.checked_shl(bits.into()).unwrap_or(u128::MAX)
         });
@@ -372,6 +380,7 @@ fn report_shared_vips(owners: &[AddressConsumer<'_>], findings: &mut Vec<Finding
             by_vip.entry(vip).or_default().push(owner);
         }
     }
+
     for (vip, sharing) in by_vip {
         let [first, second, ..] = sharing[..] else {
             continue;
@@ -401,6 +410,7 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
     let pods = pods.enumerate().filter_map(|(at, net)| Some((at, net?)));
     let mut sorted: Vec<PodCidrEntry> = pods.map(|(at, net)| (net.into(), at, net)).collect();
     sorted.sort();
+
     // The range with the highest end so far, among all ranges and among routable ranges.
     let (mut any, mut routable): (Option<PodCidrEntry>, Option<PodCidrEntry>) = (None, None);
     let mut found: Vec<(usize, Finding)> = Vec::new();
@@ -415,6 +425,7 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
             Some(_) => Code::CidrOverlap,
             None => Code::PodsShared,
         };
+
         if let Some((other_interval, other_at, other)) = routed.or(meets(any)) {
             let range = interval.intersection(other_interval);
             let range = range.map_or_else(String::new, |r| r.to_string());
@@ -424,6 +435,7 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
             } else {
                 (other_at, other, at, net)
             };
+
             let with = owners[with].id;
             let message = format!(
                 "pod CIDR {told_net} overlaps pod CIDR {with_net} of \"{with}\" in {range}"
@@ -440,6 +452,7 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
                 Finding::with_hint_and_args(code, path, message, hint, args),
             ));
         }
+
         let further = |known: Option<PodCidrEntry>| match known {
             Some(known) if known.0.reaches_as_far_as(interval) => Some(known),
             _ => Some((interval, at, net)),
@@ -449,6 +462,7 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
             routable = further(routable);
         }
     }
+
     found.stable_sort_by_key(|(told, _)| *told);
     findings.extend(found.into_iter().map(|(_, finding)| finding));
 }

@@ -121,6 +121,7 @@ pub(crate) fn plan_address_usage(
             *addresses += i64::from(*count);
         }
     }
+
     let mut used: BTreeMap<&str, (i64, i64)> = BTreeMap::new();
     for owner in &owners {
         let of_owner = plan.owners.entry(owner.id.to_owned());
@@ -138,6 +139,7 @@ pub(crate) fn plan_address_usage(
                 .extend(address_shortage_finding(owner, place, need, left));
         }
     }
+
     for (place, (steady, peak)) in used {
         let headroom = had.get(place).map_or(0, |had| had - peak);
         let headroom = headroom.clamp(i32::MIN.into(), i32::MAX.into());
@@ -148,6 +150,7 @@ pub(crate) fn plan_address_usage(
         };
         plan.subnets.insert(place.to_owned(), of_subnet);
     }
+
     plan
 }
 
@@ -163,6 +166,7 @@ fn address_shortage_finding(
     let (id, had) = (owner.id, before.max(0));
     let name = subnet_name(place);
     let mut args = facts! {"subnet": place, "owner": id, "steady": need.steady, "peak": need.peak, "available": had};
+
     let (code, message, hint) = if left < 0 {
         args.insert("missing", (-left).into());
         let message = format!(
@@ -187,6 +191,7 @@ fn address_shortage_finding(
     } else {
         return None;
     };
+
     Some(Finding::with_hint_and_args(
         code,
         owner.network_field_path("subnet"),

@@ -114,6 +114,7 @@ fn explain_creation(
     let facts = facts! {
         "live": live.unwrap_or(pool.avail), "size": pool.size, "outdated": pool.outdated, "node": node, "machine": machine.system_id.as_str(), "zone": machine.zone.as_str(),
     };
+
     let text = match rule {
         Rule::ReplaceOutdatedControlPlaneNodes => {
             "{outdated} of {live:control-plane node is|control-plane nodes are} outdated; Expand First: creating {node} on {machine} ({zone}) before removing one"
@@ -126,6 +127,7 @@ fn explain_creation(
         }
         _ => "creating {node} on {machine} ({zone}): the pool has {live} of {size:node|nodes}",
     };
+
     let mut text = text.to_owned();
     if pool.has_node_marked_for_replacement() {
         text = text.replace("} outdated;", "} due for replacement;");
@@ -133,6 +135,7 @@ fn explain_creation(
     if machine.zone.is_empty() {
         text = text.replace(" ({zone})", "");
     }
+
     out.explain_action(at.pool_subject_and_rule(), &text, facts);
 }
 
@@ -203,12 +206,14 @@ impl<'f, 'a> Allocator<'f, 'a> {
         };
         // The machines are already sorted by system ID, so the stable sort breaks ties by ID.
         free.sort_by_cached_key(|m| (machine_preference_key(m), failures(m)));
+
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];
             phases.contains(&node.phase)
         };
         let nodes = fleet.clusters.iter().flat_map(Cluster::nodes);
         let busy = to_u32(nodes.filter(is_busy).count());
+
         let addresses = index.observed.subnets.iter().filter_map(|subnet| {
             let free = free_ips(fleet, Some(&subnet.id))?;
             let addresses = SubnetAddressBudget {
@@ -217,6 +222,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             };
             Some((subnet.id.as_str(), addresses))
         });
+
         Self {
             fleet,
             claims: vec![MachineClaims::default(); free.len()],
@@ -282,6 +288,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 SkipFilter::Wanted => claim.taken || claim.reserved || claim.wanted.is_some(),
             }
         };
+
         let fitting = self.matching_machines(pool).iter_mut();
         let firsts = fitting.filter_map(|(zone, of_place)| {
             let passed = &mut of_place.passed[except as usize];
@@ -295,6 +302,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             of_place.list.get(*passed).map(|i| (*zone, *i))
         });
         let firsts = firsts.collect();
+
         self.claims = claims;
         firsts
     }
@@ -348,6 +356,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         if self.zone_has_full_share(&at, d, machine, out) {
             return Some(by);
         }
+
         let comes = |node: &&NodeView<'_>| {
             let phases = [Phase::Drained, Phase::Returning, Phase::Leaving];
             phases.contains(&node.phase) && !node.stuck && !node.unhealthy
@@ -355,6 +364,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let back = pool.nodes.iter().filter(comes);
         let mut back = back.filter_map(|node| node.machine).peekable();
         back.peek()?;
+
         let load = self.domain_counts_mut(d.cluster_and_pool_index());
         let now = domain_spread_key(load, pool.spec.machine_failure_domain(machine));
         let usable = |m: &&Machine| {
@@ -381,6 +391,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         if d.class != class::WORKER_SURGE {
             return false;
         }
+
         let (pool, spec) = (at.pool, at.pool.spec);
         let is_given = self.given.contains_key(&d.cluster_and_pool_index());
         let load = self.domain_counts_mut(d.cluster_and_pool_index());
@@ -388,6 +399,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let (size, zones) = (pool.size as usize, zones.max(spec.azs.len()).max(1));
         let share = size.div_ceil(zones);
         let new = |zone: &str| load.get(&(zone, None)).map_or(0, |(new, _)| *new);
+
         // Tolerate an imbalance of a tenth of the pool, so that one or two nodes do not delay a large pool.
         let is_short = |zone: &str| new(zone) + size / 10 < share;
         let gives = |node: &NodeView<'_>| {
@@ -395,11 +407,13 @@ impl<'f, 'a> Allocator<'f, 'a> {
             let is_old = node.outdated && node.phase.is_live();
             is_old && is_short(node.zone()) && node.machine.is_some_and(fits)
         };
+
         let mut actions = out.actions.iter();
         let mut drains = || {
             let of_pool = |a: &crate::Action| a.targets_pool(at.cluster.id, &spec.id);
             actions.any(|a| matches!(a.verb, Verb::Drain { .. }) && of_pool(a))
         };
+
         new(&machine.zone) >= share
             && pool.nodes.iter().any(gives)
             && (is_given || pool.creating + pool.draining > 0 || drains())
@@ -455,6 +469,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             });
         let (_, best) = found.ok_or(ShortageReason::Machine)?;
         let i = self.next_planned_machine(&at, respects).unwrap_or(best);
+
         let subnet = at.cluster.subnet_for_pool(pool.spec);
         if !self.has_free_address(d.cluster_at, subnet, respects) {
             return Err(ShortageReason::Address);
@@ -462,15 +477,18 @@ impl<'f, 'a> Allocator<'f, 'a> {
         if self.slots == 0 {
             return Err(ShortageReason::Slot);
         }
+
         let machine = self.free[i];
         if let Some(at) = self.better_domain_free_ms(d, machine, out) {
             return Err(ShortageReason::Place(at));
         }
+
         let node = next_node_name(pool, out);
         let action = actions::allocate(&at, &node, machine);
         if index.pending_ids.contains(action.id.as_str()) {
             return Ok(());
         }
+
         self.take_machine(d, i, subnet);
         explain_creation(&at, &node, machine, out);
         self.report_zone_skew(&at, d, out);
@@ -514,6 +532,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         if azs.len() < 2 {
             return;
         }
+
         let ideal = pool.size / to_u32(azs.len());
         let left = self.best_per_domain(pool, SkipFilter::Taken);
         let load = self.domain_counts_mut(d.cluster_and_pool_index());
@@ -526,6 +545,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 short.push(zone);
             }
         }
+
         if !short.is_empty() {
             let text = "cannot spread new nodes across all zones: no matching machine is free in zone {zones}";
             let about = at
@@ -551,6 +571,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         } else {
             SkipFilter::Reserved
         };
+
         let pools = cluster.pools.iter();
         let passed = |p| {
             self.matching_machines(p)
@@ -559,12 +580,14 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 .collect()
         };
         let before: Vec<Vec<[usize; 3]>> = pools.map(passed).collect();
+
         let (mut machines, mut subnets) = (Vec::new(), Vec::new());
         let mut lack: Option<ReservationShortage> = None;
         let mut lacks = |short: ShortageReason, pool: usize, left: usize| {
             let left = to_u32(left);
             lack.get_or_insert(ReservationShortage { short, pool, left });
         };
+
         // The endpoint's address is taken together with the first control-plane node's.
         let is_new = |p: &&Pool<'_>| p.nodes.iter().all(|node| node.observed.is_none());
         if let Some(cp) = cluster.control_plane_pool().filter(is_new) {
@@ -575,6 +598,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 lacks(ShortageReason::Address, 0, 0);
             }
         }
+
         for (pool_at, pool) in cluster.pools.iter().enumerate() {
             let key = (cluster.number, pool_at);
             let given = self.given.get(&key).copied().unwrap_or(0);
@@ -587,11 +611,13 @@ impl<'f, 'a> Allocator<'f, 'a> {
                     lacks(ShortageReason::Machine, pool_at, machines.len() - had);
                     break;
                 };
+
                 self.claims[i].reserved = true;
                 add_to_domain_counts(&mut load, place, true, 1);
                 let places = self.reserves.entry(cluster.number).or_default();
                 places.entry(place).or_default().insert(i);
                 machines.push(i);
+
                 let subnet = cluster.subnet_for_pool(pool.spec);
                 if !self.reserve_address(cluster.number, subnet) {
                     let of_it = subnets.iter().filter(|known| **known == subnet);
@@ -601,6 +627,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 subnets.push(subnet);
             }
         }
+
         if lack.is_some() && !cluster.has_started_provisioning() {
             for i in machines {
                 self.claims[i].reserved = false;
@@ -617,6 +644,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 }
             }
         }
+
         lack.map_or(Ok(()), Err)
     }
 
@@ -631,6 +659,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         for (machine, claims) in self.free.iter().zip(&mut self.claims) {
             claims.taken = own_ids.contains(machine.system_id.as_str());
         }
+
         let mut load = NodeCountsByDomain::new();
         for machine in own {
             add_to_domain_counts(
@@ -640,6 +669,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 1,
             );
         }
+
         let mut chosen = Vec::new();
         while chosen.len() < wanted
             && let Some((place, i)) =

@@ -24,6 +24,7 @@ pub(super) fn power_on_joining_nodes(
             {
                 continue;
             }
+
             let about = at
                 .with_rule(Rule::RemediateMachine)
                 .node_subject_and_rule(node.id);
@@ -68,6 +69,7 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
         let Some((at, node)) = RuleContext::for_action(fleet, action) else {
             return true;
         };
+
         let has_claim = || at.pool.nodes.iter().any(|it| it.facts().claimed);
         let is_pool_claimed = || {
             *claimed_pools
@@ -111,6 +113,7 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
             }
         }
     }
+
     out.schedule_poll();
 }
 

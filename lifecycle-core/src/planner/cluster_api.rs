@@ -53,6 +53,7 @@ pub(crate) fn allocate_in_request_order(
         {
             continue;
         }
+
         for at in RuleContext::for_all_pools(fleet, c) {
             if at.pool.is_cp {
                 let at = at.with_rule(Rule::KcpFoundControlPlane);
@@ -66,6 +67,7 @@ pub(crate) fn allocate_in_request_order(
             demands.extend(Demand::repeat_capped(&fleet.index, at.pool.size, demand));
         }
     }
+
     demands.stable_sort_by_key(|d| (d.requested_ms, d.cluster_and_pool_index()));
     serve_demands_in_order(fleet, &demands, out);
 }
@@ -79,9 +81,11 @@ fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         }
         return;
     }
+
     if continue_removals(&at.with_rule(Rule::KcpFinishDeletion), out) || cluster.spec.paused {
         return;
     }
+
     let about = at
         .with_rule(Rule::KcpWaitForMachine)
         .pool_subject_and_rule();
@@ -94,11 +98,13 @@ fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
         return out.explain_waiting(about, &text, facts, UnblockKind::Node);
     }
+
     let unhealthy = pool.first_removal_candidate(|node| node.unhealthy);
     if let Some(node) = unhealthy.filter(|node| pool.size > 1 && may_remove(cluster, pool, node)) {
         let at = at.with_rule(Rule::KcpRemediate);
         return at.start_drain(node, Reason::Unhealthy, out);
     }
+
     if let Some(node) = pool
         .nodes
         .iter()
@@ -108,6 +114,7 @@ fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         out.explain_waiting(about, text, facts, UnblockKind::Node);
         return out.schedule_poll_after(15_000);
     }
+
     let surge = u32::from(pool.outdated > 0 && pool.spec.strategy != Strategy::ContractFirst);
     let most = pool.size.saturating_add(surge);
     let replaces = at.with_rule(Rule::KcpReplaceOutdated);
@@ -173,6 +180,7 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
         at.with_rule(Rule::MsFinishDeletion)
             .advance_removal(node, out);
     }
+
     let wait = |text: &str, facts, out: &mut DecisionDraft<'_>| {
         let about = at
             .with_rule(Rule::MsWaitForControlPlane)
@@ -182,6 +190,7 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
     if cluster.spec.paused || cluster.etcd.view == QuorumState::Uninitialised {
         return wait("workers are waiting for the control plane", facts! {}, out);
     }
+
     let (max_surge, max_unavailable) = surge_and_unavailable(pool);
     let old = old_revisions(pool);
     let deployment = MachineDeployment {
@@ -198,6 +207,7 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
         in_place: None,
     };
     let targets = rolling_update(&deployment);
+
     let new = at.with_rule(Rule::MdScaleNewMachineSet);
     let grow = targets.new.saturating_sub(deployment.new.wanted);
     if grow > 0 {
@@ -215,14 +225,17 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
         let demands = Demand::repeat_capped(&fleet.index, grow, |_| new.new_demand(class));
         out.demands.extend(demands);
     }
+
     let surplus = deployment.new.wanted.saturating_sub(targets.new);
     for node in take_first(pool.removal_candidates(|node| !node.outdated), surplus) {
         new.start_drain(node, Reason::Surplus, out);
     }
+
     // A worker rollout waits until the control plane has finished its rolling update.
     if cluster.provisioned_ms.is_some() && !is_control_plane_settled(cluster) {
         return;
     }
+
     let at = at.with_rule(Rule::MdScaleOldMachineSets);
     for ((r, set), target) in old.iter().zip(&deployment.old).zip(&targets.old) {
         let mut victims =

@@ -23,6 +23,7 @@ pub(crate) fn control_plane_busy_reason(
     if cluster.etcd.view != QuorumState::Good {
         return Some("etcd is unhealthy or its state is unknown".to_owned());
     }
+
     if cp.outdated > 0 {
         let nodes = count_with_noun(cp.outdated, "node is", "nodes are");
         let what = if cp.has_node_marked_for_replacement() {
@@ -32,12 +33,14 @@ pub(crate) fn control_plane_busy_reason(
         };
         return Some(format!("{nodes} {what}"));
     }
+
     if cp.live != cp.size {
         return Some(format!(
             "the control plane has {} of {} nodes",
             cp.live, cp.size
         ));
     }
+
     // A node that an operator has taken out of service does not block other pools.
     let moves = |node: &&NodeView<'_>| node.phase.is_live() && node.phase != Phase::Active;
     let moving = cp
@@ -94,6 +97,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
         if fleet.index.planner == Planner::ClusterApi {
             return Ok(target.revision);
         }
+
         if suspension::is_suspended(out, pool) {
             let revision = suspension::refill_revision(fleet, out, cluster, pool)
                 .map_err(CreationBlocker::BackOff)?;
@@ -103,6 +107,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
                 None => Ok(revision),
             };
         }
+
         if cluster.provisioned_ms.is_none() {
             if let Some(why) = version_skew_reason(cluster, target.version).filter(|_| !pool.is_cp)
             {
@@ -111,6 +116,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             return suspension::backoff_end_ms(fleet, out, pool)
                 .map_or(Ok(target.revision), |t| Err(CreationBlocker::BackOff(t)));
         }
+
         // A pool that skips updates or is still waiting to update is refilled with its current revision.
         let has_turn = !pool.spec.skip_update && is_control_plane_settled(cluster);
         if pool.is_cp || (has_turn && version_skew_reason(cluster, target.version).is_none()) {
@@ -164,6 +170,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
                 }
             }
         }
+
         out.waiting.insert(self.pool.number);
         false
     }
@@ -197,12 +204,14 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             *new.entry(pool.failure_domain_of(node)).or_insert(0) +=
                 u32::from(node.up_to_date) * node.represented_node_count();
         }
+
         let most = new.values().copied().max().unwrap_or(0);
         let is_there = |m: &Machine| m.fits(pool.spec) && is_free(self.fleet, &out.memory, m);
         new.retain(|place, n| {
             let mut all = index.ready.iter();
             *n < most && !all.any(|m| pool.spec.machine_failure_domain(m) == *place && is_there(m))
         });
+
         let creation_s = index.policy.timings.creation_p50_s();
         let in_time = index.now.saturating_add(ms_of(creation_s));
         move |node| {

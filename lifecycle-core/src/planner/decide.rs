@@ -151,9 +151,11 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
         self.out.memory.clock_hwm_ms = Some(self.clock.hwm);
         guards::report_future_observation(fleet, &mut self.out);
         memory::build_next_memory(fleet, &mut self.out);
+
         for (cluster_at, cluster) in fleet.clusters.iter().enumerate() {
             self.plan_cluster_or_gateway(cluster_at, cluster);
         }
+
         // The remaining rules apply to the whole fleet, except for clusters that a guard has stopped.
         self.out.begin_cluster();
         if fleet.index.planner == Planner::ClusterApi {
@@ -161,6 +163,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
         } else {
             allocation::allocate_machines(fleet, &self.states, &self.stopped, &mut self.out);
         }
+
         suspension::suspend_stalled_rollouts(fleet, &mut self.out);
         wakeup::report_overdue_actions(fleet, &mut self.out);
         self.out
@@ -170,9 +173,11 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
         self.out.sort_and_dedup_actions();
         caller_facts::defer_actions(fleet, &mut self.out);
         memory::remember_actions(fleet, &mut self.out);
+
         if self.explain_level == ExplainLevel::Everything {
             unexplained::explain_remaining_waits(fleet, &self.states, &mut self.out);
         }
+
         let status = status::fleet_status(fleet, &self.states, &mut self.out);
         let turns = match &*fleet.clusters {
             [cluster] => self
@@ -183,6 +188,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
                 .collect(),
             _ => Vec::new(),
         };
+
         let decision = Decision {
             actions: self.out.actions,
             memory: memory::without_empty_entries(fleet, self.out.memory, self.out.pools),
@@ -205,21 +211,25 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             self.stopped.insert(cluster_at);
             return;
         }
+
         explain_ignored_requests(c, state, out);
         if !state.is_not_terminating_or_deleted() {
             self.stopped.insert(cluster_at);
             return self.handle_terminating_cluster(c, state);
         }
+
         let by_cluster_api = fleet.index.planner == Planner::ClusterApi;
         if !by_cluster_api {
             out.is_breaker_open = !c.is_observation_incomplete()
                 && guards::update_mass_failure_breaker(fleet, c, out);
             out.permit = guards::permitted_actions(fleet, c, out.is_breaker_open);
         }
+
         if c.is_new {
             out.add_timestamp_action(c.id, RecordField::RequestedMs, c.spec.requested_ms);
         }
         report_orphans(c, out);
+
         if c.is_observation_incomplete() {
             self.stopped.insert(cluster_at);
             out.cluster_memory_mut(c.id)
@@ -227,6 +237,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
                 .get_or_insert(fleet.index.now);
             return guards::explain_untrusted_sources(fleet, c, out);
         }
+
         if c.has_started_provisioning() {
             housekeeping::run_housekeeping(fleet, c, out);
             if by_cluster_api {
@@ -240,6 +251,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             record_lifecycle_timestamps(fleet, c, state, out);
             wakeup::schedule_cluster_wakeups(fleet, c, out);
         }
+
         let is_awaited =
             |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_taken_out_of_service();
         if c.spec.paused && (state != State::Running || c.nodes().any(is_awaited)) {
@@ -247,9 +259,11 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             let about = (c.id, Rule::FollowLifeCycle);
             out.explain_needs_operator(about, text, facts! {}, "resume the cluster");
         }
+
         if by_cluster_api {
             return;
         }
+
         if let Some(error) = &c.invalid {
             guards::stop_for_invalid_spec(fleet, c, error, out);
         }
@@ -259,6 +273,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
         if guards::is_observation_stale(fleet) {
             guards::explain_stale_observation(fleet, c, out);
         }
+
         if !matches!(out.permit, PermittedActions::Everything) {
             self.stopped.insert(cluster_at);
         }

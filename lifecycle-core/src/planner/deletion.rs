@@ -43,6 +43,7 @@ pub(crate) fn plan_deletion(
         out.schedule_wakeup(gate);
     }
     explain_ignored_force_delete(cluster, since, out);
+
     let ids = |machines: &[&Machine]| machines.iter().map(|m| m.system_id.clone()).collect();
     let left: Vec<String> = ids(&cluster.machines);
     // Keep reporting machines that earlier clusters with this name orphaned.
@@ -54,9 +55,11 @@ pub(crate) fn plan_deletion(
         let action = actions::finish_deleted(cluster.id, orphans, true);
         return out.act_and_explain(action, (cluster.id, Rule::ForceDelete), text, facts);
     }
+
     if cluster.is_pcg && explain_if_gateway_in_use(fleet, cluster, states, out) {
         return;
     }
+
     let about = (cluster.id, Rule::FollowLifeCycle);
     let allocating = cluster.nodes().any(|node| node.observed.is_none());
     if left.is_empty() && !allocating {
@@ -75,10 +78,12 @@ pub(crate) fn plan_deletion(
         let action = actions::finish_deleted(cluster.id, orphans, false);
         return out.act_and_explain(action, about, text, facts! {});
     }
+
     let remaining = ms_until_force_delete(fleet.index.world, since, clock);
     if let Some(pcg) = find_blocking_gateway(fleet, states, cluster) {
         return explain_blocked_by_gateway(fleet, cluster, states, pcg, remaining, out);
     }
+
     release_in_order(fleet, cluster, out);
     let mut facts = facts! {"left": left.len(), "machines": left};
     let mut text = "waiting for {left:machine|machines} to be released: {machines}".to_owned();
@@ -101,6 +106,7 @@ fn explain_if_gateway_in_use(
     if users.is_empty() {
         return false;
     }
+
     let names: Vec<&str> = users.iter().take(10).map(|user| user.id).collect();
     let facts = facts! {"clusters": names, "n": users.len()};
     let text = "the gateway is still used by {n:cluster|clusters}: {clusters}";
@@ -115,6 +121,7 @@ fn explain_if_gateway_in_use(
         let todo = "delete the clusters that use the gateway first";
         out.explain_needs_operator(about, text, facts, todo);
     }
+
     true
 }
 
@@ -128,6 +135,7 @@ fn explain_blocked_by_gateway(
     out: &mut DecisionDraft<'_>,
 ) {
     out.add_condition(cluster.id, ConditionCode::BlockedByPcg, facts! {"pcg": pcg});
+
     let force = match remaining {
         0 => "now".to_owned(),
         ms => format!("in {}", clock_text(ms)),
@@ -135,6 +143,7 @@ fn explain_blocked_by_gateway(
     let facts = facts! {"pcg": pcg, "force": force};
     let about = (cluster.id, Rule::FollowLifeCycle);
     let until = (UnblockKind::Gateway, facts! {"pcg": pcg});
+
     let gateway = fleet.find_cluster(pcg).map(|g| states.state_of(g));
     if gateway == Some(State::Deleting) {
         // Deadlock: the unhealthy gateway waits for this cluster, which needs the gateway. An operator must intervene.
@@ -201,6 +210,7 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Decision
     let leader = joined_cp.iter().find(leads);
     let leader = leader.or_else(|| joined_cp.iter().min_by_key(|node| node.id));
     let leader = leader.map(|node| node.id);
+
     let rank = |m: &Machine| {
         let is_on_it = |node: &&&NodeView<'_>| node.system_id() == Some(&m.system_id);
         let node = joined_cp.iter().find(is_on_it);
@@ -211,6 +221,7 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Decision
         .iter()
         .filter(|m| needs_release(cluster, m));
     let first = left.map(|m| rank(m)).min();
+
     let nodes = node_names_by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
@@ -223,6 +234,7 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Decision
             out.explain_needs_operator(about, text, facts, "end the machine's maintenance in MAAS");
         }
     }
+
     if first.is_none() {
         let attached =
             |node: &&NodeView<'_>| !node.pending && node.is_attached_to_endpoint() == Some(true);

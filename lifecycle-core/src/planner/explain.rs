@@ -19,6 +19,7 @@ pub(crate) fn render_template(
     let find = |text: &str, byte: u8| text.bytes().position(|b| b == byte);
     let mut out = String::with_capacity(template.len() + 32);
     let mut rest = template;
+
     while let Some(start) = find(rest, b'{') {
         let (before, after) = rest.split_at(start);
         out.push_str(before);
@@ -26,11 +27,13 @@ pub(crate) fn render_template(
             rest = after;
             break;
         };
+
         let name = &after[1..end];
         let (name, counted) = match find(name, b':') {
             Some(at) => (&name[..at], name[at + 1..].split_once('|')),
             None => (name, None),
         };
+
         match facts.get(name) {
             Some(serde_json::Value::String(s)) => {
                 out.push_str(display_text(names, subject, name, s));
@@ -46,6 +49,7 @@ pub(crate) fn render_template(
             Some(value) => out.push_str(&format_non_string_fact(name, value)),
             None => out.push_str(&after[..=end]),
         }
+
         if let Some((one, many)) = counted {
             let is_one = facts.get(name).is_some_and(|n| *n == 1);
             out.push(' ');
@@ -53,6 +57,7 @@ pub(crate) fn render_template(
         }
         rest = &after[end + 1..];
     }
+
     out.push_str(rest);
     out
 }

@@ -77,6 +77,7 @@ impl<'s> GuardContext<'s> {
         let is_in = |status: MachineStatus| {
             is(&|m| m.status == status || (status.is_allocated() && m.status.is_allocated()))
         };
+
         let is_of = |who: &Owner, o: &Owner| {
             let of_node = |n| o.node.as_ref().is_none_or(|own| own == n);
             o.cluster == who.cluster
@@ -88,6 +89,7 @@ impl<'s> GuardContext<'s> {
             Some(OwnerRule::None) => is(&|m| m.owner.is_none()),
             Some(OwnerRule::Is(who)) => is(&|m| m.owner.as_ref().is_some_and(|o| is_of(who, o))),
         };
+
         let runs = || {
             self.node
                 .is_some_and(|n| may_still_run_pods(n, self.machine))
@@ -96,6 +98,7 @@ impl<'s> GuardContext<'s> {
             self.spec
                 .is_some_and(|c| c.confirmed_off.contains(self.name))
         };
+
         [
             (g.status.is_none_or(is_in), "status"),
             (owner, "owner"),
@@ -117,6 +120,7 @@ impl<'s> GuardContext<'s> {
             _ => None,
         };
         let is_target = |m: &EtcdMember| Some(&m.member_id) == target;
+
         let has = |least: u32, counts: &dyn Fn(&EtcdMember) -> bool| {
             let n = self.members.iter().filter(|m| counts(m)).count();
             to_u32(n) >= least
@@ -125,12 +129,14 @@ impl<'s> GuardContext<'s> {
             let now: BTreeSet<&String> = self.members.iter().map(|m| &m.member_id).collect();
             now == ids.iter().collect()
         };
+
         let is_down = || any(&|m| on(m, self.name) && m.healthy.is_false());
         let leads = |node: &String| any(&|m| on(m, node) && m.leader);
         let votes = |node: &String| any(&|m| on(m, node) && m.is_healthy_voter());
         let without = |n| has(n, &|m| m.is_healthy_voter() && !is_target(m));
         let now = |n| has(n, &EtcdMember::is_healthy_voter);
         let is_seen = |s| self.is_etcd_observed_within(s);
+
         [
             (g.view_max_age_s.is_none_or(is_seen), "view_max_age_s"),
             (g.leads.as_ref().is_none_or(leads), "leads"),
@@ -154,14 +160,17 @@ impl<'s> GuardContext<'s> {
                 |n: &Node| n.cluster == self.cluster && n.pool == cp && n.joined_ms.is_some();
             self.obs.is_some_and(|c| c.initialized) || self.o.nodes.iter().any(joined)
         };
+
         let is_held = |m: &Machine| {
             let is_ours = m.owner.as_ref().is_some_and(|o| o.cluster == self.cluster);
             let was_left = self.obs.is_some_and(|c| c.orphans.contains(&m.system_id));
             is_ours && !was_left && !m.status.is_gone() && !is_free_status(m.status)
         };
+
         let is_unready = || self.node.is_some_and(|n| !n.ready.is_true());
         let may_go = || self.is_terminating() || self.is_not_etcd_member();
         let has_machine = || self.o.machines.iter().any(is_held);
+
         [
             (!g.uninitialised || !is_founded(), "uninitialised"),
             (!g.field_absent || self.is_field_absent(), "field_absent"),
@@ -221,6 +230,7 @@ impl<'s> GuardContext<'s> {
         let Some((cp, etcd)) = of_pcg.or_else(of_cluster) else {
             return true;
         };
+
         let owner = self.machine.and_then(|m| m.owner.as_ref());
         let pool = self.node.map(|n| &n.pool);
         let is_cp = pool.or(owner.and_then(|o| o.pool.as_ref())) == Some(&cp.id);
@@ -228,10 +238,12 @@ impl<'s> GuardContext<'s> {
         {
             return true;
         }
+
         if etcd == Etcd::Opaque {
             let status = self.machine.map(|m| m.status);
             return status.is_some_and(|s| s != MachineStatus::Deployed);
         }
+
         let name = self.node.map(|n| &n.id);
         let name = name.or(owner.and_then(|o| o.node.as_ref()));
         let name = Some(name.map_or("", String::as_str));

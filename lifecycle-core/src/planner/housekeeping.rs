@@ -111,6 +111,7 @@ fn delete_stale_node_object(
             }
             return;
         }
+
         if node.stuck || node.phase == Phase::Gone {
             let id = node.observed.and_then(|n| n.system_id.as_deref());
             let id = id.unwrap_or("");
@@ -125,6 +126,7 @@ fn delete_stale_node_object(
             out.explain_needs_operator(about, text, facts, (todo, until));
         }
     }
+
     if let Some(m) = node.machine.filter(|_| node.phase == Phase::Returning) {
         let (erase, id) = (at.pool.spec.erase, at.pool.spec.id.as_str());
         let again = || actions::release(at.cluster.id, id, node.id, m, erase);
@@ -177,6 +179,7 @@ pub(crate) fn release_unless_locked(
     if node.left_alone.is_some() {
         return;
     }
+
     if let Some(action) = actions::release_node(at, node) {
         let text = match node.phase {
             Phase::Discarded if node.failure_reason().is_some() => {
@@ -213,6 +216,7 @@ pub(crate) fn report_locked_machine(
         Some(at) => (at, mem.tries),
     };
     (mem.tried_ms, mem.tries) = (Some(tried), tries);
+
     let at = returning::retry_time_ms(tried, tries);
     let facts = facts! {"machine": machine.system_id.as_str(), "next_try_ms": at};
     out.add_condition(cluster, ConditionCode::MachineLocked, facts.clone());
@@ -261,6 +265,7 @@ fn explain_stuck_release(
         let tries = index.machine_memory(m).map_or(0, |k| k.tries);
         next_try = returning::retry_time_ms(index.now, tries.saturating_add(1));
     }
+
     let facts = facts! {"machine": m.system_id.as_str(), "next_try_ms": next_try};
     out.add_condition(cluster, ConditionCode::ReturnStuck, facts.clone());
     let text = "the release of {machine} has failed or timed out";
@@ -272,6 +277,7 @@ fn explain_stuck_release(
         facts,
         ("check the machine's status and events in MAAS", until),
     );
+
     if failed {
         out.schedule_wakeup(next_try);
     }
@@ -292,6 +298,7 @@ fn deploy_allocated_node(
         (true, QuorumState::Good) => DeployMode::JoinControlPlane,
         (true, _) => return,
     };
+
     // I-Q5, I-Q3: a discarded node may still come up. Two nodes that initialize or join at once would create two
     // control planes or two learners.
     let founding = cluster.etcd.view == QuorumState::Uninitialised;
@@ -304,6 +311,7 @@ fn deploy_allocated_node(
     if pool.is_cp && pool.nodes.iter().any(before) {
         return;
     }
+
     let decided = || match at.creation_revision(out) {
         Ok(revision) => Some(revision),
         // This machine was allocated before the last failure. The back-off applies only to the next node.
@@ -339,6 +347,7 @@ fn run_due_repair_step(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut 
         }
         return;
     };
+
     let is_cycle =
         |a: &Action| matches!(a.verb, Verb::PowerCycle { .. }) && a.pool() == Some(&pool.spec.id);
     let (action, text) = match step {
@@ -359,6 +368,7 @@ fn run_due_repair_step(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut 
             "power-cycling the machine of {node}: the node has not been ready for {grace_s}",
         ),
     };
+
     let facts = facts! {"node": node.id, "grace_s": fleet.index.policy.grace_s};
     out.act_and_explain(action, at.node_subject_and_rule(node.id), text, facts);
 }
@@ -394,9 +404,11 @@ fn release_orphaned_machines(
     if cluster.all_used {
         return;
     }
+
     let mut with_node: Vec<&str> = cluster.nodes().filter_map(NodeView::system_id).collect();
     with_node.extend(&cluster.unplanned);
     with_node.sort_unstable();
+
     for m in &cluster.machines {
         let id = m.system_id.as_str();
         let pending = fleet.index.allocating.contains(id) || fleet.index.is_releasing(m);
@@ -404,6 +416,7 @@ fn release_orphaned_machines(
         if is_known || pending || m.status.is_maintenance() {
             continue;
         }
+
         let owner = m.owner.as_ref();
         let pool = owner.and_then(|o| o.pool.as_deref()).unwrap_or("");
         let erase = fleet.erase_mode_of(m);
@@ -415,9 +428,11 @@ fn release_orphaned_machines(
             monitor_release(&fleet.index, cluster.id, m, erase, subject, again, out);
             continue;
         }
+
         if may_still_be_in_use(cluster, pool, owner.and_then(|o| o.node.as_deref())) {
             continue;
         }
+
         let mem = memory::machine_memory_mut(&fleet.index, id, out);
         let since = *mem.orphan_since_ms.get_or_insert(fleet.index.now);
         let due = since.saturating_add(ORPHAN_AFTER_MS);

@@ -22,6 +22,7 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
             mem.doubted_since_ms = mem.doubted_since_ms.filter(|_| is_odd);
             out.memory.clusters.insert(c.id.to_owned(), mem);
         }
+
         for pool in &c.pools {
             if c.is_observation_incomplete() {
                 let known = old.pools.get(&pool.key).cloned();
@@ -46,6 +47,7 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
             out.memory.nodes.insert(key.clone(), mem.clone());
             continue;
         }
+
         let nodes = nodes_by_cluster
             .entry(c.id)
             .or_insert_with(|| c.nodes_by_id());
@@ -57,6 +59,7 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
     for m in &index.in_input_order {
         remember_exclusion(fleet, m, out);
     }
+
     // Only machines that are being released or already have a memory entry need an update.
     let returning = index.returning.iter().map(|m| &m.system_id);
     let known = old.machines.keys().chain(out.memory.machines.keys());
@@ -69,6 +72,7 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
             None => {}
         }
     }
+
     lift_quarantines(fleet, out);
 }
 
@@ -107,6 +111,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>)
     if !is_known && (!m.status.is_returning() || theirs()) {
         return;
     }
+
     let mem = machine_memory_mut(&fleet.index, &m.system_id, out);
     mem.failures.retain(|t| now.saturating_sub(*t) < DAY_MS);
     mem.quarantined_until_ms = mem.quarantined_until_ms.filter(|t| now < *t);
@@ -114,6 +119,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>)
     mem.orphan_since_ms = mem
         .orphan_since_ms
         .filter(|_| ours() && is_allocated_without_node(fleet, m));
+
     if m.status.is_returning() {
         let since = m.status_since_ms.unwrap_or(now);
         mem.returning_since_ms.get_or_insert(since);
@@ -127,6 +133,7 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>)
             mem.tried_ms = None;
         }
     }
+
     if *mem == MachineMemory::default() {
         out.memory.machines.remove(&m.system_id);
     }
@@ -221,6 +228,7 @@ fn highest_node_number(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
 pub(crate) fn remember_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     let now = Some(fleet.index.now);
     let actions = core::mem::take(&mut out.actions);
+
     for a in &actions {
         let key = || cluster_pool_key(a.cluster().unwrap_or(""), a.node().unwrap_or(""));
         match &a.verb {
@@ -245,5 +253,6 @@ pub(crate) fn remember_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
             _ => {}
         }
     }
+
     out.actions = actions;
 }

@@ -34,6 +34,7 @@ pub(crate) fn report_palette_state(
     let told = gateway.map_or(&cluster.record.state, |g| &g.state);
     let word = told.as_deref().unwrap_or("").to_ascii_lowercase();
     let (about, at) = ((cluster.id, Rule::FollowLifeCycle), index.next_poll_ms());
+
     match word.as_str() {
         "error" | "failed" => {
             let facts = facts! {"message": cluster.record.message.clone().unwrap_or_default()};
@@ -58,6 +59,7 @@ pub(crate) fn report_palette_state(
         }
         _ => {}
     }
+
     let is_healthy = !cluster.is_pcg || gateway.is_some_and(|g| g.healthy);
     let is_still = !cluster.pools.iter().any(Pool::has_pending_change);
     let is_idle = state == State::Running && word == "running" && is_healthy && is_still;

@@ -22,16 +22,19 @@ pub(super) fn record_failure_and_quarantine(
     let Some(machine) = node.machine else {
         return false;
     };
+
     let (now, policy) = (fleet.index.now, &fleet.index.policy);
     let mem = machine_memory_mut(&fleet.index, &machine.system_id, out);
     if mem.failures.iter().any(|t| *t >= since) {
         return false;
     }
+
     mem.failures.retain(|t| now.saturating_sub(*t) < DAY_MS);
     mem.failures.push(now);
     if mem.failures.len() > MAX_REMEMBERED_FAILURES {
         mem.failures.remove(0);
     }
+
     let times = 1_u32 << (mem.failures.len() - 1).min(16);
     let s = policy.quarantine_base_s.saturating_mul(times);
     let ms = ms_of(s.min(policy.quarantine_max_s));
@@ -83,12 +86,14 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
         let lately = |t| now.saturating_sub(t) < DAY_MS;
         node.at_target && node.phase == Phase::Active && node.joined_ms.is_some_and(lately)
     };
+
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
             let rollout = current_rollout_memory(out, pool);
             let since = rollout.map_or(now, |r| r.started_ms);
             let failed = rollout.map(|r| r.failed_machines.clone());
             let failed = failed.unwrap_or_default();
+
             // Consecutive failures on different machines point to a common cause, not to broken machines.
             if failed.len() < 2 {
                 for node in pool.nodes_in_phase(Phase::Discarded) {
@@ -96,6 +101,7 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
                 }
                 continue;
             }
+
             let is_its_fault = !pool.nodes.iter().any(succeeded);
             for id in failed.iter().filter(|_| is_its_fault) {
                 if let Some(m) = out.memory.machines.get_mut(id) {

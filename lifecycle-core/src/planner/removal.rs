@@ -64,11 +64,13 @@ impl RuleContext<'_, '_> {
         if !node.unhealthy && self.waits_for_storage(node, out) {
             return;
         }
+
         let index = &self.fleet.index;
         let ms = ms_of(effective_drain_deadline_s(index, self.pool.spec, node));
         let deadline_ms = index.now.saturating_add(ms);
         let action =
             actions::unguarded_node_action(self, node, |node| Verb::Drain { node, deadline_ms });
+
         // Show the caller's reason, unless the node is removed for a reason other than being outdated.
         let its_own = node
             .replacement_reason()
@@ -119,9 +121,11 @@ impl RuleContext<'_, '_> {
                 node,
             );
         }
+
         if self.waits_for_storage(node, out) {
             return;
         }
+
         if let Some(action) = self.next_removal_action(node) {
             let text = match &action.verb {
                 Verb::DetachEndpoint { .. } => "removing drained node {node} from the API endpoint",

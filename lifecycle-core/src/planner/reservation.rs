@@ -23,12 +23,14 @@ pub fn reserve_own_machines(
     let Some(spec) = find_spec(world, pool) else {
         return BTreeSet::new();
     };
+
     let is_excluded =
         |it: &Machine| active_exclusion_reason(&world.memory, it, world.now_ms).is_some();
     let machines = world.observed.machines.iter();
     let machines = machines.filter(|it| own.contains(&it.system_id) && !is_excluded(it));
     let machines: Vec<&Machine> = machines.collect();
     let mut staying: BTreeSet<String> = machines.iter().map(|it| it.system_id.clone()).collect();
+
     let size = to_usize(spec.size);
     let mut added = Vec::new();
     if machines.len() > size {
@@ -47,6 +49,7 @@ pub fn reserve_own_machines(
             return staying;
         }
     }
+
     let reservation = Some(format!("pool \"{pool}\""));
     let reserved: BTreeSet<&String> = staying.iter().chain(&added).collect();
     for machine in &mut world.observed.machines {
@@ -54,12 +57,14 @@ pub fn reserve_own_machines(
             machine.reservation.clone_from(&reservation);
         }
     }
+
     let clusters = world.desired.clusters.iter_mut();
     for spec in clusters.flat_map(|cluster| &mut cluster.workers) {
         if spec.id == pool {
             spec.reservation.clone_from(&reservation);
         }
     }
+
     staying
 }
 
@@ -108,11 +113,13 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
             draining.extend(node.system_id.clone());
         }
     }
+
     let synthetic = SyntheticSpecs::new(&at_rest);
     let fleet = Fleet::new(&at_rest, &synthetic, Planner::Engine);
     let Some(pool) = find_pool(&fleet, pool) else {
         return Vec::new();
     };
+
     let mut unfinished = filter_nodes(&pool.nodes, |node| node.phase.is_creating());
     unfinished.stable_sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
     let ids = |nodes: Vec<&NodeView<'_>>| -> Vec<String> {
@@ -121,10 +128,12 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
     };
     let victims = ids(pool.removal_candidates(|_| true)).into_iter();
     let (draining, idle): (Vec<_>, Vec<_>) = victims.partition(|id| draining.contains(id));
+
     let with_status = |matches: fn(MachineStatus) -> bool| {
         let machines = own.iter().filter(move |it| matches(it.status));
         machines.map(|it| it.system_id.clone())
     };
+
     let order = draining
         .into_iter()
         .chain(with_status(|it| it == MachineStatus::Ready))

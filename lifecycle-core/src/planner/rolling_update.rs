@@ -119,6 +119,7 @@ fn scale_down_old_sets(d: &MachineDeployment, new: &MachineSet, targets: &mut Ta
         (_, u) => u,
     };
     let least = d.size.saturating_sub(unavailable);
+
     let old = d.old.iter().map(|s| (s, s.wanted));
     let going = saturating_sum(
         old.chain([(new, new.wanted.min(targets.new))])
@@ -132,6 +133,7 @@ fn scale_down_old_sets(d: &MachineDeployment, new: &MachineSet, targets: &mut Ta
         available: saturating_sum(sets().map(|s| s.available)),
         least,
     };
+
     for broken_only in [true, false] {
         for (set, target) in d.old.iter().zip(&mut targets.old) {
             *target = scale_down_set(set, *target, broken_only, &mut leave);

@@ -29,6 +29,7 @@ pub(crate) fn explain_cannot_start(
     let forecasts = pools().map(|p| cached_supply_forecast(fleet, &out.memory, p));
     let returning = forecasts.clone().map(|coming| coming.returning).max();
     let first_ms = forecasts.filter_map(|coming| coming.first_ms).min();
+
     let (rule, mut facts, text) = match lack.short {
         ShortageReason::Address => {
             let subnet = cluster.subnet_for_pool(pool.spec);
@@ -52,18 +53,21 @@ pub(crate) fn explain_cannot_start(
             "not enough machines for pool \"{pool}\": need {need}, found {available}; requires {wants}",
         ),
     };
+
     facts.insert("returning", returning.unwrap_or(0).into());
     let mut text = text.to_owned();
     if !cluster.is_pcg {
         facts.insert("position", position.into());
         text.insert_str(0, "queued at position {position}: ");
     }
+
     if lack.short == ShortageReason::Machine {
         if returning > Some(0) {
             text += BEING_RELEASED_TEMPLATE;
         }
         text += &explain_near_misses(fleet, pool, &mut facts);
     }
+
     if let Some(keeper) =
         keeper.filter(|_| lack.short == ShortageReason::Machine && fitting >= need)
     {
@@ -71,6 +75,7 @@ pub(crate) fn explain_cannot_start(
         text +=
             "; matching machines are held for cluster \"{keeper}\", which was requested earlier";
     }
+
     out.add_condition(cluster.id, ConditionCode::CapacityShort, facts.clone());
     let about = (cluster.id, rule);
     explain_capacity_wait(first_ms, about, &text, facts, lack.short, out);
@@ -134,6 +139,7 @@ pub(crate) fn explain_shortage(
 ) {
     let (fleet, pool) = (at.fleet, at.pool);
     out.waiting.insert(pool.number);
+
     if short == ShortageReason::Slot {
         let facts = facts! {"limit": fleet.index.policy.max_concurrent_deploys};
         let text = "waiting for a deployment to finish: at most {limit:machine|machines} can be deployed at a time";
@@ -144,6 +150,7 @@ pub(crate) fn explain_shortage(
             UnblockKind::Machine,
         );
     }
+
     if let ShortageReason::Place(due) = short {
         out.schedule_wakeup(due);
         let text = "waiting for a machine to become free in a zone that has fewer nodes";
@@ -153,6 +160,7 @@ pub(crate) fn explain_shortage(
         let until = (UnblockKind::Machine, facts! {"eta_ms": due});
         return out.explain_waiting(about, text, facts! {}, until);
     }
+
     let coming = cached_supply_forecast(fleet, &out.memory, pool);
     let replaces_cp = at.rule == Rule::ReplaceOutdatedControlPlaneNodes;
     let rule = match short {
@@ -160,6 +168,7 @@ pub(crate) fn explain_shortage(
         _ if replaces_cp && pool.is_cp && pool.size == 1 => Rule::Refusal(Code::NoSpareSingleNode),
         _ => at.rule,
     };
+
     let expands = (replaces_cp || at.rule == Rule::CreateWorkerBeforeRemoving)
         && pool.spec.on_no_spare != OnNoSpare::FallbackContract;
     let mut facts = if short == ShortageReason::Address {
@@ -179,8 +188,10 @@ pub(crate) fn explain_shortage(
         }
         _ => "waiting for {need:machine|machines}: no matching machine is free",
     };
+
     facts.insert("returning", coming.returning.into());
     at.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
+
     let mut text = text.to_owned();
     if short == ShortageReason::Machine {
         if coming.returning > 0 {
@@ -201,6 +212,7 @@ pub(crate) fn explain_shortage(
             text += &explain_near_misses(fleet, pool, &mut facts);
         }
     }
+
     facts.extend(facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated});
     let about = at.with_rule(rule).pool_subject_and_rule();
     explain_capacity_wait(coming.first_ms, about, &text, facts, short, out);

@@ -35,9 +35,11 @@ pub(crate) fn fleet_status(
     let mut conditions = core::mem::take(&mut out.conditions);
     let out = &*out;
     let summary = summarize_explanations(fleet, out);
+
     let is_queued = |c: &Cluster<'_>| states.state_of(c) == State::Pending && !c.is_palette;
     let queue = (1..).zip(fleet.clusters_in_request_order(is_queued));
     let places: BTreeMap<&str, u32> = queue.map(|(place, c)| (c.id, place)).collect();
+
     for cluster in &fleet.clusters {
         let conditions = conditions.remove(cluster.id).unwrap_or_default();
         let mut one = cluster_status(fleet, states, cluster, conditions, &summary, out);
@@ -49,6 +51,7 @@ pub(crate) fn fleet_status(
         };
         all.insert(cluster.id.to_owned(), one);
     }
+
     status
 }
 
@@ -78,12 +81,14 @@ fn summarize_explanations<'o>(
             continue;
         };
         near = cluster_at;
+
         match e.verdict {
             Verdict::Did => drop(summary.acts.insert(cluster_at)),
             Verdict::Blocked => drop(summary.stopped.insert(cluster_at)),
             Verdict::Waiting if node.is_some() => continue,
             _ => {}
         }
+
         let Some(pool) = pool.and_then(|id| fleet.clusters[cluster_at].pool(id)) else {
             continue;
         };
@@ -94,6 +99,7 @@ fn summarize_explanations<'o>(
             summary.first.entry(pool.number).or_insert(e);
         }
     }
+
     summary
 }
 
@@ -111,9 +117,11 @@ fn cluster_status(
             conditions.push(Condition { code, args });
         }
     };
+
     if cluster.spec.paused {
         add(ConditionCode::Paused, facts! {});
     }
+
     let rollouts = || {
         cluster
             .pools
@@ -125,6 +133,7 @@ fn cluster_status(
         let why = facts! {"why": suspension::suspension_reason(fleet, r)};
         add(ConditionCode::Frozen, why);
     }
+
     let unwell = cluster
         .nodes()
         .any(|node| node.phase.is_joined_and_unhealthy());
@@ -134,10 +143,12 @@ fn cluster_status(
     if sick_gateway || (unwell && matches!(state, State::Running | State::Updating)) {
         add(ConditionCode::Degraded, facts! {});
     }
+
     if conditions.len() > 1 {
         conditions.sort_by_cached_key(|k| (k.code, canonical_json(&k.args).unwrap_or_default()));
         conditions.dedup();
     }
+
     let look = StatusContext {
         fleet,
         cluster,
@@ -148,6 +159,7 @@ fn cluster_status(
     };
     let status = |p: &Pool<'_>| (p.spec.id.clone(), look.pool_status(p));
     let pools: BTreeMap<String, PoolStatus> = cluster.pools.iter().map(status).collect();
+
     let progress = if state.is_terminating() {
         let waits = summary.stopped.contains(&cluster.number)
             || has_any_condition(&conditions, &NO_ETA_CONDITIONS)
@@ -157,6 +169,7 @@ fn cluster_status(
     } else {
         sum_pool_progress(fleet, &pools)
     };
+
     let joined = cluster.nodes().filter_map(|node| node.joined_ms).max();
     // The `NoProgress` timer stops while a rollout waits, so only the rollout's start time is meaningful.
     let rolled = rollouts().map(|r| r.started_ms).max();
@@ -165,6 +178,7 @@ fn cluster_status(
     } else {
         joined.max(rolled)
     };
+
     Status {
         state,
         last_progress_ms,
@@ -251,6 +265,7 @@ impl StatusContext<'_, '_> {
         let eta_ms = pool
             .estimate_completion_ms(&self.fleet.index)
             .filter(|_| is_open);
+
         PoolStatus {
             size: pool.size,
             live: pool.live,
@@ -270,6 +285,7 @@ impl StatusContext<'_, '_> {
         if self.state.is_terminating() {
             return Rollout::Idle;
         }
+
         let suspended =
             suspension::current_rollout_memory(self.out, pool).filter(|r| r.frozen_ms.is_some());
         if let Some(r) = suspended {
@@ -278,11 +294,13 @@ impl StatusContext<'_, '_> {
         if self.cluster.awaits_approval(pool) {
             return Rollout::AwaitingApproval;
         }
+
         use State::{Installing, Provisioning, Resizing, Updating};
         let moves = matches!(self.state, Updating | Provisioning | Resizing | Installing);
         let locked_old = |node: &NodeView<'_>| {
             node.left_alone.is_some() && !node.up_to_date && node.phase.is_live()
         };
+
         match pool.outdated {
             0 if pool.nodes.iter().any(locked_old) => Rollout::CompleteExceptLocked,
             0 if !pool.has_pending_change() && self.cluster.record.update_started_ms.is_some() => {

@@ -59,6 +59,7 @@ pub(super) fn remember_rollout(
             last_progress_ms: now,
             ..RolloutMemory::default()
         });
+
     let (mut last_joined, mut last_success, mut gone) = (None, None, false);
     for node in &pool.nodes {
         gone |= node.phase == Phase::Gone;
@@ -69,6 +70,7 @@ pub(super) fn remember_rollout(
             }
         }
     }
+
     let is_overcome = |t| {
         let is_later = |since: Option<Millis>| since.is_some_and(|since| t > since);
         is_later(r.failed_ms) || is_later(r.frozen_ms)
@@ -76,6 +78,7 @@ pub(super) fn remember_rollout(
     if last_success.is_some_and(is_overcome) {
         clear_failures(&mut r);
     }
+
     let resumed = cluster.spec.resumed_ms.max(pool.spec.resumed_ms);
     // Count failures after successes, because these failures are more recent.
     for node in pool.nodes_in_phase(Phase::Discarded) {
@@ -93,20 +96,24 @@ pub(super) fn remember_rollout(
             r.failed_machines.dedup();
         }
     }
+
     r.last_progress_ms = last_joined.map_or(r.last_progress_ms, |t| t.max(r.last_progress_ms));
     if gone {
         r.last_progress_ms = now;
     }
+
     if r.frozen_ms.is_some() && resumed > r.frozen_ms {
         clear_failures(&mut r);
         r.last_progress_ms = now;
     }
+
     if r.failures >= fleet.index.policy.failure_limit
         && r.frozen_ms.is_none()
         && cluster.provisioned_ms.is_some()
     {
         r.frozen_ms = Some(now);
     }
+
     let finished =
         pool.outdated == 0 && pool.live == pool.size && pool.creating == 0 && r.failures == 0;
     (!finished).then_some(r)
@@ -130,6 +137,7 @@ pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraf
                 || cluster.provisioned_ms.is_none()
                 || cluster.spec.paused
                 || (pool.creating == 0 && pool.draining == 0);
+
             // A decision that drains a node (I-A4), or records that one has joined, must not also suspend its pool. The
             // next decision checks again.
             let makes_progress = || {
@@ -145,6 +153,7 @@ pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraf
                     ) && a.targets_pool(cluster.id, &pool.spec.id)
                 })
             };
+
             let Some(r) = out.pools[pool.number].rollout.as_mut() else {
                 continue;
             };

@@ -22,6 +22,7 @@ impl RuleContext<'_, '_> {
             .and_then(|m| Some((m, m.unmet_constraints(pool.spec).next()?)));
         let unusable_reason = node.machine.and_then(|m| m.unusable_reason(pool.spec));
         let lack = lack.filter(|_| unusable_reason.is_none());
+
         let why = match lack.map(|(m, lack)| lack.actual_and_required(m, pool.spec)) {
             Some((has, _, needs, _)) => format!("has {has}, but the pool now requires {needs}"),
             None if unusable_reason.is_some() => "cannot be redeployed".to_owned(),
@@ -29,6 +30,7 @@ impl RuleContext<'_, '_> {
             None if quarantine.is_some() => "is quarantined after a failure".to_owned(),
             None => "cannot be reused".to_owned(),
         };
+
         let mut facts = facts! {
             "node": node.id, "machine": node.system_id().unwrap_or(""), "why": why,
             "code": Code::ContractWouldLoseCapacity.as_str(), "need": 1, "available": 0, "returning": coming.returning,
@@ -36,8 +38,10 @@ impl RuleContext<'_, '_> {
         if let Some(reason) = unusable_reason {
             facts.insert("unusable_reason", reason.into());
         }
+
         self.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
         out.waiting.insert(pool.number);
+
         let text = "replacing {node} would shrink the pool: no matching machine is free, and {machine} {why}";
         let about = self.node_subject_and_rule(node.id);
         if let Some(at) = [coming.first_ms, quarantine].into_iter().flatten().min() {
@@ -71,6 +75,7 @@ impl RuleContext<'_, '_> {
         };
         let absent = self.pool.nodes.iter().find(absent);
         let available = self.pool.avail;
+
         let Some((y, left_alone)) = absent.and_then(|y| Some((y, y.left_alone?))) else {
             if is_maintenance_requested {
                 let facts = facts! {"node": node.id, "available": available, "floor": floor};
@@ -80,6 +85,7 @@ impl RuleContext<'_, '_> {
             }
             return;
         };
+
         let facts = facts! {
             "node": node.id, "cordoned": y.id, "why": left_alone.why, "available": available, "floor": floor,
         };
@@ -90,6 +96,7 @@ impl RuleContext<'_, '_> {
         } else {
             "cannot replace outdated node {node} while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
         };
+
         out.waiting.insert(self.pool.number);
         out.explain_needs_operator(
             self.node_subject_and_rule(node.id),
@@ -127,6 +134,7 @@ impl RuleContext<'_, '_> {
             )
         });
         let due = due.min_by_key(|(t, m)| (*t, &m.system_id));
+
         let mut facts = facts! {"held": pool.held, "ceiling": pool.machine_limit()};
         if let Some((eta, machine)) = due {
             facts.insert("machine", machine.system_id.as_str().into());
@@ -137,6 +145,7 @@ impl RuleContext<'_, '_> {
                 pool.spec.erase,
             ));
         }
+
         out.waiting.insert(pool.number);
         let text = "waiting for a machine to be released: the pool already uses its maximum of {held:machine|machines}";
         let until = (UnblockKind::Machine, facts.clone());

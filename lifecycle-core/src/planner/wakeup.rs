@@ -61,6 +61,7 @@ fn schedule_node_wakeup(
         }
         _ => return,
     };
+
     for at in ends.into_iter().flatten().filter(|at| index.now < *at) {
         out.schedule_wakeup(at);
     }
@@ -85,17 +86,20 @@ pub(crate) fn report_overdue_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<
             Verb::PowerOn { .. } | Verb::PowerCycle { .. } => t.power,
             _ => t.allocate,
         };
+
         let due = p.issued_ms.saturating_add(ms_of(step.deadline_s));
         if fleet.index.now < due {
             out.schedule_wakeup(due);
             continue;
         }
+
         out.schedule_poll();
         let (action, id) = (&p.action, p.action.id.as_str());
         let cluster = action.cluster().unwrap_or("");
         if !cluster.is_empty() {
             out.add_condition(cluster, ConditionCode::PendingStuck, facts! {"id": id});
         }
+
         let (pool, node) = (action.pool().unwrap_or(""), action.node().unwrap_or(""));
         let (code, args) = ("PendingStuck", facts! {"id": id, "issued_ms": p.issued_ms});
         out.add_action(actions::notify(cluster, pool, node, code, args));

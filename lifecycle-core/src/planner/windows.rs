@@ -58,6 +58,7 @@ impl RuleContext<'_, '_> {
         else {
             return;
         };
+
         let mut facts = facts! {"pool": self.pool.spec.id.as_str()};
         if let Some(at_ms) = next_ms {
             facts.insert("at_ms", at_ms.into());
@@ -76,6 +77,7 @@ impl RuleContext<'_, '_> {
                 "add a maintenance window",
             );
         }
+
         self.add_cluster_condition(ConditionCode::OutsideWindow, &facts, out);
     }
 }

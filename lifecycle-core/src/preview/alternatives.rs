@@ -30,16 +30,19 @@ pub(super) fn simulate_alternatives(
             min_available: plan.min_available,
         }
     };
+
     let mut out = Vec::new();
     let (mut other, mut asked) = (w.clone(), request.cloned());
     if flip_strategies(&mut other.desired, asked.as_mut()) {
         out.push(judged(Change::OtherStrategy, &other, asked.as_ref()));
     }
+
     if let Some(spare) = build_spare_machine(w, request, plan) {
         let mut more = w.clone();
         more.observed.machines.push(spare);
         out.push(judged(Change::OneMoreSpare, &more, request));
     }
+
     out
 }
 
@@ -55,6 +58,7 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
             .iter_mut()
             .fold(cp, |any, p| flip_pool_strategy(p, false) || any)
     };
+
     match request {
         Some(Request::Create { cluster, .. } | Request::Update { cluster }) => {
             flip_cluster(cluster)

@@ -36,6 +36,7 @@ fn infer_node_details(w: &mut World, c: &ClusterSpec) {
         let Some(pool) = c.pool(&n.pool) else {
             continue;
         };
+
         if n.ready.is_true() && n.joined_ms.is_none() {
             n.joined_ms = Some(n.ready_since_ms.unwrap_or(n.created_ms));
         }
@@ -49,6 +50,7 @@ fn infer_node_details(w: &mut World, c: &ClusterSpec) {
             n.revision = Some(revision.to_owned());
         }
         n.k8s_version = n.k8s_version.or(pool.k8s_version);
+
         let owner = Some(Owner {
             cluster: c.id.clone(),
             pool: Some(n.pool.clone()),
@@ -78,6 +80,7 @@ fn infer_node_details(w: &mut World, c: &ClusterSpec) {
             });
         }
     }
+
     w.observed.machines.extend(made);
 }
 
@@ -86,6 +89,7 @@ fn infer_etcd_members(w: &mut World, c: &ClusterSpec) {
     if w.observed.etcd.contains_key(&c.id) {
         return;
     }
+
     let is_member = |n: &&Node| n.cluster == c.id && n.pool == cp.id && n.joined_ms.is_some();
     let nodes = w.observed.nodes.iter().filter(is_member);
     let members = nodes.map(|n| EtcdMember {
@@ -97,9 +101,11 @@ fn infer_etcd_members(w: &mut World, c: &ClusterSpec) {
     });
     let mut members: Vec<EtcdMember> = members.collect();
     members.stable_sort_by(|a, b| a.member_id.cmp(&b.member_id));
+
     if let Some(leader) = members.iter_mut().rev().find(|m| m.healthy.is_true()) {
         leader.leader = true;
     }
+
     if !members.is_empty() {
         let view = EtcdView {
             as_of_ms: w.now_ms,

@@ -200,6 +200,7 @@ impl PreviewStatistics {
                 *peak = (*peak).max(p.held);
                 held = held.saturating_add(p.held);
                 available = available.saturating_add(p.available);
+
                 if let Some(fewest) = self.fewest_available.get_mut(&key) {
                     *fewest = p.available.min(*fewest);
                 } else {
@@ -214,6 +215,7 @@ impl PreviewStatistics {
                     served.record_sample(now, serving, p);
                 }
             }
+
             let view = w.observed.etcd.get(id).filter(|_| serving);
             let seen = view.map(|view| {
                 let voters = view.members.iter().filter(|m| !m.learner);
@@ -224,15 +226,18 @@ impl PreviewStatistics {
             });
             self.record_etcd_tolerance(now, id, seen);
         }
+
         self.total_peak_machines = self.total_peak_machines.max(held);
         self.total_min_available = Some(
             self.total_min_available
                 .map_or(available, |it| it.min(available)),
         );
+
         for s in &w.observed.subnets {
             let most = self.free_ips.get(&s.id).copied().unwrap_or(s.free_ips);
             self.record_extra_addresses(&s.id, most.saturating_sub(s.free_ips));
         }
+
         if self.planner == Planner::ClusterApi {
             let pools = self.drained_pools_without_warning(d);
             if !pools.is_empty() {
@@ -320,6 +325,7 @@ impl PreviewStatistics {
             if after.len() >= had.min(to_usize(pool.size)) {
                 return None;
             }
+
             let without = before.keys().filter(|zone| !after.contains_key(*zone));
             let without: Vec<String> = without.cloned().collect();
             let zones = count_with_noun(after.len(), "zone", "zones");
@@ -331,6 +337,7 @@ impl PreviewStatistics {
             let finding = Finding::new(Code::ZoneSpread, key, text);
             Some(finding.hint(hint).arg("zones", without))
         };
+
         let clusters = w.desired.clusters.iter();
         let pools = clusters.flat_map(|c| c.pools().map(move |p| (&c.id, p)));
         pools.filter_map(lost).collect()
@@ -358,6 +365,7 @@ impl PreviewStatistics {
     pub(crate) fn write_into_plan(self, plan: &mut Plan, w: &World, halted: bool) {
         plan.risks.extend(self.lost_zone_warnings(w));
         plan.notes.extend(self.spare_machine_notes(w));
+
         plan.total_peak_machines = self.total_peak_machines;
         plan.total_min_available = self.total_min_available.unwrap_or(0);
         let pools = self.peak_machines.iter().filter_map(|(key, peak)| {
@@ -377,6 +385,7 @@ impl PreviewStatistics {
         plan.min_etcd_tolerance = self.min_tolerance;
         plan.machines_reused = self.reused;
         plan.fallbacks_used = self.fallbacks;
+
         let lost = "restore etcd quorum, which the Kubernetes API needs";
         let tolerance_hint =
             "schedule the change for a time when a control-plane outage is acceptable";
@@ -400,6 +409,7 @@ impl PreviewStatistics {
                     }));
             }
         }
+
         for (key, served) in &self.pools {
             let below_floor = match served.has_parallel_zones {
                 true => {
@@ -431,6 +441,7 @@ false => format!("pool \"{pool}\" has only {least} of {of} available {lasted}") 
                     }));
             }
         }
+
         for ((pool, rule), message) in self.would_wait {
             let hint = "resolve this before you apply the change";
             plan.risks

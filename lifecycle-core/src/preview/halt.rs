@@ -14,10 +14,12 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
         let all = decision.explain.iter().filter(of_subject);
         all.filter(|e| e.verdict == verdict).collect()
     };
+
     let mut why = said(Verdict::Blocked);
     if why.is_empty() {
         why = said(Verdict::Waiting);
     }
+
     // Clusters first, then pools, then nodes, because pools and nodes repeat the explanation of their parent.
     why.stable_sort_by_key(|e| e.subject.matches('/').count());
     let mut told: Vec<&Explain> = Vec::new();
@@ -33,10 +35,12 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
             told.push(e);
         }
     }
+
     if told.is_empty() {
         let message = "the preview stopped making progress before it reached the desired state";
         return vec![Finding::new(Code::Stuck, subject.unwrap_or(""), message).hint(DEFAULT_HINT)];
     }
+
     told.into_iter()
         .map(|e| explanation_to_blocker(decision, e))
         .collect()
@@ -67,10 +71,12 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
     if let Some(name) = args["pool"].as_str() {
         pools.retain(|pool| pool.id == name);
     }
+
     let (kind, name) = match pools[..] {
         [pool] => ("pool", pool.id.as_str()),
         _ => ("cluster", cluster),
     };
+
     // A pool that has started to grow reports only its next machines in `need`.
     match (
         count("size").zip(count("live")),
@@ -85,6 +91,7 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
         (None, Some((need, found))) => blocker.message = shortage_message(kind, name, need, found),
         (_, None) => {}
     }
+
     if let [pool] = pools[..] {
         blocker.args.extend(pool.requirement_args());
         blocker.args.insert(
@@ -172,11 +179,13 @@ fn blocker_hint(code: Code, e: &Explain) -> String {
     if !known.is_empty() {
         return known.to_owned();
     }
+
     let operator = |kind| kind == UnblockKind::Operator;
     let mut todo = e.unblocks_when.iter().filter(|u| operator(u.kind));
     if let Some(todo) = todo.find_map(|u| u.args.get("do")?.as_str()) {
         return todo.to_owned();
     }
+
     let kind = e.unblocks_when.first().map(|u| u.kind);
     match kind {
         Some(UnblockKind::Etcd) => "check the health of the etcd members",

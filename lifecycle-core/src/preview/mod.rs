@@ -109,6 +109,7 @@ pub fn preview_cancellable(
 ) -> Plan {
     let mut scope = PreviewInputs::new(w, request, options);
     scope.ignore_windows_if_blocked(is_cancelled);
+
     let mut plan = if scope.refused.is_empty() {
         let mut plan = scope.run_simulation(Pace::P50, true, is_cancelled);
         plan.duration_p90_s = scope
@@ -125,10 +126,12 @@ pub fn preview_cancellable(
             ..Plan::default()
         }
     };
+
     plan.risks.splice(0..0, scope.warned.iter().cloned());
     if options.alternatives && !is_cancelled() && scope.are_alternatives_useful(request, &plan) {
         plan.alternatives = simulate_alternatives(w, request, options, &plan, is_cancelled);
     }
+
     let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
     let subjects = explanations.map(|explanation| &mut explanation.subject);
     let paths = plan.blockers.iter_mut().map(|blocker| &mut blocker.path);
@@ -136,6 +139,7 @@ pub fn preview_cancellable(
     for subject in subjects.chain(paths.filter(|path| !path.starts_with('/'))) {
         w.names().rename_subject(subject);
     }
+
     plan
 }
 
@@ -201,6 +205,7 @@ impl PreviewInputs {
         let mut world = w.clone();
         let before = world.desired.clusters.clone();
         let (mut refused, mut warned) = (Vec::new(), Vec::new());
+
         let judged = request.map(|r| (r, admit(r, w)));
         let subject = request.map(|r| r.subject().to_owned());
         let subject = subject.filter(|id| !id.is_empty());
@@ -208,6 +213,7 @@ impl PreviewInputs {
             Some(Request::Create { cluster, .. } | Request::Update { cluster }) => Some(&**cluster),
             _ => None,
         };
+
         let clusters = world.desired.clusters.iter();
         let clusters = clusters.map(|c| (&c.id, c.managed_by));
         let gateways = world.desired.pcgs.iter().map(|p| (&p.id, p.managed_by));
@@ -218,6 +224,7 @@ impl PreviewInputs {
             (Some(id), None) => all.any(|(known, of)| known == id && follows(of)),
             (None, _) => clusters.len() > 0 && clusters.clone().all(|(_, of)| follows(of)),
         };
+
         let rolls = match request {
             None => world.desired.pcgs.is_empty(),
             Some(
@@ -231,6 +238,7 @@ impl PreviewInputs {
             Planner::Engine
         });
         let by_controllers = planner == Planner::ClusterApi && rolls;
+
         match judged {
             Some((_, Ok(admission))) => {
                 world.desired = admission.desired;
@@ -244,6 +252,7 @@ impl PreviewInputs {
             }
             None => {}
         }
+
         if !by_controllers {
             completion::infer_unreported_state(&mut world, &before);
         }
@@ -256,6 +265,7 @@ impl PreviewInputs {
                 request::mark_engine_managed(&mut world.desired, id);
             }
         }
+
         Self {
             world,
             planner,
@@ -313,6 +323,7 @@ impl PreviewInputs {
                 rollout::Rollout::new(&self.world, &self.before, self.subject.as_deref(), pace);
             return rollout.run(self.max_steps, is_cancelled);
         }
+
         let mut sim = Simulation::new(self.world.clone(), pace).with_sorted_nodes();
         let start = sim.world.now_ms;
         let mut figures = PreviewStatistics::new(&sim.world, self.planner);
@@ -320,6 +331,7 @@ impl PreviewInputs {
             planner: self.planner,
             ..Plan::default()
         };
+
         let mut last_move = start;
         let mut halted = false;
         let (mut looks, mut steps) = (0, 0);
@@ -335,6 +347,7 @@ impl PreviewInputs {
             let before =
                 core::mem::replace(&mut sim.world.memory, core::mem::take(&mut decision.memory));
             let done = self.is_done(&decision);
+
             if !decision.actions.is_empty() {
                 steps += 1;
                 if steps > to_usize(self.max_steps) {
@@ -347,6 +360,7 @@ impl PreviewInputs {
                 (last_move, looks) = (sim.world.now_ms, 0);
                 figures.record_actions_taken(&decision);
                 working_set.prepare_next_decision(&mut sim.world, &decision.actions);
+
                 if !detailed {
                     continue;
                 }
@@ -359,12 +373,14 @@ impl PreviewInputs {
                 });
                 continue;
             }
+
             if done {
                 plan.feasible = true;
                 plan.risks
                     .extend(self.unapproved_change_warnings(&decision));
                 break;
             }
+
             let effect = sim.next_effect_ms();
             if effect.is_some() || decision.awaited_window_ms().is_some() {
                 (last_move, looks) = (sim.world.now_ms, 0);
@@ -384,6 +400,7 @@ impl PreviewInputs {
             };
             sim.advance(next);
         }
+
         let end = if plan.feasible {
             sim.world.now_ms
         } else {

@@ -53,12 +53,14 @@ pub(super) fn idle_pools(
     {
         return Vec::new();
     }
+
     let returning = cluster
         .machines
         .iter()
         .filter(|it| it.status.is_returning());
     let releasing =
         BTreeSet::from_iter(returning.filter_map(|it| it.owner.as_ref()?.pool.as_ref()));
+
     let idle = cluster.workers().iter().filter(|pool| {
         let rollout = fleet
             .index
@@ -73,6 +75,7 @@ pub(super) fn idle_pools(
             && !releasing.contains(&pool.spec.id)
             && has_only_idle_nodes(pool)
     });
+
     let idle = idle.filter_map(|pool| {
         Some(IdlePool {
             name: pool.spec.id.clone(),
@@ -129,6 +132,7 @@ impl ParkedPools {
         if self.pools.is_empty() {
             self.order.clone_from(&cluster.update_order);
         }
+
         for IdlePool { name, class } in idle {
             let Some(index) = cluster.workers.iter().position(|it| it.id == name) else {
                 continue;
@@ -144,6 +148,7 @@ impl ParkedPools {
             self.nodes += spec.size;
             self.pools.insert(name, (spec, memory));
         }
+
         cluster
             .update_order
             .retain(|it| !self.pools.contains_key(it));
@@ -158,6 +163,7 @@ impl ParkedPools {
         else {
             return;
         };
+
         for name in names {
             let Some((spec, memory)) = self.pools.remove(name) else {
                 continue;
@@ -171,6 +177,7 @@ impl ParkedPools {
                 .extend(memory.map(|it| (cluster_pool_key(&cluster.id, name), it)));
             cluster.workers.push(spec);
         }
+
         cluster.update_order = self
             .order
             .iter()
@@ -208,6 +215,7 @@ impl ParkedPools {
         {
             return self.pool_names();
         }
+
         let last_turn = turns
             .get(to_usize(max_turns.max(1)) - 1)
             .map(|name| self.update_order_key(name));
@@ -221,6 +229,7 @@ impl ParkedPools {
                 its_class == *class && other < *rank && !turns.contains(&other.1)
             })
         });
+
         // Double the number of unparked pools each time, which limits how often a decision is recomputed.
         missed
             .take(self.returned.len().max(1))

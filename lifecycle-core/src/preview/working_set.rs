@@ -50,6 +50,7 @@ impl GroupIndex {
             kinds: pools.map(|it| (it.key.clone(), it.kind)).collect(),
             ..Self::default()
         };
+
         let mut numbers = BTreeMap::new();
         for machine in &world.observed.machines {
             let kinds = || fleet.kinds.iter().enumerate();
@@ -71,6 +72,7 @@ impl GroupIndex {
             });
             groups.of_machine.insert(machine.system_id.clone(), *number);
         }
+
         groups
     }
 }
@@ -195,6 +197,7 @@ impl WorkingSet {
         if !self.is_enabled {
             return;
         }
+
         self.changed = actions
             .iter()
             .filter_map(Action::node)
@@ -207,6 +210,7 @@ impl WorkingSet {
                 *allocations += u32::from(matches!(action.verb, Verb::Allocate { .. }));
             }
         }
+
         if self
             .used
             .is_none_or(|(drains, allocations)| drains.max(allocations) > ACTIONS_BETWEEN_REFILLS)
@@ -251,6 +255,7 @@ impl WorkingSet {
             idle_pools: Vec::new(),
             free_window: free_machines_to_keep(&fleet),
         };
+
         let mut idle = BTreeMap::new();
         // Inconsistent input, such as a duplicate ID, must reach the rules as it is.
         if fleet.diagnostics.iter().any(|it| {
@@ -261,6 +266,7 @@ impl WorkingSet {
         }) {
             return survey;
         }
+
         for cluster in &fleet.clusters {
             for pool in cluster.workers() {
                 if cluster.spec.pool(&pool.spec.id).is_none() {
@@ -279,11 +285,13 @@ impl WorkingSet {
                 }));
             }
         }
+
         survey.idle_pools = idle_pools(&fleet, &self.groups.kinds, |pool| {
             pool.nodes
                 .iter()
                 .all(|it| it.system_id().is_some_and(|id| idle.contains_key(id)))
         });
+
         let referenced = BTreeSet::from_iter(
             world
                 .observed
@@ -309,6 +317,7 @@ impl WorkingSet {
         let nodes = observed.nodes.extract_if(.., is_idle);
         let mut nodes =
             BTreeMap::from_iter(nodes.filter_map(|it| Some((it.system_id.clone()?, Box::new(it)))));
+
         for machine in core::mem::take(&mut observed.machines) {
             let id = &machine.system_id;
             if let Some(((group, ..), node)) = idle.remove(id).zip(nodes.remove(id)) {
@@ -331,6 +340,7 @@ impl WorkingSet {
                 observed.machines.push(machine);
             }
         }
+
         survey
     }
 
@@ -346,6 +356,7 @@ impl WorkingSet {
             .pools()
             .map(|(cluster, pool)| cluster_pool_key(cluster, &pool.id));
         let pools = BTreeSet::from_iter(pools.chain(survey.removed_pools.iter().cloned()));
+
         let observed = &mut world.observed;
         self.omitted.clear();
         for key in &pools {
@@ -363,6 +374,7 @@ impl WorkingSet {
                     observed.nodes.push(entry.0);
                     observed.machines.push(entry.1);
                 }
+
                 let last = observed.nodes.last().filter(|_| !group.by_age.is_empty());
                 group.representative = last.map(|it| it.id.clone());
                 self.omitted.extend(
@@ -370,6 +382,7 @@ impl WorkingSet {
                 );
             }
         }
+
         let kinds = BTreeSet::from_iter(
             pools
                 .iter()
@@ -384,6 +397,7 @@ impl WorkingSet {
             }
             !machines.is_empty()
         });
+
         observed.sort();
     }
 }
@@ -426,6 +440,7 @@ fn group_if_idle(
         && cluster.etcd.member_of(view.id).is_none()
         && fleet.index.node_memory(cluster.id, view.id).is_none()
         && has_no_history(fleet, machine);
+
     let group = *groups.of_machine.get(&machine.system_id)?;
     is_idle.then(|| NodeGroup {
         revision: node.revision.clone(),
@@ -445,6 +460,7 @@ fn free_machines_to_keep(fleet: &Fleet<'_>) -> usize {
         it.provisioned_ms.is_none()
             && !(is_alone && it.has_started_provisioning() && it.control_plane_pool().is_none())
     };
+
     let mut missing = pools()
         .map(|pool| {
             pool.size
@@ -455,10 +471,12 @@ fn free_machines_to_keep(fleet: &Fleet<'_>) -> usize {
     if !fleet.clusters.iter().any(reserves) {
         missing = missing.min(fleet.index.policy.max_concurrent_deploys);
     }
+
     let surge = pools()
         .map(Pool::max_parallel_replacements)
         .fold(0, u32::saturating_add)
         .min(fleet.index.policy.max_concurrent_deploys);
+
     // A node that is removed first needs a free machine, unless its own can be deployed again.
     let needs_other_machines = |pool: &&Pool<'_>| {
         let mut outdated = pool.nodes.iter().filter(|it| it.outdated);
@@ -471,6 +489,7 @@ fn free_machines_to_keep(fleet: &Fleet<'_>) -> usize {
     let replacements = pools()
         .filter(needs_other_machines)
         .map(Pool::max_parallel_replacements);
+
     to_usize(
         replacements
             .chain([missing, surge, ACTIONS_BETWEEN_REFILLS])

@@ -70,6 +70,7 @@ impl AttemptRunner<'_, '_> {
                 Halt(phase, reason) => return self.halt_until_resumed(phase, reason),
             }
         }
+
         let Attempt { step, trigger, .. } = self.attempt;
         // Once the machine is leaving, the progress of the rollout rules decides how long a one-shot run lasts.
         let has_work_left = match self.pool.are_nodes_unknown {
@@ -82,6 +83,7 @@ impl AttemptRunner<'_, '_> {
         };
         self.decision.is_pending =
             has_work_left || self.decision.action.is_some() || self.machine.has_running_action();
+
         if !matches!(self.attempt.phase, Phase::Finishing(_)) {
             let due_ms = Some(now_ms);
             self.decision.next = Some(NextStep {
@@ -90,6 +92,7 @@ impl AttemptRunner<'_, '_> {
                 due_ms,
             });
         }
+
         self.decision.incident.attempt = Some(self.attempt);
     }
 
@@ -129,6 +132,7 @@ impl AttemptRunner<'_, '_> {
         if attempt.phase == Phase::Leaving {
             return true;
         }
+
         if attempt.holder != pool.controller {
             (attempt.holder, attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
             attempt.is_reclaimed = false;
@@ -144,6 +148,7 @@ impl AttemptRunner<'_, '_> {
             // happen twice in a row, because a controller with slow polls would never act otherwise.
             (attempt.claimed_ms, attempt.is_reclaimed) = (pool.now_ms, true);
         }
+
         attempt.renewed_ms = pool.now_ms;
         let is_settled = !is_within_duration(attempt.claimed_ms, CLAIM_SETTLE_MS, pool.observed_ms)
             && attempt.claimed_ms != pool.now_ms;
@@ -310,6 +315,7 @@ impl AttemptRunner<'_, '_> {
                 Some(next_check_ms.min(since_ms.saturating_add(FENCE_TIMEOUT_MS)));
             return Stay(None);
         }
+
         // A controller that takes over the step gets the full timeout again.
         let since_ms = self.attempt.phase_ms.max(self.attempt.claimed_ms);
         let failure = match self.action_outcome(Action::Fence) {
@@ -338,6 +344,7 @@ impl AttemptRunner<'_, '_> {
             _ if machine.is_confirmed_off => "Kubernetes has not accepted the taint".into(),
             _ => fence::REASON_POWER_OFF_UNCONFIRMED.into(),
         };
+
         self.decision.incident.fence.failure = Some(failure);
         self.continue_after_fence()
     }
@@ -396,10 +403,12 @@ impl AttemptRunner<'_, '_> {
             self.decision.incident.shutdown = None;
             return self.fail_step("the machine did not pass its hardware tests");
         }
+
         // The test system must power off first, so that it is not mistaken for the installed system.
         let ended_ms = machine.tests_ended_ms.unwrap_or(self.attempt.phase_ms);
         let is_test_system_on = machine.power != Power::Off
             && is_within_duration(ended_ms, TEST_SYSTEM_OFF_TIMEOUT_MS, now_ms);
+
         match machine.tests {
             Tests::Running => Stay(None),
             _ if is_test_system_on => Stay(None),
@@ -453,6 +462,7 @@ impl AttemptRunner<'_, '_> {
     fn wait_until_ready(&mut self) -> Transition {
         let machine = self.machine;
         self.end_shutdown_if_on();
+
         let has_booted = match machine.has_readiness_check {
             // A node can still show its earlier readiness after a quick restart.
             true => self.attempt.boot_id.is_none() || self.has_rebooted(),
@@ -461,6 +471,7 @@ impl AttemptRunner<'_, '_> {
         if machine.is_healthy() && has_booted {
             return Enter(Phase::Finishing(Ending::Recovered));
         }
+
         let timeout_ms = match self.is_rolling_service_step() {
             true => service::BOOT_TIMEOUT_MS,
             false => BOOT_TIMEOUT_MS,
@@ -479,6 +490,7 @@ impl AttemptRunner<'_, '_> {
             }
             return Enter(Phase::Finishing(Ending::Failed(shorten_reason(&reason))));
         }
+
         self.power_on_after_late_shutdown()
     }
 
@@ -578,6 +590,7 @@ impl AttemptRunner<'_, '_> {
         } else {
             Label::Restart
         };
+
         let reason = match trigger {
             Trigger::User if machine.requested_ms.is_none() => Some(REASON_WITHDRAWN),
             Trigger::Label if machine.label != label => Some(REASON_WITHDRAWN),
@@ -600,6 +613,7 @@ impl AttemptRunner<'_, '_> {
             _ if machine.tests == Tests::Running => Some(REASON_BEING_TESTED),
             _ => None,
         };
+
         let blocker = machine.reason_not_to_repair(trigger.is_request());
         let blocker =
             blocker.or_else(|| impossible_step_reason(policy, machine, incident, (step, trigger)));

@@ -30,6 +30,7 @@ pub(super) fn impossible_step_reason(
 ) -> Option<Blocker> {
     let has_failed_tests = incident.has_failed_tests || machine.tests == Tests::Failed;
     let power_blocker = machine.restart_blocker.clone();
+
     match step {
         Step::Restart | Step::PowerCycle => {
             let may_cut_power = policy
@@ -62,6 +63,7 @@ pub(super) fn next_automatic_step(
 ) -> Result<(Step, Millis), Blocker> {
     let mut blocker = Blocker::NoStepLeft;
     let mut has_tried_a_step = false;
+
     for (step, after_ms) in configured_steps(policy) {
         if incident.last_tried_ms(step).is_some() {
             has_tried_a_step = true;
@@ -79,6 +81,7 @@ pub(super) fn next_automatic_step(
             }
         }
     }
+
     Err(blocker)
 }
 

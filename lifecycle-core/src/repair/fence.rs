@@ -107,6 +107,7 @@ pub(super) fn update_fence_record(
     if machine.fence != Fence::NoNode {
         incident.fence.is_set = matches!(machine.fence, Fence::Own { .. });
     }
+
     let is_booting = attempt.is_some_and(|it| it.phase == Phase::Booting);
     if is_required_by_policy(pool, machine, incident) && !incident.fence.is_set {
         if !is_booting {

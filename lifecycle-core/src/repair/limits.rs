@@ -34,6 +34,7 @@ impl<'a> Limits<'a> {
             unavailable: BTreeMap::new(),
             totals: UnavailableCounts::default(),
         };
+
         let (mut present, mut in_transit) = (0, 0);
         for machine in &pool.machines {
             let id = &*machine.system_id;
@@ -48,10 +49,12 @@ impl<'a> Limits<'a> {
                 limits.claims.insert(id, claim.phase_ms);
                 availability = classify_idle_member(machine);
             }
+
             if let Some(count) = limits.totals.count_mut(availability) {
                 *count += 1;
                 limits.unavailable.insert(id, availability);
             }
+
             match machine.membership {
                 Membership::Joining | Membership::Releasing
                     if availability == Availability::Available =>
@@ -62,6 +65,7 @@ impl<'a> Limits<'a> {
                 _ => present += 1,
             }
         }
+
         // A Contract First update has taken these machines out of service, and has not replaced them yet.
         limits.totals.held += pool.policy.size.saturating_sub(present).min(in_transit);
         limits.totals.unhealthy +=
@@ -169,6 +173,7 @@ impl<'a> Limits<'a> {
                 None => CapacityReserve::MaxUnavailable,
             },
         };
+
         Some(
             match disruption::check_disruption_allowed(candidate, others, budget).err()? {
                 DisruptionDenial::Paused => Blocker::Paused,
@@ -196,6 +201,7 @@ fn classify_availability(pool: &Pool, machine: &Machine) -> Availability {
         .is_some_and(|at_ms| !is_within_duration(at_ms, AWAITING_DRAIN_MS, pool.now_ms));
     let service = machine.incident.service_attempt();
     let is_locked = machine.protection == Some(Blocker::Locked);
+
     match machine.membership {
         Retiring(_) if is_draining_in_cluster(pool, machine) => Availability::InProgress,
         Retiring(_) => Availability::Available,
@@ -252,6 +258,7 @@ fn find_too_many_unhealthy(pool: &Pool) -> Vec<&str> {
     let Some(repair) = &pool.policy.repair else {
         return Vec::new();
     };
+
     let is_member =
         |it: &&Machine| matches!(it.membership, Membership::InService | Membership::Leaving);
     let members = pool.machines.iter().filter(is_member);
@@ -259,12 +266,14 @@ fn find_too_many_unhealthy(pool: &Pool) -> Vec<&str> {
         .max_unhealthy
         .down(to_u32(members.clone().count()))
         .max(1);
+
     let unhealthy = members.filter(|machine| {
         let attempt = machine.incident.attempt.as_ref();
         let is_requested = attempt.is_some_and(|attempt| attempt.trigger.is_request());
         let is_explained = is_requested || machine.is_cordoned_by_user || is_in_manual_use(machine);
         !machine.is_healthy() && !is_explained
     });
+
     let mut ids: Vec<&str> = unhealthy.map(|machine| &*machine.system_id).collect();
     ids.sort_unstable();
     if ids.len() > to_usize(limit) {

@@ -30,11 +30,13 @@ pub(super) fn decide_for_member<'a>(
             ..MachineDecision::default()
         },
     };
+
     let is_skipped = member.belongs_to_other_operation();
     match is_skipped {
         true => member.report_blocker(Blocker::BeingServiced),
         false => member.decide(),
     }
+
     let mut decision = member.decision;
     let has_node = matches!(
         machine.membership,
@@ -44,12 +46,14 @@ pub(super) fn decide_for_member<'a>(
         fence::update_fence_record(pool, machine, limits, &mut decision);
     }
     decision.incident.bind_to_installation(machine.installation);
+
     let is_unwritable = machine.protection == Some(Blocker::Locked)
         || is_skipped
         || decision.blocker == Some(Blocker::OtherController);
     if is_unwritable || !needs_write(&machine.incident, &decision.incident, pool.now_ms) {
         decision.incident = machine.incident.clone();
     }
+
     let attempt = decision.incident.attempt.as_ref();
     let is_in_repair = attempt.is_some_and(|it| it.trigger != Trigger::Service);
     decision.state = match machine.membership {
@@ -61,6 +65,7 @@ pub(super) fn decide_for_member<'a>(
         }
         _ => State::Healthy,
     };
+
     decision
 }
 
@@ -119,10 +124,12 @@ impl MemberEvaluator<'_, '_> {
         self.decision
             .incident
             .drop_expired(machine.installation, pool.now_ms);
+
         let attempt = machine.incident.attempt.as_ref();
         if attempt.is_some_and(|it| self.is_abandoned_claim(it)) {
             self.decision.incident.attempt = None;
         }
+
         let has_attempt = self.decision.incident.attempt.is_some();
         match machine.membership {
             Membership::Joining | Membership::Releasing | Membership::FailedToJoin
@@ -141,6 +148,7 @@ impl MemberEvaluator<'_, '_> {
             _ if self.is_leased_by_other() => return self.wait_for_other_controller(),
             _ => {}
         }
+
         self.record_health();
         if let Some(attempt) = self.decision.incident.attempt.take() {
             let progress = AttemptRunner {
@@ -152,10 +160,12 @@ impl MemberEvaluator<'_, '_> {
             };
             return progress.advance();
         }
+
         if machine.has_running_action() {
             self.decision.is_pending = true;
             return;
         }
+
         let power_on_trigger = self.track_shutdown();
         if !pool.are_nodes_unknown {
             self.start_next_step();
@@ -197,6 +207,7 @@ impl MemberEvaluator<'_, '_> {
             self.set_next_step(Step::Replace, Trigger::Policy, Some(pool.now_ms));
             return;
         }
+
         if machine.membership == Membership::Releasing {
             // MAAS rejects writes during a release, and clears the incident at its end.
             *incident = machine.incident.clone();
@@ -209,6 +220,7 @@ impl MemberEvaluator<'_, '_> {
             let is_needed = !matches!(outcome, Some(Outcome::Done | Outcome::Running));
             self.decision.action = is_needed.then_some(Action::RemoveFromPool);
         }
+
         if machine.requested_ms.is_some() {
             self.report_blocker(Blocker::NotInService);
         }
@@ -304,6 +316,7 @@ impl MemberEvaluator<'_, '_> {
             // A concurrent write by another controller may have erased the record of this power-on.
             (shutdown.is_complete, shutdown.has_tried_power_on) = (true, true);
         }
+
         let is_back = shutdown.is_complete && machine.power == Power::On
             || machine.power != Power::Off
                 && machine.has_rebooted_since(shutdown.boot_id.as_deref());
@@ -315,11 +328,13 @@ impl MemberEvaluator<'_, '_> {
             incident.begin_boot_wait();
             return None;
         }
+
         let was_ignored = machine.is_healthy()
             && !is_within_duration(shutdown.at_ms, TRIED_AGAIN_AFTER_MS, now_ms);
         if was_ignored || machine.tests == Tests::Failed {
             return None;
         }
+
         // A user may have shut the machine down, if the power-off was not accepted or a power-on has followed it.
         let is_off_by_repair = shutdown.is_accepted && !shutdown.has_tried_power_on;
         let is_request_open = machine.label == Label::Restart || machine.requested_ms.is_some();
@@ -332,6 +347,7 @@ impl MemberEvaluator<'_, '_> {
         if may_power_on && !shutdown.has_tried_power_on {
             self.decision.incident.begin_boot_wait();
         }
+
         // A longer wait would last until the label's restart is repeated, and a one-shot run would never end.
         let wait_ms = match shutdown.trigger {
             Trigger::Label => LABEL_RETRY_MS,
@@ -340,6 +356,7 @@ impl MemberEvaluator<'_, '_> {
         self.decision.is_pending = shutdown.is_accepted
             && !shutdown.is_complete
             && is_within_duration(shutdown.at_ms, wait_ms, now_ms);
+
         let trigger = shutdown.trigger;
         self.decision.incident.shutdown = Some(shutdown);
         may_power_on.then_some(trigger)

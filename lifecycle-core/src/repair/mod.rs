@@ -66,6 +66,7 @@ pub fn decide(pool: &Pool) -> Decision {
         let since_ms = machine.incident.since_ms.unwrap_or(pool.now_ms);
         (!is_requested, since_ms, &machine.system_id)
     });
+
     let mut machines = vec![MachineDecision::default(); order.len()];
     for (index, machine) in order {
         let availability = limits.availability(machine);
@@ -90,6 +91,7 @@ pub fn decide(pool: &Pool) -> Decision {
             (decision.is_pending, decision.next, decision.ended) = (false, None, None);
         }
     }
+
     Decision {
         machines,
         too_many_unhealthy: limits.into_too_many_unhealthy(),

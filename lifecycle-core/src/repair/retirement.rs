@@ -39,6 +39,7 @@ pub(super) fn decide_retirement_step(
         Retirement::Reserved => Some(Action::MarkBroken),
         Retirement::TakenByOther | Retirement::Finished => Some(Action::Forget),
     };
+
     // If the same action is still needed, its last attempt has failed, even if it reported success.
     let repeated = machine
         .last_action
@@ -48,6 +49,7 @@ pub(super) fn decide_retirement_step(
         Retirement::NotReleased => !is_draining_in_cluster(pool, machine),
         _ => repeated.is_some_and(|last| matches!(last.outcome, Outcome::Failed(_))),
     };
+
     let retry_ms = repeated.map(|last| last.started_ms.saturating_add(RETRY_INTERVAL_MS));
     let due_ms = retry_ms.unwrap_or(pool.now_ms).max(pool.now_ms);
     let blocker = match action {
@@ -60,6 +62,7 @@ pub(super) fn decide_retirement_step(
         _ => machine.protection.clone(),
     };
     let is_due = due_ms == pool.now_ms && blocker.is_none() && !machine.has_running_action();
+
     let step = action.and_then(|action| match action {
         Action::RemoveFromPool => Some(Step::Replace),
         Action::Release => Some(Step::Release),
@@ -71,11 +74,13 @@ pub(super) fn decide_retirement_step(
         trigger: Trigger::Policy,
         due_ms: Some(due_ms),
     });
+
     // A one-shot run tries a stuck machine once.
     let is_pending = match action {
         Some(_) => blocker.is_none() && (repeated.is_none() || !is_stuck),
         None => !is_stuck,
     };
+
     MachineDecision {
         system_id: machine.system_id.clone(),
         state: if is_stuck {

@@ -24,6 +24,7 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
             let fields = CLUSTER_FIELDS
                 .iter()
                 .filter(|field| !follows_profile(field.path));
+
             let rejected = fields.filter_map(|field| match field.edit {
                 Edit::Refused(alternative)
                     if new.pointer(field.path).is_some_and(|new| {
@@ -48,6 +49,7 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
                 }
                 _ => None,
             });
+
             rejected
                 .chain(check_palette_control_plane_size(
                     before.control_plane.size,
@@ -93,6 +95,7 @@ pub(super) fn add_document_details(
         WorldSource::Pools(document) => (&document.name, document.max_lost),
         WorldSource::Spec(_) => return,
     };
+
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let lost = to_u32(
         actions
@@ -103,6 +106,7 @@ pub(super) fn add_document_details(
     // Exceeding `max_lost` is only a warning, because the call that applies the change can raise the limit.
     let excess = max_lost.and_then(|limit| check_max_lost(name, limit, lost.min(in_use), in_use));
     plan.risks.extend(excess.map(Finding::into_warning));
+
     if let WorldSource::Pools(after) = after {
         check_user_data(plan, after);
         if let Some(WorldSource::Pools(before)) = before {
@@ -133,6 +137,7 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
             .filter(|it| matches!(it.verb, Verb::Deploy { .. }))
             .filter_map(|it| it.pool()),
     );
+
     for (index, pool) in document.pools.iter().enumerate() {
         // `user_data` without a line break is the path of a file that has not been read.
         let Some(text) = pool
@@ -143,6 +148,7 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
         else {
             continue;
         };
+
         let problems = user_data_checks::problems::<NoStd>(text.as_bytes());
         let findings = problems
             .iter()
@@ -169,6 +175,7 @@ fn add_replacement_causes(
         else {
             continue;
         };
+
         let nodes = world
             .observed
             .nodes
@@ -180,6 +187,7 @@ fn add_replacement_causes(
             in_memory: old.in_memory,
             zone: node.zone.clone().unwrap_or_default(),
         }));
+
         let causes = BTreeSet::from_iter(
             deployments
                 .iter()

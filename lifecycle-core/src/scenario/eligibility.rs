@@ -190,6 +190,7 @@ pub fn can_delete_gateway(clusters: u32) -> Result<Eligibility, Refusal> {
             "use a smaller number",
         ));
     }
+
     let mut world = world_with_gateway(1, 0);
     for id in (1..=clusters).map(|number| format!("cluster-{number}")) {
         world
@@ -201,6 +202,7 @@ pub fn can_delete_gateway(clusters: u32) -> Result<Eligibility, Refusal> {
             .clusters
             .insert(id, running_cluster_record(ManagedBy::Palette));
     }
+
     let admission = admit(&Request::delete_pcg("gateway"), &world).map_err(|refusal| Refusal {
         message: format!(
             "the gateway is still used by {}",
@@ -282,6 +284,7 @@ fn world_with_cluster_state(state: State, duration: Duration) -> Result<World, R
             "use the state of a cluster, such as \"provisioning\" or \"running\"",
         ));
     }
+
     let since_ms =
         NOW_MS.saturating_sub(Millis::try_from(duration.as_millis()).unwrap_or(Millis::MAX));
     let record = ClusterObs {
@@ -295,6 +298,7 @@ fn world_with_cluster_state(state: State, duration: Duration) -> Result<World, R
         abort_started_ms: (state == State::Aborting).then_some(since_ms),
         ..ClusterObs::default()
     };
+
     let mut world = World::new(NOW_MS);
     world
         .desired

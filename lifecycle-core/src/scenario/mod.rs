@@ -168,6 +168,7 @@ impl RolloutOptions {
             },
             ..pool
         };
+
         let cluster = ClusterSpec {
             managed_by: self.backend,
             ..ClusterSpec::new(PLACEHOLDER_CLUSTER_NAME)
@@ -319,6 +320,7 @@ impl Scenario {
     ) -> Result<Self, Refusal> {
         check_machine_count("spare_machines", spare_machines.unwrap_or(0))?;
         let world = world_before_change(current, &target, spare_machines);
+
         let free = world
             .observed
             .machines
@@ -326,12 +328,14 @@ impl Scenario {
             .filter(|it| it.status == MachineStatus::Ready);
         let spares = count_with_noun(free.count(), "spare machine", "spare machines");
         let mut notes = vec![format!("Assumes {spares} and typical step durations.")];
+
         let is_ignored = |pool: &PoolSpec| {
             pool.max_parallel > 1 && !matches!(pool.strategy, Strategy::Custom { .. })
         };
         if target.managed_by == ManagedBy::Palette && target.pools().any(is_ignored) {
             notes.push("Palette ignores `max_parallel`. To replace several nodes at once, use a custom strategy.".to_owned());
         }
+
         Ok(Self {
             world,
             target,
@@ -363,6 +367,7 @@ impl Scenario {
                 ..Plan::default()
             };
         }
+
         let mut plan = if self.world.desired.clusters.is_empty() {
             let request = Request::create(self.target.clone());
             let options = PreviewOptions {
@@ -373,6 +378,7 @@ impl Scenario {
         } else {
             preview_update(&self.world, self.target.clone(), is_cancelled)
         };
+
         plan.notes.extend_from_slice(&self.notes);
         if let Some(WorldSource::Pools(after)) = &self.after
             && after.maintenance_windows.is_some()
@@ -381,6 +387,7 @@ impl Scenario {
             plan.notes
                 .push("Assumes that a maintenance window is open throughout.".to_owned());
         }
+
         self.add_intermediate_upgrades(&mut plan, is_cancelled);
         match &self.after {
             Some(after) => {
@@ -403,17 +410,20 @@ impl Scenario {
         let Some(current) = self.world.desired.clusters.first().filter(|_| count > 0) else {
             return;
         };
+
         let control_plane_only = ClusterSpec {
             workers: current.workers.clone(),
             ..self.target.clone()
         };
         let once = preview_update(&self.world, control_plane_only, is_cancelled);
+
         plan.duration_p50_s = plan
             .duration_p50_s
             .saturating_add(count.saturating_mul(once.duration_p50_s));
         plan.duration_p90_s = plan
             .duration_p90_s
             .saturating_add(count.saturating_mul(once.duration_p90_s));
+
         let message = format!(
             "control plane nodes will be replaced {} times, once for each minor version",
             count + 1

@@ -78,6 +78,7 @@ pub(super) fn specs_before_and_after(
     let (mut old, mut new) = (before.to_spec(), after.to_spec());
     let hint = "pass two versions of the same document";
     let mut notes = Vec::new();
+
     match (before, after) {
         (WorldSource::Cluster(before), WorldSource::Cluster(after)) => {
             notes = align_cluster_specs((before, &mut old), (after, &mut new));
@@ -94,6 +95,7 @@ pub(super) fn specs_before_and_after(
             ));
         }
     }
+
     if old.id != new.id {
         let problem = format!("is named {:?}, but `before` is named {:?}", new.id, old.id);
         return Err(invalid_argument("after", &problem, hint));
@@ -113,6 +115,7 @@ fn align_cluster_specs(
     {
         pool.id.clone_from(&after.control_plane.name);
     }
+
     if after.managed_by == ManagedBy::ClusterApi {
         // The driver upgrades through each minor version, and passes new CIDRs on.
         old.network = new.network.clone();
@@ -120,12 +123,14 @@ fn align_cluster_specs(
             pool.k8s_version = after.kubernetes_version;
         }
     }
+
     // An autoscaled pool keeps its size within the new bounds.
     for (pool, written) in new.workers.iter_mut().zip(&after.workers) {
         if let Some(((min, max), current)) = written.bounds().zip(old.pool(&pool.id)) {
             pool.size = current.size.max(min).min(max);
         }
     }
+
     let rebuilds = rebuilds(before, &with_equivalent_lists_of(after, before));
     let pools = new.control_plane.iter_mut().chain(&mut new.workers);
     for (pool, rebuild) in pools
@@ -139,6 +144,7 @@ fn align_cluster_specs(
             pool.skip_update &= !rebuild.replaced;
         }
     }
+
     let mut causes = rebuilds.iter().flat_map(|it| &it.because);
     let note = "Assumes that the change to `cluster_profile` affects the OS or Kubernetes pack. Other packs are updated without replacing nodes.";
     Vec::from_iter(
@@ -157,6 +163,7 @@ fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -
             new.clone_from(old);
         }
     };
+
     let mut after = after.clone();
     keep(&mut after.ssh_keys, &before.ssh_keys, ssh_key);
     keep(&mut after.ntp_servers, &before.ntp_servers, str::to_owned);
@@ -165,6 +172,7 @@ fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -
         &before.control_plane.machines.tags,
         str::to_owned,
     );
+
     for pool in &mut after.workers {
         if let Some(old) = before.workers.iter().find(|it| it.name == pool.name) {
             keep(&mut pool.machines.tags, &old.machines.tags, str::to_owned);
@@ -176,6 +184,7 @@ fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -
             }
         }
     }
+
     after
 }
 

@@ -73,6 +73,7 @@ pub(super) fn world_before_change(
 ) -> World {
     let mut world = World::new(NOW_MS);
     let hardware = MachineFactory(current.pools().chain(target.pools()).collect());
+
     let mut placed = current.clone();
     // The manifests give the remainder of a pool to the zones that come first alphabetically.
     for pool in placed
@@ -84,6 +85,7 @@ pub(super) fn world_before_change(
     }
     add_nodes(&mut world, &placed, &hardware);
     world.desired.clusters.push(current.clone());
+
     for id in BTreeSet::from_iter(current.pcg_id.iter().chain(&target.pcg_id)) {
         // The gateway's node is not in the world, so its pool would otherwise claim one of the spare machines.
         let pool = PoolSpec {
@@ -103,6 +105,7 @@ pub(super) fn world_before_change(
         };
         world.observed.pcgs.insert(id.clone(), status);
     }
+
     let needed = needed_machines(&split_by_zone(current), &split_by_zone(target), &hardware);
     let count = spare_machines.map_or(needed.len(), to_usize);
     let pools = (0..count).flat_map(|index| target.pools().map(move |pool| (pool, index + 1)));
@@ -114,6 +117,7 @@ pub(super) fn world_before_change(
             .take_if(|_| target.control_plane.is_none());
         machine
     });
+
     let spares = needed.into_iter().chain(others).take(count);
     let machines = &mut world.observed.machines;
     machines.extend(
@@ -121,6 +125,7 @@ pub(super) fn world_before_change(
             .zip(1..)
             .map(|(machine, number)| with_numbered_name(machine, "spare", number)),
     );
+
     // Admission rejects a new zone in which MAAS has no machine at all.
     for zone in target
         .pools()
@@ -135,6 +140,7 @@ pub(super) fn world_before_change(
             });
         }
     }
+
     world
 }
 
@@ -214,6 +220,7 @@ fn needed_machines(
                 is_rolled |= is_replaced;
             }
         }
+
         kept.extend((usable..to_usize(pool.size)).map(|index| hardware.build_machine(pool, index)));
         if is_rolled {
             // Pools can take turns with the same spare machine. MachineDeployments are updated at the same time.
@@ -227,6 +234,7 @@ fn needed_machines(
             surge.extend((shared..extra).map(|index| hardware.build_machine(pool, index)));
         }
     }
+
     kept.extend(surge);
     kept
 }
@@ -243,6 +251,7 @@ fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_
             "machine",
             observed.machines.len() + 1,
         );
+
         let created_ms = CREATED_MS + Millis::from(index);
         observed.nodes.push(Node {
             system_id: Some(machine.system_id.clone()),
@@ -256,6 +265,7 @@ fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_
             ready_since_ms: Some(created_ms),
             ..Node::new(&spec.id, &pool.id, &id)
         });
+
         if pool.role == PoolRole::ControlPlane && spec.etcd != Etcd::Opaque {
             members.push(EtcdMember {
                 member_id: format!("e-{id}"),
@@ -266,6 +276,7 @@ fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_
                 ..EtcdMember::default()
             });
         }
+
         let owner = Owner {
             cluster: spec.id.clone(),
             pool: Some(pool.id.clone()),
@@ -278,6 +289,7 @@ fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_
             ..machine
         });
     }
+
     // Palette and Cluster API do not report etcd.
     if !members.is_empty() && spec.managed_by == ManagedBy::Engine {
         observed.etcd.insert(
@@ -289,6 +301,7 @@ fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_
             },
         );
     }
+
     observed
         .clusters
         .insert(spec.id.clone(), running_cluster_record(spec.managed_by));

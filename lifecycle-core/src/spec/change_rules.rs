@@ -66,6 +66,7 @@ pub fn replacement_causes(
             .iter()
             .any(|(it, _)| Some(it) == deployed.revision.as_ref())
     };
+
     let zones = &pool.machines.availability_zones;
     let has_left_zones = !zones.is_empty() && !zones.contains(&deployed.zone);
     let mut causes = Vec::from_iter(has_left_zones.then_some("availability_zones"));
@@ -76,6 +77,7 @@ pub fn replacement_causes(
         causes.push("image, user_data or in_memory");
         return causes;
     }
+
     // MAAS reports every setting except the user data. If the other settings do not explain the new hash, the user data
     // has changed.
     let as_deployed = MachinePool {
@@ -94,6 +96,7 @@ pub fn replacement_causes(
         ),
         ("in_memory", pool.in_memory != deployed.in_memory),
     ];
+
     causes.extend(
         settings
             .into_iter()

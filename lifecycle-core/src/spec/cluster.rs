@@ -168,10 +168,12 @@ impl ClusterDocument {
             ..Desired::default()
         };
         let mut findings = validate_document_state(desired, &self.network);
+
         let workers = self.workers.iter().enumerate();
         let worker_findings =
             workers.filter_map(|(index, pool)| pool.first_field_error(self.managed_by, index));
         findings.splice(0..0, worker_findings.chain(self.check_update_order()));
+
         let pool = &self.control_plane;
         let control_plane_settings = (&pool.machines, pool.in_memory, pool.on_vm_hosts);
         let workers = self.workers.iter().enumerate();
@@ -190,6 +192,7 @@ impl ClusterDocument {
                     .flatten(),
             );
         }
+
         findings.stable_sort_by_key(|finding| finding.severity != Severity::Error);
         findings
     }
@@ -200,10 +203,12 @@ impl ClusterDocument {
             let path = format!("{pool}/{field}");
             Some(Finding::new(Code::Unsupported, path, message).hint(hint))
         };
+
         if in_memory {
             let message = "`in_memory` cannot be combined with `on_vm_hosts`";
             return refused("in_memory", message, "remove `in_memory` or `on_vm_hosts`");
         }
+
         if !self.vm_hosts {
             return None;
         }
@@ -214,6 +219,7 @@ impl ClusterDocument {
                 "remove `vm_hosts` or `on_vm_hosts`, and use separate clusters for the VM hosts and the virtual machines",
             );
         }
+
         let message =
             "with `vm_hosts`, the virtual machines of this pool would become VM hosts too";
         let hint = "move this pool to a cluster without `vm_hosts`";

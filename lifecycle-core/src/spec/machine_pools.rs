@@ -266,11 +266,13 @@ impl PoolsDocument {
             let path = finding.path.replacen("/clusters/0/workers", "/pools", 1);
             finding.path = path.replacen("/clusters/0/id", "/name", 1);
         }
+
         if self.max_concurrent_deploys == 0 {
             let message = "`max_concurrent_deploys` must be at least 1";
             let finding = Finding::new(Code::Invalid, "/max_concurrent_deploys", message);
             findings.push(finding.hint("set it to 1 or more, or remove it to use the default"));
         }
+
         let pools = self.pools.iter().enumerate();
         findings.extend(pools.filter_map(|(index, pool)| pool.first_field_error(index)));
         findings.extend(
@@ -278,6 +280,7 @@ impl PoolsDocument {
                 .iter()
                 .flat_map(|it| maintenance_window::validate_windows(it)),
         );
+
         for (index, pool) in self.pools.iter().enumerate() {
             if pool.repair.as_ref().is_some_and(|it| it.fence) && self.kubernetes.is_none() {
                 let finding = Finding::new(
@@ -288,6 +291,7 @@ impl PoolsDocument {
                 findings.push(finding.hint("add `kubernetes.kubeconfig`, or remove `fence`"));
             }
         }
+
         findings.stable_sort_by_key(|finding| finding.severity != Severity::Error);
         findings
     }
@@ -343,6 +347,7 @@ impl PoolsDocument {
         (wanted.kubernetes, wanted.max_lost) = (None, None);
         wanted.maintenance_windows = None;
         wanted.pools.stable_sort_by(|a, b| a.name.cmp(&b.name));
+
         for pool in &mut wanted.pools {
             (pool.user_data, pool.repair) = (None, None);
             // Scaling a pool within its bounds does not count as a change to the document.
@@ -360,6 +365,7 @@ impl PoolsDocument {
                 list.dedup();
             }
         }
+
         let plan = wanted.plan(user_data);
         revision(&(wanted, plan))
     }
@@ -391,6 +397,7 @@ impl MachinePool {
     fn first_field_error(&self, index: usize) -> Option<Finding> {
         let is_wrong = |port: u32| !(1..=65535).contains(&port);
         let keeps = !self.keep_disks.is_empty();
+
         let (field, message, hint) = if self.ready.port.is_some_and(is_wrong) {
             ("ready/port", "`port` must be between 1 and 65535", "")
         } else if self.same_machine && self.rolling_update != Strategy::ContractFirst {
@@ -418,6 +425,7 @@ impl MachinePool {
             finding.path = format!("/pools/{index}/{}", finding.path);
             return Some(finding);
         };
+
         let path = format!("/pools/{index}/{field}");
         Some(Finding::new(Code::Invalid, path, message).hint(hint))
     }

@@ -86,6 +86,7 @@ pub(super) fn validate_windows(windows: &[MaintenanceWindow]) -> Vec<Finding> {
         let hint = "add a window, or remove the field to allow updates at any time";
         findings.push(Finding::new(Code::Invalid, "/maintenance_windows", message).hint(hint));
     }
+
     for (index, window) in windows.iter().enumerate() {
         let mut report = |field: &str, message: &str, hint: &str| {
             findings.push(
@@ -97,6 +98,7 @@ pub(super) fn validate_windows(windows: &[MaintenanceWindow]) -> Vec<Finding> {
                 .hint(hint),
             );
         };
+
         if window.days.as_ref().is_some_and(Vec::is_empty) {
             report(
                 "days",
@@ -114,6 +116,7 @@ pub(super) fn validate_windows(windows: &[MaintenanceWindow]) -> Vec<Finding> {
                 );
             }
         }
+
         if window.start_time().is_none() {
             let message = format!(
                 "\"{}\" is not a time of day",
@@ -121,6 +124,7 @@ pub(super) fn validate_windows(windows: &[MaintenanceWindow]) -> Vec<Finding> {
             );
             report("start", &message, "use a time from `00:00` to `23:59`");
         }
+
         if !(1..=WEEK_S).contains(&window.duration_s) {
             let message = format!("`duration_s` must be between 1 and {WEEK_S} (one week)");
             report(
@@ -130,5 +134,6 @@ pub(super) fn validate_windows(windows: &[MaintenanceWindow]) -> Vec<Finding> {
             );
         }
     }
+
     findings
 }

@@ -91,6 +91,7 @@ fn canonical_yaml(
     value_of: fn(&str) -> Option<String>,
 ) -> Option<String> {
     const KUBEADM_CONFIG_KEY: &str = "\"kubeadmconfig\"";
+
     let mut open = vec![Vec::new()];
     for event in Parser::new_from_str(text) {
         let value = match event.ok()?.0 {
@@ -125,8 +126,10 @@ fn canonical_yaml(
             Event::Alias(anchor) => format!("*{anchor}"),
             _ => continue,
         };
+
         open.last_mut()?.push(value);
     }
+
     Some(open.concat().join("\n"))
 }
 
@@ -138,6 +141,7 @@ fn canonical_scalar(word: &str) -> Option<String> {
         "false" | "False" | "FALSE" => return Some("false".to_owned()),
         _ => {}
     }
+
     let (sign, digits) = match word.strip_prefix('-') {
         Some(digits) => (-1, digits),
         None => (1, word.strip_prefix('+').unwrap_or(word)),
@@ -147,6 +151,7 @@ fn canonical_scalar(word: &str) -> Option<String> {
         let number = i128::from_str_radix(digits, radix).ok();
         number.filter(|_| is_bare).map(|number| sign * number)
     };
+
     let whole = match (digits.strip_prefix("0x"), digits.strip_prefix("0o")) {
         (Some(digits), _) => number(digits, 16),
         (_, Some(digits)) => number(digits, 8),
@@ -154,6 +159,7 @@ fn canonical_scalar(word: &str) -> Option<String> {
         _ if digits.len() > 1 && digits.starts_with('0') => None,
         _ => number(digits, 10),
     };
+
     let broken = || {
         let number: Number = serde_json::from_str(word).ok()?;
         number.as_f64().map(|number| format!("{number:?}"))

@@ -48,6 +48,7 @@ pub fn validate_parsable_fields<D>(
     let mut root = root.clone();
     let mut patched = BTreeSet::new();
     let mut remaining = errors.to_vec();
+
     for _ in 0..MAX_ROUNDS {
         for Located { item, .. } in &remaining {
             let unescape = |token: &str| token.replace("~1", "/").replace("~0", "~");
@@ -58,6 +59,7 @@ pub fn validate_parsable_fields<D>(
                 patched.insert(item.path.clone());
             }
         }
+
         match read(&root) {
             Ok(document) => {
                 let mut findings = check(&document);
@@ -71,6 +73,7 @@ pub fn validate_parsable_fields<D>(
             Err(more) => remaining = more,
         }
     }
+
     Vec::new()
 }
 

@@ -141,6 +141,7 @@ pub fn document_path(pointer: &str) -> String {
     if !matches!(kind, Some("clusters" | "pcgs")) || index.is_none() {
         return pointer.to_owned();
     }
+
     let mut rest: Vec<&str> = tokens.collect();
     if kind == Some("pcgs") && rest.first() == Some(&"pool") {
         // A gateway document has the fields of its only pool at the top level.
@@ -151,6 +152,7 @@ pub fn document_path(pointer: &str) -> String {
             1,
         );
     }
+
     let (pool, field): (&[&str], &[&str]) = match rest.as_slice() {
         ["id", ..] => return "/name".to_owned(),
         ["pcg_id", ..] => return "/cloud_account/gateway".to_owned(),
@@ -162,6 +164,7 @@ pub fn document_path(pointer: &str) -> String {
         ["workers", _, field @ ..] => (&rest[..2], field),
         _ => (&[], &rest),
     };
+
     let mut path: Vec<&str> = pool.to_vec();
     match field {
         [] => {}
@@ -184,5 +187,6 @@ pub fn document_path(pointer: &str) -> String {
         }
         _ => path.extend(field),
     }
+
     path.iter().map(|token| format!("/{token}")).collect()
 }

@@ -329,6 +329,7 @@ impl WorkerPoolDocument {
             ),
             _ => return None,
         };
+
         Some(Finding::new(Code::Invalid, format!("/workers/{index}/{field}"), message).hint(hint))
     }
 }

@@ -194,6 +194,7 @@ impl ProfileDocument {
             )
             .hint(format!("add a value after `{field}:`"))
         }));
+
         findings.extend(duplicate_name_findings(
             "/packs",
             self.packs.iter().map(|it| &it.name),
@@ -202,6 +203,7 @@ impl ProfileDocument {
             "/variables",
             self.variables.iter().map(|it| &it.name),
         ));
+
         for (index, pack) in self.packs.iter().enumerate() {
             let path = format!("/packs/{index}");
             findings.extend(duplicate_name_findings(
@@ -213,6 +215,7 @@ impl ProfileDocument {
                 findings.push(Finding::new(Code::Required, path, message).hint("add `version:`"));
             }
         }
+
         findings
     }
 }

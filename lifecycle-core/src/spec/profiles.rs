@@ -267,6 +267,7 @@ impl Read for ClusterProfile {
                 .optional("secret_variables", Read::read)
                 .unwrap_or_default(),
         };
+
         let variables: BTreeMap<String, VariableValue> =
             fields.optional("variables", Read::read).unwrap_or_default();
         for name in variables
@@ -276,6 +277,7 @@ impl Read for ClusterProfile {
             let message = format!("has \"{name}\" in both `variables` and `secret_variables`");
             fields.report(Code::DuplicateField, &message, "remove one of the two");
         }
+
         check_name_or_uid(&mut fields);
         fields.finish();
         Some(Self::from(profile).with_mixed_variables(variables))
@@ -358,5 +360,6 @@ fn check_name_or_uid(f: &mut Fields<'_, '_>) {
         ),
         _ => return,
     };
+
     f.report(code, message, hint);
 }

@@ -94,6 +94,7 @@ impl Reader {
             }
             _ => String::new(),
         };
+
         let (name, kind) = (field_name_from_path(path), node.value.kind());
         let message = format!("{name} must be {expected}, found {kind}");
         self.report(node.position, Code::Type, path, message, hint);
@@ -259,6 +260,7 @@ impl<'n> Fields<'n, '_> {
             let is_duplicate = !seen.insert(name);
             let name = &*without_value(name);
             let path = self.path_of(name);
+
             let (code, message, hint) = if is_duplicate {
                 let message = format!("duplicate field {}", quote_for_message(name));
                 (
@@ -279,9 +281,11 @@ impl<'n> Fields<'n, '_> {
             } else {
                 continue;
             };
+
             self.reader
                 .report(entry.key_position, code, &path, message, hint);
         }
+
         for name in &self.missing {
             let (position, message, hint) = match self.find_entry(name) {
                 Some(empty) => {
@@ -365,6 +369,7 @@ impl<T: Read> Read for BTreeMap<String, T> {
         let Value::Map(entries) = &node.value else {
             return reader.report_wrong_type(node, path, "a mapping");
         };
+
         let mut map = Self::new();
         let before = reader.findings.len();
         for entry in entries {
@@ -385,6 +390,7 @@ impl<T: Read> Read for BTreeMap<String, T> {
                 );
             }
         }
+
         (reader.findings.len() == before).then_some(map)
     }
 }

@@ -53,6 +53,7 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
     let (old_pools, new_pools) = (locate_pools(before), locate_pools(after));
     let json = |document| serde_json::to_value(document).unwrap_or_default();
     let (before, after) = (json(before), json(after));
+
     let rebuild = |pool: LocatedPool<'_>| {
         let mut old_pools = old_pools.iter();
         let old = old_pools.find(|old| {
@@ -60,6 +61,7 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
             old.is_control_plane == pool.is_control_plane
                 && (old.name == pool.name || (pool.is_control_plane && by == ManagedBy::ClusterApi))
         });
+
         let mut because = Vec::new();
         match old {
             Some(old) => {
@@ -67,6 +69,7 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
             }
             None => because.push("/name".to_owned()),
         }
+
         if old.is_some() && pool.skips_updates {
             let is_version = |field: &String| {
                 let versions = ["/cluster_profile", "/kubernetes_version", "/image"];
@@ -76,12 +79,14 @@ pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuil
         } else if old.is_some_and(|old| old.skips_updates) {
             because.push("/skip_update".to_owned());
         }
+
         Rebuild {
             pool: pool.name.clone(),
             replaced: !because.is_empty(),
             because,
         }
     };
+
     new_pools.into_iter().map(rebuild).collect()
 }
 
@@ -123,6 +128,7 @@ fn changes_that_replace_nodes(
     } else {
         "/workers/*"
     };
+
     // A field inside a list is compared as part of the whole list.
     let whole = |path: &'static str| path.split("/*").next().unwrap_or(path);
     let fields = CLUSTER_FIELDS.iter().filter_map(|field| {
@@ -135,10 +141,12 @@ fn changes_that_replace_nodes(
         }
     });
     let mut fields: BTreeSet<(&str, bool)> = fields.collect();
+
     // A virtual machine is created with the requested disk size, so changing the size replaces it.
     if is_vm_pool(after, new) {
         fields.insert((MIN_DISK_POINTER, true));
     }
+
     let mut found = Vec::new();
     for (field, is_of_pool) in fields {
         let value = |document: &Value, pool: &LocatedPool<'_>| {
@@ -150,6 +158,7 @@ fn changes_that_replace_nodes(
             }
             normalized_value(field, value, by, new.is_control_plane)
         };
+
         let (now, wanted) = (value(before, old), value(after, new));
         match field {
             // Setting `skip_update` replaces no nodes. Clearing it is reported separately.
@@ -162,6 +171,7 @@ fn changes_that_replace_nodes(
             _ => collect_changed_paths(&now, &wanted, field, &mut found),
         }
     }
+
     found
 }
 

@@ -156,6 +156,7 @@ impl Repair {
             }
             before = Some((field, after_s));
         }
+
         let (field, message, hint) = if self.tests.is_empty() && self.test_after_s.is_some() {
             let message = "`test_after_s` requires at least one test in `tests`";
             (
@@ -189,6 +190,7 @@ impl Repair {
                 "use a label such as `example.com/reboot=requested`",
             )
         };
+
         Some(Finding::new(Code::Invalid, field, message).hint(hint))
     }
 }

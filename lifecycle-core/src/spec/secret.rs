@@ -25,6 +25,7 @@ impl Read for SecretSource {
                 let env = f.optional("env", String::read);
                 let file = f.optional("file", String::read);
                 f.finish();
+
                 match (env, file) {
                     (Some(name), None) => Some(Self::Env(name)),
                     (None, Some(path)) => Some(Self::File(path)),

@@ -157,6 +157,7 @@ impl Positions {
         if let Some(position) = position {
             self.0.insert(path.clone(), position);
         }
+
         let length = path.len();
         match &node.value {
             Value::List(items) => {

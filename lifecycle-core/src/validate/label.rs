@@ -84,6 +84,7 @@ pub(super) fn validate_taints(
             let (path, args) = (format!("{path}/effect"), facts! {"effect": effect});
             findings.add(Code::TaintEffect, path, message, hint, args);
         }
+
         if !is_valid_label_key(&taint.key) {
             findings.push(invalid_syntax_finding(
                 "taint key",
@@ -91,6 +92,7 @@ pub(super) fn validate_taints(
                 format!("{path}/key"),
             ));
         }
+
         if let Some(value) = &taint.value
             && !is_valid_label_value(value)
         {
@@ -100,6 +102,7 @@ pub(super) fn validate_taints(
                 format!("{path}/value"),
             ));
         }
+
         if !seen.insert((&taint.key, &taint.effect)) {
             let (key, effect) = (&taint.key, &taint.effect);
             let message = format!("taint \"{key}\" with effect {effect} is listed twice");

@@ -190,6 +190,7 @@ fn validate_cluster(spec: &ClusterSpec, path: LazyJsonPointer<'_>, findings: &mu
             args,
         );
     }
+
     let mut names = BTreeSet::new();
     if let Some(pool) = &spec.control_plane {
         let path = format_args!("{path}/control_plane");
@@ -199,6 +200,7 @@ fn validate_cluster(spec: &ClusterSpec, path: LazyJsonPointer<'_>, findings: &mu
         let path = format_args!("{path}/workers/{i}");
         validate_pool_name(spec, pool, path, &mut names, findings);
     }
+
     if let Some(pool) = &spec.control_plane {
         let path = format_args!("{path}/control_plane");
         validate_pool_role(pool, PoolRole::ControlPlane, path, findings);
@@ -207,6 +209,7 @@ fn validate_cluster(spec: &ClusterSpec, path: LazyJsonPointer<'_>, findings: &mu
         pool::validate_control_plane(&spec.id, pool, path, findings);
         pool::validate_common_fields(pool, path, findings);
     }
+
     for (index, pool) in spec.workers.iter().enumerate() {
         let path = format_args!("{path}/workers/{index}");
         validate_pool_role(pool, PoolRole::Worker, path, findings);

@@ -32,6 +32,7 @@ pub(super) fn validate_control_plane_size(
         }
         _ => return,
     };
+
     let message = match n {
         7 => "Palette supports at most 5 control-plane nodes, found 7".to_owned(),
         _ => format!("the control plane must have 1, 3, 5 or 7 nodes, found {n}"),
@@ -65,6 +66,7 @@ pub(super) fn validate_control_plane(
         }
         _ => {}
     }
+
     if max_parallel != 1 {
         let message = "`max_parallel` must be 1 for the control plane";
         let hint = "remove `max_parallel`";
@@ -72,6 +74,7 @@ pub(super) fn validate_control_plane(
         let args = facts! {"max_parallel": max_parallel};
         findings.add(Code::CpStrategy, path, message, hint, args);
     }
+
     let workers_only = [
         ("node_repave_interval_s", pool.node_repave_interval_s != 0),
         ("skip_update", pool.skip_update),
@@ -103,6 +106,7 @@ pub(super) fn validate_worker_pool(
         let path = format!("{path}/{field}");
         findings.add(Code::Invalid, path, message, hint, facts! {});
     };
+
     if pool.allow_workloads {
         let message = "`allow_workloads` is allowed only for the control plane";
         let hint = "remove it: worker nodes always run workloads";
@@ -112,6 +116,7 @@ pub(super) fn validate_worker_pool(
         let hint = "set it to 1 to replace one node at a time";
         invalid("max_parallel", "`max_parallel` must be at least 1", hint);
     }
+
     if let Strategy::Custom {
         max_surge,
         max_unavailable,
@@ -120,6 +125,7 @@ pub(super) fn validate_worker_pool(
         let path = format_args!("{path}/strategy");
         validate_custom_strategy(pool, max_surge, max_unavailable, path, findings);
     }
+
     let path = format_args!("{path}/max_unhealthy");
     validate_percentage(pool.max_unhealthy, path, findings);
 }
@@ -134,12 +140,14 @@ fn validate_custom_strategy(
     validate_percentage(max_surge, format_args!("{path}/custom/max_surge"), findings);
     let unavailable = format_args!("{path}/custom/max_unavailable");
     validate_percentage(max_unavailable, unavailable, findings);
+
     if max_surge.is_zero() && max_unavailable.is_zero() {
         let message = "`max_surge` and `max_unavailable` cannot both be 0";
         let hint = "set `max_surge` or `max_unavailable` to at least 1";
         let code = Code::SurgeAndUnavailableZero;
         return findings.add(code, path.to_string(), message, hint, facts! {});
     }
+
     if pool.size == 0 {
         return;
     }
@@ -152,6 +160,7 @@ fn validate_custom_strategy(
         let (path, args) = (path.to_string(), facts! {"size": pool.size});
         findings.add(Code::CustomRoundedToZero, path, message, hint, args);
     }
+
     let (parallel, (surge, unavailable)) = (pool.max_parallel, pool.surge_and_unavailable());
     for (field, nodes) in [("max_surge", surge), ("max_unavailable", unavailable)] {
         if nodes > parallel {

@@ -28,6 +28,7 @@ pub(crate) fn allocate_machines(
         let first = (d.class, !d.started, d.priority, d.requested_ms);
         (first, d.cluster_at, pool)
     });
+
     let mut allocator = Allocator::new(fleet, out);
     let mut unserved: Vec<(Demand, ShortageReason)> = Vec::new();
     let growth = demands.partition_point(|d| d.class < class::GROWTH);
@@ -40,7 +41,9 @@ pub(crate) fn allocate_machines(
                 }
             }
         };
+
     serve_all(&demands[..growth], &mut allocator, out);
+
     let is_begun = |c: &Cluster<'_>| {
         let is_created = matches!(states.state_of(c), State::Provisioning | State::Installing);
         is_created && c.has_started_provisioning() && !c.is_palette && !stopped.contains(&c.number)
@@ -50,6 +53,7 @@ pub(crate) fn allocate_machines(
         let _ = allocator.reserve_for_cluster(cluster, false);
     }
     serve_all(&demands[growth..surge], &mut allocator, out);
+
     // A cluster that keeps failing or waits for an operator does not occupy a provisioning slot.
     let moves = |c: &Cluster<'_>| {
         c.pools.iter().any(|p| p.creating > 0) || demands.iter().any(|d| d.cluster_at == c.number)
@@ -61,6 +65,7 @@ pub(crate) fn allocate_machines(
             && moves(c)
     });
     let provisioning = provisioning.count();
+
     let started = start_pending_clusters(fleet, states, stopped, &mut allocator, provisioning, out);
     serve_all(&started, &mut allocator, out);
     serve_all(&demands[surge..], &mut allocator, out);
@@ -70,6 +75,7 @@ pub(crate) fn allocate_machines(
         let need = needs.entry(d.cluster_and_pool_index()).or_insert(0);
         *need = need.saturating_add(d.more).saturating_add(1);
     }
+
     let mut reclaim = MachineReclaimer::new(fleet, stopped);
     let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();
     let moved = pools_allocating_or_draining(&unserved, out);
@@ -83,6 +89,7 @@ pub(crate) fn allocate_machines(
                 continue;
             }
         }
+
         if told.insert(d.cluster_and_pool_index()) {
             let need = needs.get(&d.cluster_and_pool_index()).copied().unwrap_or(0);
             let kept = *short == ShortageReason::Machine
@@ -133,6 +140,7 @@ fn start_pending_clusters<'f, 'a>(
     };
     let most = to_usize(fleet.index.policy.max_concurrent_provisions);
     let mut demands = Vec::new();
+
     // Gateways do not have a queue position.
     let mut position = 0;
     for cluster in fleet.clusters_in_request_order(is_queued) {
@@ -140,17 +148,20 @@ fn start_pending_clusters<'f, 'a>(
         if stopped.contains(&cluster.number) || cluster.spec.paused {
             continue;
         }
+
         let mut facts = facts! {"position": position};
         if let Some(gateway) = gateway::find_blocking_gateway(fleet, states, cluster) {
             explain_queued(fleet, states, cluster, gateway, facts, out);
             continue;
         }
+
         if provisioning >= most {
             let text = "queued at position {position}: the maximum number of clusters is already being provisioned";
             let about = (cluster.id, Rule::ShareMachines);
             out.explain_waiting(about, text, facts, UnblockKind::Node);
             continue;
         }
+
         if let Some(pool) = cluster.pools.iter().find(|p| p.target.is_none()) {
             facts.insert("pool", pool.spec.id.as_str().into());
             let code = ConditionCode::RepavePendingApproval;
@@ -160,6 +171,7 @@ fn start_pending_clusters<'f, 'a>(
             out.explain_needs_operator(about, text, facts, UnblockKind::Approval);
             continue;
         }
+
         // The cluster has no nodes left, but its earlier failures still delay it.
         let pools = cluster.pools.iter();
         if let Some(until) = pools.filter_map(|p| backoff_end_ms(fleet, out, p)).max() {
@@ -169,17 +181,20 @@ fn start_pending_clusters<'f, 'a>(
             out.schedule_wakeup(until);
             continue;
         }
+
         if let Err(lack) = allocator.reserve_for_cluster(cluster, true) {
             let keeper = allocator.reserving_cluster(&cluster.pools[lack.pool]);
             allocator.hold_for_queued_cluster(cluster);
             explain_cannot_start(fleet, cluster, position, keeper, &lack, out);
             continue;
         }
+
         // If every pool has size 0, there is nothing to wait for.
         if cluster.pools.iter().all(|p| p.size == 0) {
             out.add_timestamp_action(cluster.id, RecordField::ProvisionedMs, fleet.index.now);
             continue;
         }
+
         provisioning += 1;
         for at in RuleContext::for_all_pools(fleet, cluster) {
             let first = if at.pool.is_cp { 1 } else { at.pool.size };
@@ -190,6 +205,7 @@ fn start_pending_clusters<'f, 'a>(
             }
         }
     }
+
     demands
 }
 
@@ -206,6 +222,7 @@ fn explain_queued(
         facts.insert("eta_ms", eta.into());
     }
     out.add_condition(cluster.id, ConditionCode::QueuedBehindPcg, facts.clone());
+
     facts.insert("pcg", gateway.into());
     let trouble = gateway::gateway_blocking_reason(fleet, states, gateway);
     facts.insert("trouble", trouble.reason_text().into());
@@ -215,6 +232,7 @@ fn explain_queued(
         let todo = "abort the cluster, or use another gateway";
         return out.explain_needs_operator(about, text, facts, todo);
     }
+
     let until = (UnblockKind::Gateway, facts! {"pcg": gateway});
     out.explain_waiting(about, text, facts, until);
     if fleet.find_cluster(gateway).is_none_or(|g| g.is_palette) {

@@ -131,12 +131,14 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             }
             return;
         };
+
         let floor = if self.rule == Rule::EmptyForMaintenance {
             self.min_available_in_maintenance()
         } else {
             self.pool.floor
         };
         let keeps_floor = !node.avail || self.pool.avail > floor;
+
         if self.cluster.etcd.kind == Etcd::Opaque {
             self.explain_etcd_not_observable(node, out);
         } else if !keeps_floor {
@@ -213,6 +215,7 @@ fn wait_for_etcd(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleF
     if at.cluster.etcd.view != QuorumState::Unknown {
         return Next;
     }
+
     for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
         let now = at.fleet.index.now;
         let until = node.drain_ms.unwrap_or(now).saturating_add(ETCD_GRACE_MS);
@@ -225,8 +228,10 @@ fn wait_for_etcd(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleF
             out.schedule_wakeup(until);
         }
     }
+
     at.add_cluster_condition(ConditionCode::EtcdUnknown, &facts! {}, out);
     out.schedule_poll();
+
     let is_node = |id: &str| at.cluster.nodes().any(|node| node.id == id);
     let members = at.cluster.etcd.members.iter();
     let mut strangers = members.filter(|m| m.is_healthy_voter());
@@ -244,6 +249,7 @@ fn wait_for_etcd(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleF
             UnblockKind::Etcd,
         );
     }
+
     Stop
 }
 
@@ -274,6 +280,7 @@ fn clean_up_failed_creation(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_
     if node.pending {
         return Stop;
     }
+
     let facts = facts! {"node": node.id};
     if let Some(left_alone) = node.left_alone {
         let text = "{node} did not become ready in time and is locked, so its etcd member cannot be removed and no other node can join";
@@ -291,6 +298,7 @@ fn clean_up_failed_creation(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_
     } else {
         at.explain_cannot_remediate(node.id, out);
     }
+
     recheck_drains(at, false, out);
     Stop
 }
@@ -301,10 +309,12 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
     if !etcd.is_stacked() {
         return Next;
     }
+
     let now = at.fleet.index.now;
     let remembered = at.fleet.index.memory.clusters.get(at.cluster.id);
     let mut since: BTreeMap<String, i64> = BTreeMap::new();
     let mut flow = Next;
+
     for &member in &etcd.members {
         let name = member_node_name(member);
         let is_there = |node: &NodeView<'_>| match node.phase {
@@ -318,6 +328,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
         if !is_absent || member.is_healthy_voter() {
             continue;
         }
+
         let label = name.unwrap_or(&member.member_id);
         if !member.learner {
             if let Some(machine) = allocated_machine_id(at, name) {
@@ -330,6 +341,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
                 out.schedule_poll();
                 continue;
             }
+
             let known = remembered.and_then(|m| m.ghosts.get(&member.member_id));
             let first_ms = known.copied().unwrap_or(now);
             since.insert(member.member_id.clone(), first_ms);
@@ -343,6 +355,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
                 continue;
             }
         }
+
         if flow == Next {
             let what = if member.learner {
                 "a learner with no Kubernetes node"
@@ -355,6 +368,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
             flow = Stop;
         }
     }
+
     if remembered.is_some() || !since.is_empty() {
         out.cluster_memory_mut(at.cluster.id).ghosts = since;
     }
@@ -389,12 +403,14 @@ fn recheck_drains(
     let at = &at.with_rule(Rule::CheckDrainsAgain);
     let (mut flow, mut committed) = (Next, !is_free);
     let etcd = &at.cluster.etcd;
+
     for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
         flow = Stop;
         if etcd.kind == Etcd::Opaque {
             at.explain_etcd_not_observable(node, out);
             continue;
         }
+
         let counted = if etcd.is_stacked() {
             node.is_healthy_voter()
         } else {
@@ -404,6 +420,7 @@ fn recheck_drains(
         // alternate.
         let safe =
             at.may_remove_now(node) && (node.unhealthy || etcd.are_other_members_healthy(node));
+
         if !at.has_removal_reason(node, at.pool.has_surplus(), out) {
             at.cancel_node_drain(node, Reason::NotNeeded, out);
         } else if counted && !safe {
@@ -419,6 +436,7 @@ fn recheck_drains(
             }
         }
     }
+
     flow
 }
 
@@ -480,6 +498,7 @@ fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
     if pool.outdated == 0 && pool.live <= pool.size && !pool.nodes.iter().any(is_awaited) {
         return Next;
     }
+
     if let Some(node) = pool
         .nodes
         .iter()
@@ -503,6 +522,7 @@ fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
         }
         return Stop;
     }
+
     if at.explain_if_drain_delayed(out) {
         return Stop;
     }
@@ -510,6 +530,7 @@ fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
         at.explain_suspended(out);
         return Stop;
     }
+
     Next
 }
 
@@ -529,6 +550,7 @@ fn replace_outdated_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
     if at.pool.outdated == 0 {
         return Next;
     }
+
     let victim = at.pool.first_removal_candidate(|node| node.outdated);
     if let (Etcd::Opaque, Some(node)) = (at.cluster.etcd.kind, victim) {
         at.explain_etcd_not_observable(node, out);
@@ -549,6 +571,7 @@ fn replace_outdated_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
     } else {
         return Next;
     }
+
     Stop
 }
 

@@ -78,6 +78,7 @@ pub(crate) fn explain_untrusted_sources(
 ) {
     let at = fleet.index.next_poll_ms();
     let about = (cluster.id, Rule::DoubtIncompleteObservation);
+
     for doubt in cluster
         .doubts
         .iter()
@@ -94,6 +95,7 @@ pub(crate) fn explain_untrusted_sources(
             out.explain_needs_operator(about, text, facts, (todo, at));
         }
     }
+
     out.schedule_poll();
 }
 
@@ -122,6 +124,7 @@ fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
     if u < MIN_MASS_FAILURE {
         return (n, u, false);
     }
+
     let mut zones: BTreeMap<&str, (u32, u32)> = BTreeMap::new();
     for node in nodes_in_service(cluster) {
         let z = zones.entry(node.zone()).or_default();
@@ -130,6 +133,7 @@ fn count_failed_nodes(cluster: &Cluster<'_>) -> (u32, u32, bool) {
             z.1 + u32::from(!node.ready().is_true()),
         );
     }
+
     let mut zones = zones.values();
     (
         n,
@@ -146,6 +150,7 @@ pub(crate) fn update_mass_failure_breaker(
 ) -> bool {
     let (n, u, zone_down) = count_failed_nodes(cluster);
     let failing = (u >= MIN_MASS_FAILURE && u.saturating_mul(3) > n) || zone_down;
+
     let as_of_ms = fleet.index.observed.as_of_ms;
     let remembered = out.memory.clusters.get_mut(cluster.id);
     let old = remembered.and_then(|m| m.mass_failure.take());
@@ -173,13 +178,16 @@ pub(crate) fn update_mass_failure_breaker(
         }
         (false, _) => None,
     };
+
     let Some(stop) = next else { return false };
     let since_ms = stop.since_ms;
     out.cluster_memory_mut(cluster.id).mass_failure = Some(stop);
+
     // Resuming the cluster after the breaker opened overrides the breaker.
     if is_resumed(since_ms) {
         return false;
     }
+
     let args = facts! {"nodes": n, "not_ready": u, "since_ms": since_ms};
     out.add_condition(cluster.id, ConditionCode::MassFailure, args);
     true

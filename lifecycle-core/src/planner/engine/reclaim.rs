@@ -68,9 +68,11 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
         if d.class > class::CP_SURGE {
             return false;
         }
+
         if self.candidates.is_none() {
             self.collect_candidates(out);
         }
+
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
         let k = self
             .find_lower_priority_candidate(d.class, wanted)
@@ -82,10 +84,12 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
             let back = self.estimated_free_ms(k.at.pool, k.node, k.node.machine?, out);
             Some(back.saturating_add(ms_of(creation_s)))
         });
+
         if let Some(coming) = self.first_machine_free_by(wanted.kind, by.unwrap_or(Millis::MAX)) {
             self.claimed_machines.insert(coming);
             return true;
         }
+
         let Some((at, k)) = k else {
             return false;
         };
@@ -137,6 +141,7 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
                 set.insert((c, node));
             }
         }
+
         let mut list: Vec<Candidate<'_, '_>> = Vec::new();
         for c in &fleet.clusters {
             for at in RuleContext::for_all_pools(fleet, c) {
@@ -155,6 +160,7 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
                         self.coming.push((at, c.id, node.id, m));
                     }
                 }
+
                 if !c.is_palette && !self.stopped.contains(&c.number) {
                     let starts_drain = pool
                         .nodes
@@ -164,6 +170,7 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
                 }
             }
         }
+
         list.sort_by_cached_key(|k| {
             let provisioning = k.at.cluster.provisioned_ms.is_none();
             (
@@ -231,10 +238,12 @@ fn collect_pool_candidates<'f, 'a>(
     {
         return;
     }
+
     let class = demand_class_of(cluster, pool);
     let surplus = !pool.is_cp && !starts_drain && pool.live > pool.size;
     let goes = |node: &NodeView<'_>| !suspension::is_protected_from_drain(out, pool, node);
     let victim = surplus.then(|| pool.first_removal_candidate(goes).map(|v| v.id));
+
     let before = list.len();
     for node in pool
         .nodes
@@ -257,6 +266,7 @@ fn collect_pool_candidates<'f, 'a>(
             });
         }
     }
+
     if list.len() > before && !pool.is_cp {
         let open = may_run_rolling_update(cluster, pool, out);
         for k in &mut list[before..] {

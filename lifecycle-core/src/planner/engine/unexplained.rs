@@ -41,9 +41,11 @@ pub(crate) fn explain_remaining_nodes(
             }
         }
     }
+
     if cluster.pools.iter().all(Pool::is_stable) {
         return;
     }
+
     let explanations = out
         .current_cluster_explanations()
         .iter()
@@ -78,11 +80,13 @@ fn explain_stalled_drain(
     let Some(drain) = node.observed.map(|n| &n.drain) else {
         return;
     };
+
     let rule = if at.pool.is_cp {
         Rule::CheckDrainsAgain
     } else {
         Rule::GiveWorkersBack
     };
+
     let blocker = drain.blocker.as_deref().unwrap_or("its pods");
     let mut facts = facts! {"node": node.id, "blocker": blocker};
     let mut text = "the drain of {node} is blocked by {blocker}".to_owned();
@@ -93,6 +97,7 @@ fn explain_stalled_drain(
         facts.insert("pods_left", drain.pods_left.into());
         text += " ({pods_left:pod|pods} left)";
     }
+
     at.add_cluster_condition(ConditionCode::DrainBlocked, &facts, out);
     let todo = "remove what blocks the drain, or set `on_drain_deadline: force`";
     out.explain_needs_operator(
@@ -111,6 +116,7 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
     let unready = node.not_ready_reason();
     let grace_ends = node.grace_period_end_ms(index);
     let grace_ends = grace_ends.filter(|at| is_suspect && index.now < *at);
+
     let text = match node.phase {
         Phase::Planned => "allocating {machine} for {node}",
         Phase::Allocated => "{machine} is allocated and about to be deployed",
@@ -137,10 +143,12 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
         Phase::Suspect if unready.is_some() => "{node} is not ready: {why}",
         Phase::Suspect | Phase::Active => "{node} is unhealthy",
     };
+
     let mut facts = facts! {"node": node.id, "machine": machine, "phase": node.phase.name()};
     if let Some(why) = unready.or(node.failure_reason()) {
         facts.insert("why", why.into());
     }
+
     let hands_off = if index.policy.remediation || unready.is_some() {
         let left_alone = node.left_alone;
         left_alone.map(|it| (format!("it is {}", it.why), it.back))
@@ -158,6 +166,7 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
             .node_subject_and_rule(node.id);
         return out.explain_needs_operator(about, text, facts, todo);
     }
+
     // States that no rule handles need an operator.
     let is_unseen = at.pool.is_cp && at.cluster.etcd.kind == Etcd::Opaque;
     let left_alone = match node.phase {
@@ -168,6 +177,7 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
         Phase::Discarded if is_unseen => Some("release the machine manually in MAAS"),
         _ => None,
     };
+
     let about = at.node_subject_and_rule(node.id);
     if let Some(todo) = left_alone {
         out.explain_needs_operator(about, text, facts, todo);
@@ -212,6 +222,7 @@ pub(crate) fn explain_terminating_cluster(
     let Some(whole) = whole.filter(|e| e.verdict != Verdict::Did) else {
         return;
     };
+
     let released = out
         .current_cluster_actions()
         .iter()
@@ -221,6 +232,7 @@ pub(crate) fn explain_terminating_cluster(
         });
     let released: BTreeSet<String> = released.collect();
     let is_giving_back = whole.verdict == Verdict::Waiting && whole.facts.contains_key("left");
+
     for at in RuleContext::for_all_pools(fleet, cluster).filter(|at| !at.pool.nodes.is_empty()) {
         let nodes = &at.pool.nodes;
         if !is_giving_back {
@@ -232,6 +244,7 @@ pub(crate) fn explain_terminating_cluster(
             }
             continue;
         }
+
         let left = nodes.iter().filter(|node| node.machine.is_some()).count();
         if left == 0 {
             continue;
@@ -244,6 +257,7 @@ pub(crate) fn explain_terminating_cluster(
             facts,
             UnblockKind::Machine,
         );
+
         for (node, m) in nodes.iter().filter_map(|node| Some((node, node.machine?))) {
             if m.status.is_returning() || fleet.index.is_releasing(m) {
                 explain_node(&at, node, out);
@@ -279,6 +293,7 @@ pub(crate) fn explain_remaining_waits(
     if waits.is_empty() {
         return;
     }
+
     let explanations = index_explanations(fleet, &out.explain);
     let pools = waits.iter().flat_map(|cluster| &cluster.pools);
     let mut more = Vec::with_capacity(pools.map(|p| p.outdated as usize + 1).sum());
@@ -298,6 +313,7 @@ pub(crate) fn explain_remaining_waits(
             explain_outdated_nodes(&at, &explanation, explanations, &mut more);
         }
     }
+
     out.explain.append(&mut more);
     if out.actions.is_empty() && out.wakeup_ms.is_none() {
         explain_stuck(fleet, &waits, out);
@@ -341,6 +357,7 @@ fn explain_from_cluster_wait(
     if !matches!(whole.verdict, Verdict::Waiting | Verdict::Blocked) {
         return None;
     }
+
     if state == State::Pending {
         let facts = facts! {"why": whole.message.as_str()};
         let text = "provisioning has not started: {why}";
@@ -353,6 +370,7 @@ fn explain_from_cluster_wait(
             facts,
         ));
     }
+
     Some(Explain {
         subject: subject.to_owned(),
         ..whole.clone()
@@ -389,6 +407,7 @@ fn explain_blocked_pool(
     if !at.pool.nodes.iter().all(stands) {
         return None;
     }
+
     let mut of_nodes =
         (at.pool.nodes.iter()).filter_map(|node| explanations.get(&*at.node_path(node.id)));
     let stops = of_nodes.find(|e| e.verdict == Verdict::Blocked)?;
@@ -398,6 +417,7 @@ fn explain_blocked_pool(
             facts.insert(name, fact.clone());
         }
     }
+
     let key = &at.pool.key;
     Some(copy_explanation(
         at.names(),
@@ -413,6 +433,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
     let (cluster, pool) = (at.cluster, at.pool);
     let first = |p: &dyn Fn(&NodeView<'_>) -> bool| pool.nodes.iter().find(|node| p(node));
     let waits = Verdict::Waiting;
+
     if cluster.is_palette {
         let facts = facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated};
         let text = "Palette is updating the pool: {live} of {size:node|nodes}, {outdated} outdated";
@@ -425,6 +446,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
             at.fleet.index.next_poll_ms(),
         );
     }
+
     if cluster.etcd.view == QuorumState::Uninitialised && !pool.is_cp {
         let text = "workers are waiting for the first control-plane node";
         let about = at
@@ -439,6 +461,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
             UnblockKind::ControlPlane,
         );
     }
+
     let at = at.with_rule(match (pool.is_cp, pool.outdated) {
         (true, _) => Rule::FinishNewControlPlaneNode,
         (false, 0) => Rule::FollowLifeCycle,
@@ -460,6 +483,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
             node,
         );
     }
+
     let left_alone = first(&|node| !node.up_to_date && node.left_alone.is_some());
     let left_alone = left_alone.filter(|_| pool.outdated == 0);
     if let Some((node, left_alone)) = left_alone.and_then(|node| Some((node, node.left_alone?))) {
@@ -474,6 +498,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
             left_alone.back,
         );
     }
+
     let facts = facts! {"live": pool.live, "size": pool.size, "available": pool.avail, "outdated": pool.outdated};
     let text = "{live} of {size:node|nodes}, {available} available, {outdated} outdated";
     build_explanation(
@@ -497,11 +522,13 @@ fn explain_outdated_nodes(
         let left = node.outdated || node.left_alone.is_some_and(|left_alone| left_alone.serves);
         node.phase == Phase::Active && !node.up_to_date && node.is_joined() && left
     };
+
     for node in at.pool.nodes.iter().filter(old) {
         let subject = at.node_path(node.id);
         if explanations.contains_key(subject.as_str()) {
             continue;
         }
+
         let mut facts = facts! {"node": node.id};
         if let Some(left_alone) = node.left_alone {
             facts.insert("why", left_alone.why.into());
@@ -521,6 +548,7 @@ fn explain_outdated_nodes(
             ));
             continue;
         }
+
         let text = if let Some(why) = node.replacement_reason() {
             facts.insert("why", why.into());
             "{node} is queued for replacement: {why}"

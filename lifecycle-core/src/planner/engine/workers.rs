@@ -96,6 +96,7 @@ impl RuleContext<'_, '_> {
         let is_lost = |node: &NodeView<'_>| {
             node.unhealthy && node.phase.is_live() && node.left_alone.is_none()
         };
+
         if out.is_breaker_open {
             // No machine is power-cycled while the breaker is open, so a node counts as lost once its grace period
             // ends. A machine that is off is still powered on.
@@ -112,6 +113,7 @@ impl RuleContext<'_, '_> {
             };
             return count_nodes(&self.pool.nodes, |node| is_lost(node) || in_vain(node));
         }
+
         // The limit holds back only drains that have not started.
         let none_goes = self.count_unhealthy() > self.max_unhealthy_count()
             && self
@@ -201,9 +203,11 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
             at.advance_removal(node, out);
         }
     }
+
     if at.cluster.spec.paused {
         return drains;
     }
+
     let keep = pool.size_while_rolling();
     let mut staying = pool
         .staying
@@ -223,9 +227,11 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
         housekeeping::release_unless_locked(at, node, out);
         staying -= 1;
     }
+
     if staying <= keep {
         return drains;
     }
+
     let (mut avail, mut waits, mut is_passed_over) = (pool.avail, false, false);
     let mut is_window_closed = false;
     for node in
@@ -247,6 +253,7 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
             }
             Err(_) => break,
         }
+
         // A node that must be removed first cannot be removed yet, so the next decision would cancel this drain.
         if is_passed_over && !at.has_removal_reason(node, true, out) {
             continue;
@@ -255,11 +262,13 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
             waits = true;
             break;
         }
+
         at.start_drain(node, Reason::Surplus, out);
         avail -= u32::from(node.avail);
         staying -= 1;
         drains += 1;
     }
+
     if is_window_closed {
         if !at.update_waits_for_window() {
             at.explain_closed_window(out);
@@ -285,6 +294,7 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
             out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, left_alone.back);
         }
     }
+
     drains
 }
 
@@ -301,6 +311,7 @@ fn replace_unhealthy_node(
     let Some(first) = pool.first_removal_candidate(|node| node.unhealthy) else {
         return drains;
     };
+
     let (unhealthy, limit) = (at.count_unhealthy(), at.max_unhealthy_count());
     if unhealthy > limit {
         let facts = facts! {"why": "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
@@ -310,11 +321,13 @@ fn replace_unhealthy_node(
         out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, todo);
         return drains;
     }
+
     let is_busy = |node: &NodeView<'_>| node.unhealthy && node.phase.is_draining();
     if pool.nodes.iter().any(is_busy) || at.check_disruption(first, drains, pool.avail, 0).is_err()
     {
         return drains;
     }
+
     at.start_drain(first, Reason::Unhealthy, out);
     drains + 1
 }
@@ -327,6 +340,7 @@ fn create_missing_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
     if at.cluster.spec.paused || live >= pool.size {
         return;
     }
+
     if at.cluster.etcd.view == QuorumState::Uninitialised {
         let text = "workers are waiting for the first control-plane node";
         out.explain_waiting(
@@ -338,9 +352,11 @@ fn create_missing_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         out.waiting.insert(pool.number);
         return;
     }
+
     if !at.check_creation_allowed(out) {
         return;
     }
+
     let room = pool.machine_limit().saturating_sub(pool.held - lost);
     let need = (pool.size - live).min(room);
     if need == 0 {
@@ -384,10 +400,12 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
     if pool.target.is_none() {
         return false;
     }
+
     if let Some(why) = control_plane_busy_reason(at.cluster, at.names()) {
         let text = "outdated workers are waiting for the control plane: {why}";
         return at.explain_update_wait(text, facts! {"why": why}, UnblockKind::ControlPlane, out);
     }
+
     // The control plane has settled, so a skipped node is holding the version back. Only an operator can resolve this.
     if let Some(why) = version_skew_reason(at.cluster, pool.target.and_then(|t| t.version)) {
         out.waiting.insert(pool.number);
@@ -400,6 +418,7 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
         );
         return false;
     }
+
     if at.cluster.spec.paused {
         return false;
     }
@@ -407,6 +426,7 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
         at.explain_suspended(out);
         return false;
     }
+
     let last_joined = pool.nodes.iter().filter_map(|node| node.joined_ms).max();
     let interval_s = pool.spec.node_repave_interval_s;
     let until = last_joined.map_or(i64::MIN, |t| t.saturating_add(ms_of(interval_s)));
@@ -415,6 +435,7 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
         let text = "waiting for `node_repave_interval_s` to pass before the next node is replaced";
         return at.explain_update_wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
     }
+
     // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines.
     let first = Vec::from_iter(
         out.turns
@@ -426,6 +447,7 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
         let text = "waiting for the rolling update of {pools} to finish";
         return at.explain_update_wait(text, facts! {"pools": first}, UnblockKind::Node, out);
     }
+
     true
 }
 
@@ -447,6 +469,7 @@ fn pools_allowed_to_update(
             cluster.spec.update_order_index(&it.pool.spec.id),
         )
     });
+
     let rolling = outdated
         .iter()
         .filter(|it| !suspension::is_suspended(out, it.pool) && !only_waits_for_machine(it, out));
@@ -492,6 +515,7 @@ fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
         count_nodes(&pool.nodes, is_done),
     );
     let wanted = pool.size.saturating_sub(locked_old);
+
     // Count the nodes that W-c requested in this decision as if they existed.
     let own = |d: &&Demand| d.cluster_at == at.cluster.number && d.pool_at == at.pool_at;
     let asked = out.demands.iter().rev().take_while(own);
@@ -501,8 +525,10 @@ fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
         .min(left(pool.machine_limit(), pool.held))
         .min(left(pool.max_parallel_replacements(), pool.creating))
         .min(left(wanted, at_target));
+
     let surge = |_| at.new_demand(class::WORKER_SURGE);
     out.add_demands(Demand::repeat_capped(&at.fleet.index, room, surge));
+
     let held_back = room == 0
         && pool.surge > 0
         && pool.live < pool.max_live_nodes()
@@ -525,10 +551,12 @@ fn drain_outdated_nodes(
     if at.update_waits_for_window() || at.explain_if_drain_delayed(out) {
         return;
     }
+
     let (mut avail, mut staying) = (at.count_available_after_drains(out), pool.staying);
     if drains >= pool.max_parallel_replacements() || (unavailable == 0 && staying <= pool.size) {
         return;
     }
+
     // A node with no machine for its replacement waits, without blocking the other nodes.
     let mut free = if unavailable == 0 {
         0
@@ -540,6 +568,7 @@ fn drain_outdated_nodes(
             && !at.waits_for_window(node)
             && (staying > pool.size || free > 0 || at.can_reuse_own_machine(node, out))
     };
+
     // Each iteration either drains one node or ends the loop.
     let turns = to_usize(pool.max_parallel_replacements().saturating_sub(drains));
     let victims = {
@@ -550,6 +579,7 @@ fn drain_outdated_nodes(
         .iter()
         .map(|node| at.can_reuse_own_machine(node, out))
         .collect();
+
     if victims.is_empty() {
         let outdated = pool.first_removal_candidates(
             1,
@@ -560,6 +590,7 @@ fn drain_outdated_nodes(
             at.explain_capacity_loss(node, out);
         }
     }
+
     // W-a would cancel the drain immediately, so wait for the new node first.
     let short = pool.avail < pool.floor && pool.nodes.iter().any(|node| node.phase.is_creating());
     let floor = pool.size.saturating_sub(unavailable.max(pool.absent));
@@ -573,6 +604,7 @@ fn drain_outdated_nodes(
             }
             break;
         }
+
         if staying <= pool.size {
             if unavailable == 0 {
                 break;
@@ -588,6 +620,7 @@ fn drain_outdated_nodes(
                 free -= 1;
             }
         }
+
         let why = if node.avail {
             Reason::Outdated
         } else {

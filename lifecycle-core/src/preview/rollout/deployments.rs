@@ -24,6 +24,7 @@ pub(super) fn group_into_deployments<'w>(
         nodes: Vec::new(),
         is_removed: false,
     }));
+
     for node in world
         .observed
         .nodes
@@ -38,6 +39,7 @@ pub(super) fn group_into_deployments<'w>(
             .zone
             .as_ref()
             .or(machine.map(|index| &world.observed.machines[index].zone));
+
         let was_zoned = before.and_then(|it| it.pool(&node.pool)).map(is_zoned);
         let owns_node = |it: &Deployment<'_>| match (is_zoned(&it.spec), zone) {
             _ if it.is_removed => true,
@@ -46,6 +48,7 @@ pub(super) fn group_into_deployments<'w>(
             (true, Some(zone)) => it.spec.azs.contains(zone),
             (true, None) => it.nodes.len() < to_usize(it.spec.size),
         };
+
         match deployments
             .iter_mut()
             .find(|it| it.spec.id == node.pool && owns_node(it))
@@ -58,5 +61,6 @@ pub(super) fn group_into_deployments<'w>(
             }),
         }
     }
+
     deployments
 }

@@ -153,6 +153,7 @@ impl Pool {
         if self.count_members(|node| node.phase != Phase::Ready) > 0 {
             return (0, Vec::new());
         }
+
         let (there, old) = (
             self.count_members(|_| true),
             self.count_members(|node| node.is_old),
@@ -164,6 +165,7 @@ impl Pool {
         if old == 0 && there <= self.spec.size {
             return (0, Vec::new());
         }
+
         let fullness = |node: &Member| match self.spec.azs.as_slice() {
             [] => 0,
             _ => self
@@ -209,6 +211,7 @@ impl Pool {
             old: vec![old],
             in_place: None,
         });
+
         let surplus = new.wanted.saturating_sub(targets.new);
         let outdated = old.wanted.saturating_sub(targets.old.iter().sum());
         let first = |count: u32, is_old: bool| {
@@ -217,9 +220,11 @@ impl Pool {
                 .first_to_remove(to_usize(count), is_meant)
                 .into_iter()
         };
+
         if !may_change {
             return (0, first(surplus, false).collect());
         }
+
         let there = new.wanted.saturating_sub(self.waiting);
         let leaving = first(surplus, false).chain(first(outdated, true));
         (targets.new.saturating_sub(there), leaving.collect())
@@ -241,11 +246,13 @@ fn member_from_node(
         Some(made_from) => revision.is_some_and(|revision| revision != made_from),
         None => updating_ms.is_some_and(|at| node.created_ms < at),
     };
+
     let index = node
         .system_id
         .as_ref()
         .and_then(|id| w.observed.machine_index(id));
     let machine = index.map(|index| &w.observed.machines[index]);
+
     Member {
         id: node.id.clone(),
         is_old: is_old && !pool.skip_update,
@@ -382,6 +389,7 @@ impl Cluster {
             self.has_api
         };
         let names_machines = !self.spec.managed_by.follows_cluster_api();
+
         let mut actions = Vec::new();
         for at in 0..self.pools.len() {
             if self.is_removal_deferred(&self.pools[at]) {
@@ -394,6 +402,7 @@ impl Cluster {
             } else {
                 pool.plan_worker_step(may_change, has_turn)
             };
+
             for index in leaving {
                 let Some(mut node) = pool.nodes.remove(index) else {
                     continue;
@@ -411,6 +420,7 @@ impl Cluster {
                 };
                 actions.push(Action::new(&self.spec.id, &pool.spec.id, &id, drain));
             }
+
             pool.waiting = missing;
             for _ in 0..missing {
                 let Some(machine) = pool.take_machine(free) else {
@@ -420,6 +430,7 @@ impl Cluster {
                 let created = self.created.entry(pool.spec.id.clone()).or_default();
                 *created += 1;
                 let id = format!("new-{created}");
+
                 let mut system_id = String::new();
                 if names_machines {
                     system_id.clone_from(&machine.system_id);
@@ -430,6 +441,7 @@ impl Cluster {
                     };
                     actions.push(Action::new(&self.spec.id, &pool.spec.id, &id, allocate));
                 }
+
                 let deploy = Verb::Deploy {
                     node: id.clone(),
                     system_id,
@@ -441,6 +453,7 @@ impl Cluster {
                     },
                 };
                 actions.push(Action::new(&self.spec.id, &pool.spec.id, &id, deploy));
+
                 pool.nodes.push(Member {
                     id,
                     is_old: false,
@@ -450,6 +463,7 @@ impl Cluster {
                 });
             }
         }
+
         actions
     }
 
@@ -479,11 +493,13 @@ impl Cluster {
                     }
                     _ => {}
                 }
+
                 if !is_due(&node) {
                     pool.nodes.insert(number, node);
                 }
             }
         }
+
         self.is_complete |= !self.is_terminating() && self.is_done();
         actions
     }
@@ -545,6 +561,7 @@ impl Cluster {
         let finding = |code, path: &str, message: String, hint: &str| {
             Finding::new(code, path, message).hint(hint)
         };
+
         if self.is_done() {
             return Vec::new();
         }
@@ -557,6 +574,7 @@ impl Cluster {
             let hint = "repair the gateway first";
             return vec![finding(Code::PcgUnhealthy, id, message, hint)];
         }
+
         let pools = self.pools.iter().filter(|pool| !pool.is_settled());
         let blocked = pools.filter_map(|pool| {
             let name = &pool.spec.id;
@@ -580,6 +598,7 @@ impl Cluster {
             Some(finding.args(args))
         });
         let mut blocked: Vec<Finding> = blocked.collect();
+
         if blocked.is_empty() {
             let message = "the preview stopped making progress before it reached the desired state"
                 .to_owned();
@@ -678,6 +697,7 @@ impl Rollout {
             drain_ms: ms(t.drain),
             release_ms: ms(t.release),
         };
+
         let is_meant = |c: &&ClusterSpec| subject.is_none_or(|subject| subject == c.id);
         let specs = world.desired.clusters.iter().filter(is_meant);
         let is_free =
@@ -685,6 +705,7 @@ impl Rollout {
         let free = world.observed.machines.iter().filter(is_free);
         let mut free: Vec<Machine> = free.cloned().collect();
         free.stable_sort_by_key(|m| (m.cpu, m.mem_mib));
+
         Self {
             clusters: specs
                 .map(|spec| Cluster::new(world, spec, before, times))
@@ -728,6 +749,7 @@ impl Rollout {
             planner: Planner::ClusterApi,
             ..Plan::default()
         };
+
         while !is_cancelled() {
             let (now_ms, times) = (self.world.now_ms, self.times);
             let mut actions = Vec::new();
@@ -736,6 +758,7 @@ impl Rollout {
                 actions.extend(cluster.apply_due_events(now_ms, times, &mut self.machines));
             }
             self.record_statistics(&mut figures);
+
             for cluster in &mut self.clusters {
                 if cluster.spec.paused || cluster.unhealthy_gateway_id(&self.world).is_some() {
                     continue;
@@ -746,6 +769,7 @@ impl Rollout {
                     cluster.reconcile(now_ms, times, &mut self.machines.free)
                 });
             }
+
             if !actions.is_empty() {
                 if plan.steps.len() >= to_usize(max_steps) {
                     plan.blockers.push(too_many_steps_finding(max_steps));
@@ -758,6 +782,7 @@ impl Rollout {
                 });
                 continue;
             }
+
             let pools = self.clusters.iter().flat_map(|cluster| &cluster.pools);
             let nodes = pools.flat_map(|pool| pool.nodes.unready_nodes());
             let nodes = nodes.filter_map(|(_, node)| node.phase.until_ms());
@@ -768,6 +793,7 @@ impl Rollout {
             };
             self.world.now_ms = next_ms;
         }
+
         if plan.blockers.is_empty() {
             let clusters = self.clusters.iter();
             let halted = clusters.flat_map(|cluster| cluster.blockers(&self.world));
@@ -777,6 +803,7 @@ impl Rollout {
         let took_ms = self.world.now_ms.saturating_sub(start_ms);
         plan.duration_p50_s = to_u32(took_ms / 1000);
         let is_halted = !plan.feasible;
+
         let (theirs, own): (Vec<&Cluster>, Vec<&Cluster>) =
             (self.clusters.iter()).partition(|c| c.spec.managed_by.follows_cluster_api());
         // For engine-managed clusters, compare with what the engine would do.
@@ -787,6 +814,7 @@ impl Rollout {
                 figures.record_engine_warnings(&world, &BTreeSet::from([key]));
             }
         }
+
         figures.write_into_plan(&mut plan, &self.world, is_halted);
         for cluster in theirs {
             plan.notes.extend(cluster.zone_notes(&plan));
@@ -795,6 +823,7 @@ impl Rollout {
         for cluster in &self.clusters {
             plan.risks.extend(cluster.unapproved_change_warnings());
         }
+
         plan.risks.dedup();
         plan
     }

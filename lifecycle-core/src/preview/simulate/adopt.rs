@@ -15,6 +15,7 @@ impl Simulation {
                 Effect::Ends(Box::new(p.action)),
             );
         }
+
         let moves = |m: &&Machine| m.status.is_returning() || m.status == MachineStatus::Deploying;
         let machines = self.world.observed.machines.iter().filter(moves).cloned();
         for m in machines.collect::<Vec<Machine>>() {
@@ -29,6 +30,7 @@ impl Simulation {
             };
             self.schedule_after(self.step_duration_ms(step), effect);
         }
+
         for n in self.world.observed.nodes.clone() {
             self.resume_node_operations(&n);
         }
@@ -43,6 +45,7 @@ impl Simulation {
             }
             self.schedule_drain_end((cluster, id), started_ms);
         }
+
         let machine = n.system_id.as_deref().and_then(|s| self.machine_mut(s));
         let status = machine.map(|m| m.status);
         let is_deploying = status == Some(MachineStatus::Deploying);
@@ -50,6 +53,7 @@ impl Simulation {
         if n.joined_ms.is_some() || !is_there {
             return;
         }
+
         let spec = self.cluster(cluster);
         // A gateway has only a control plane, and machine pools have none.
         let is_cp = spec.is_none_or(|c| c.control_plane.as_ref().is_some_and(|p| p.id == n.pool));
@@ -59,6 +63,7 @@ impl Simulation {
             (true, false) => DeployMode::Init,
             (true, true) => DeployMode::JoinControlPlane,
         };
+
         let mut members = self.etcd_members_mut(cluster).iter();
         let is_member = members.any(|m| m.node.as_deref() == Some(id));
         let t = &self.world.policy.timings;
@@ -67,6 +72,7 @@ impl Simulation {
             self.step_duration_ms(t.join),
             self.step_duration_ms(t.settle),
         );
+
         if is_member {
             let ready = |cluster, node| Effect::Ready { cluster, node };
             self.schedule_for_node(0, (cluster, id), ready);

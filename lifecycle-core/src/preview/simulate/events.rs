@@ -75,6 +75,7 @@ impl Simulation {
                 else {
                     return;
                 };
+
                 m.status = MachineStatus::Ready;
                 m.status_since_ms = Some(now);
                 let owner = m.owner.take();
@@ -123,10 +124,12 @@ impl Simulation {
             self.waiting.insert((cluster.to_owned(), node.to_owned()));
             return;
         }
+
         let Some(n) = self.running_node(cluster, node) else {
             return;
         };
         n.object = true;
+
         let now = self.world.now_ms;
         let spec = self.cluster(cluster);
         let stacked = spec.is_none_or(|c| c.etcd == Etcd::Stacked);
@@ -136,6 +139,7 @@ impl Simulation {
         if mode == DeployMode::Init {
             self.cluster_record_mut(cluster).initialized = true;
         }
+
         if stacked {
             let views = &mut self.world.observed.etcd;
             let view = views.entry(cluster.to_owned()).or_default();

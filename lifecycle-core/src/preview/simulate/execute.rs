@@ -16,6 +16,7 @@ impl Simulation {
         if guard_holds(&self.world, action).is_err() {
             return;
         }
+
         let t = self.world.policy.timings.clone();
         match &action.verb {
             Verb::Allocate { .. } => {
@@ -88,6 +89,7 @@ impl Simulation {
         };
         let alike = self.world.observed.nodes.iter().find(is_alike);
         let version = version.or_else(|| alike.and_then(|n| n.k8s_version));
+
         if let Some(n) = self.node_mut(cluster, node) {
             n.revision = Some(revision.to_owned());
             n.k8s_version = version;
@@ -96,6 +98,7 @@ impl Simulation {
             m.status = MachineStatus::Deploying;
             m.status_since_ms = Some(now);
         }
+
         let t = &self.world.policy.timings;
         let (deployed, join) = (
             self.step_duration_ms(t.deploy),
@@ -154,10 +157,12 @@ impl Simulation {
         let Some(m) = self.machine_mut(system_id) else {
             return;
         };
+
         m.status = MachineStatus::Releasing;
         m.status_since_ms = Some(now);
         m.power = Power::Off;
         let total = total_disk_gb(m);
+
         if let Some(n) = self.node_mut(cluster, node) {
             n.ready = Tri::False;
             n.ready_since_ms = Some(now);
@@ -165,6 +170,7 @@ impl Simulation {
         if !self.world.policy.lease_held_while_returning {
             self.adjust_free_ips(cluster, action.pool().unwrap_or(""), true);
         }
+
         let t = &self.world.policy.timings;
         let (release, wipe) = (
             self.step_duration_ms(t.release),
@@ -210,6 +216,7 @@ impl Simulation {
         // new node.
         self.effects.retain(|_, e| !e.affects_node(cluster, node));
         self.broken.remove(&(cluster.to_owned(), node.to_owned()));
+
         if let Some(m) = self.machine_mut(system_id) {
             m.status = MachineStatus::Allocated;
             m.status_since_ms = Some(now);
@@ -220,17 +227,20 @@ impl Simulation {
                 node: Some(node.to_owned()),
             });
         }
+
         self.adjust_free_ips(cluster, pool, false);
         let mut nodes = self.world.observed.nodes.iter();
         let is_first = !nodes.any(|n| n.cluster == cluster && n.pool == pool);
         if is_first && self.endpoint_pool(cluster).as_deref() == Some(pool) {
             self.adjust_free_ips(cluster, pool, false);
         }
+
         let mut n = Node::new(cluster, pool, node);
         n.system_id = Some(system_id.to_owned());
         n.created_ms = now;
         n.zone = Some(zone.to_owned());
         n.object = false;
+
         let o = &mut self.world.observed;
         let at = if self.sorted {
             o.node_insertion_index(&n.cluster, &n.id)

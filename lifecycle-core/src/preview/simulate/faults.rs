@@ -116,6 +116,7 @@ impl Simulation {
             n.ready = Tri::True;
             n.ready_since_ms = Some(now);
         }
+
         for m in self
             .etcd_members_mut(cluster)
             .iter_mut()
@@ -124,9 +125,11 @@ impl Simulation {
             m.healthy = Tri::True;
         }
         self.elect_etcd_leader(cluster);
+
         if !self.has_etcd_quorum(cluster) {
             return;
         }
+
         // Waiting nodes resume joining, and learners request promotion again.
         let of_it = |(c, _): &(String, String)| c == cluster;
         let waiting = core::mem::take(&mut self.waiting);
@@ -135,6 +138,7 @@ impl Simulation {
         for (cluster, node) in &go_on {
             self.schedule_join((cluster, node), DeployMode::JoinControlPlane, 0);
         }
+
         let settle = self.step_duration_ms(self.world.policy.timings.settle);
         let learns = |m: &&mut EtcdMember| m.learner && m.healthy.is_true();
         let learners = self.etcd_members_mut(cluster).iter_mut().filter(learns);
