@@ -1,6 +1,6 @@
 //! The disruption rule: whether a machine may be taken out of service now.
 //!
-//! Rolling updates, scale-downs, repairs and rolling restarts all call [`check_allows_disruption`] before they drain a machine. Each
+//! Rolling updates, scale-downs, repairs and rolling restarts all call [`check_disruption_allowed`] before they drain a machine. Each
 //! operation passes its own limit, and counts the machines in its own scope. The rule is never applied to a power-on or
 //! to the removal of a cordon or a fence.
 
@@ -93,7 +93,7 @@ impl WindowState {
         }
     }
 
-    /// Applies the part of [`check_allows_disruption`] that depends on the time.
+    /// Applies the part of [`check_disruption_allowed`] that depends on the time.
     pub(crate) const fn check_allows_disruption(
         self,
         is_working: bool,

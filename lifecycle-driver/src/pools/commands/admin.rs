@@ -11,9 +11,8 @@ use crate::pools::context::Context;
 use crate::pools::execute::guarded_requests::Guard;
 use crate::pools::observe::machine_names::{find_machine, find_machines};
 use crate::pools::observe::members::{read_members_and_log_other_owners, read_snapshot};
-use crate::pools::store::annotations::{
-    BROKEN, EXCLUSION_MS, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED,
-};
+use crate::pools::plan::exclusions::EXCLUSION_MS;
+use crate::pools::store::annotations::{BROKEN, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED};
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::check_unlocked;
 use crate::pools::store::settings_tags::Setting;

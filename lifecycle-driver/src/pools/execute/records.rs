@@ -145,7 +145,7 @@ pub(crate) async fn save_size_overrides(
         let document_size = desired.document_sizes.get(&pool.name).copied();
         let document_size = document_size.unwrap_or(pool.size);
         let known = known.get(&pool.name).copied();
-        let known = known.filter(|entry| entry.document_size == document_size);
+        let known = known.filter(|entry| entry.applies_to(document_size));
         let unchanged = known.filter(|it| (it.min, it.max) == (min, max));
         let changed = SizeOverride {
             min,

@@ -63,7 +63,7 @@ pub(crate) fn apply_size_overrides(
         };
         let document_size = document_sizes.get(&pool.name).copied().unwrap_or(pool.size);
         let entry = sizes.get(&pool.name);
-        let entry = entry.filter(|entry| entry.document_size == document_size);
+        let entry = entry.filter(|entry| entry.applies_to(document_size));
         let wanted = entry.and_then(|it| it.size);
         let size = wanted.unwrap_or(document_size).clamp(min, max);
         is_scaled |= size != pool.size;

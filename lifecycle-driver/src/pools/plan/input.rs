@@ -1,12 +1,13 @@
 //! Converts a snapshot to the engine's input. Previews and runs share it.
 
-use lifecycle_core::{ClusterSpec, Exclusion, Millis, Policy, World, cluster_pool_key};
+use lifecycle_core::{ClusterSpec, Policy, World, cluster_pool_key};
 
 use super::candidate_machines::{Candidates, UnusableMachines, hide_unusable_machines};
+use super::exclusions::{end_exclusions_of_recovered_members, reallocation_exclusion};
 use super::history::{History, Horizon};
 use super::holds::{Holds, apply_protections};
 use super::memory::EngineMemory;
-use super::node_input::{NodeInput, unready_reason};
+use super::node_input::NodeInput;
 use crate::inventory::to_engine_machine;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -14,9 +15,7 @@ use crate::pools::observe::Observer;
 use crate::pools::observe::nodes::workers::Workers;
 use crate::pools::observe::pause::is_paused;
 use crate::pools::observe::snapshot::Snapshot;
-use crate::pools::store::annotations::EXCLUSION_MS;
-use crate::pools::store::member::Member;
-use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
+use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::status::count;
 
 pub(crate) struct PlanningInput {
@@ -105,17 +104,8 @@ fn to_spec(
 
 fn add_memory(world: &mut World, snapshot: &Snapshot, memory: &EngineMemory) {
     let (mut memory, mut record) = memory.to_engine_input();
-    // The replacement that excluded such a member was blocked, and is no longer needed.
-    for machine in snapshot
-        .member_machines()
-        .filter(|it| is_healthy_and_staying(snapshot, it))
-    {
-        if let Some(memory) = memory.machines.get_mut(&machine.system_id)
-            && memory.excluded.take().is_some()
-        {
-            memory.quarantined_until_ms = None;
-        }
-    }
+
+    end_exclusions_of_recovered_members(snapshot, &mut memory);
     world.memory = memory;
 
     // Without any machine, provisioning has not started. The resource pool may be empty.
@@ -155,29 +145,6 @@ fn add_machines(
         }
         world.observed.machines.push(observed);
     }
-}
-
-fn is_healthy_and_staying(snapshot: &Snapshot, machine: &Member) -> bool {
-    is_running(machine)
-        && machine.joined.is_set()
-        && !machine.leaving.is_set()
-        && !machine.removed.is_set()
-        && !snapshot.unready.contains_key(&machine.system_id)
-        && machine.repair.leaving_step().is_none()
-}
-
-/// Returns why the pools must not allocate a departing machine again, and until when.
-fn reallocation_exclusion(snapshot: &Snapshot, machine: &Member) -> Option<Exclusion> {
-    let exclusion = |reason: String, since: Millis| Exclusion {
-        why: reason,
-        until_ms: since.saturating_add(EXCLUSION_MS),
-    };
-    if let Some(since) = machine.removed.at_ms() {
-        return Some(exclusion(machine.removal_reason(), since));
-    }
-    let unready = snapshot.unready.get(&machine.system_id);
-    let unready = unready.filter(|it| it.needs_different_machine())?;
-    Some(exclusion(unready_reason(unready), snapshot.at_ms))
 }
 
 /// Extends each pool to its current size and zones, so that the engine only replaces missing machines.

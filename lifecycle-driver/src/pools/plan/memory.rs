@@ -2,8 +2,8 @@
 
 use lifecycle_core::{ClusterObs, Decision, Memory, Millis};
 
+use super::exclusions::EXCLUSION_MS;
 use crate::pools::observe::snapshot::Snapshot;
-use crate::pools::store::annotations::EXCLUSION_MS;
 use crate::pools::store::member::Member;
 
 /// The state that the engine carries from one decision to the next.

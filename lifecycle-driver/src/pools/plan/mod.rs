@@ -5,6 +5,7 @@
 pub(crate) mod candidate_machines;
 pub(crate) mod data_warnings;
 pub(crate) mod drains;
+pub(crate) mod exclusions;
 pub(crate) mod history;
 pub(crate) mod holds;
 pub(crate) mod input;

@@ -76,8 +76,7 @@ pub(crate) const POOL_COMMENT: &str =
 /// The comment of the tag that finds adopted members.
 pub(crate) const ADOPTION_COMMENT: &str =
     "Finds the adopted machines of machine pools. Managed by palette-maas.";
-/// How long the pools do not allocate a removed machine again.
-pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
+
 /// The annotations that hold the state of machine pools. None of them holds a value from a parameter or from user data.
 const SNAPSHOT_KEYS: &[&str] = &[
     ADDRESSES,

@@ -10,13 +10,20 @@ use serde::{Deserialize, Serialize};
 pub(crate) struct SizeOverride {
     pub(crate) min: u32,
     pub(crate) max: u32,
-    /// The `size` in the document. Changing it there cancels the override.
+    /// The `size` in the document.
     #[serde(rename = "said")]
     pub(crate) document_size: u32,
     /// Absent if the document's size applies.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) size: Option<u32>,
     pub(crate) at_ms: Millis,
+}
+
+impl SizeOverride {
+    /// An edit of `size` in the document cancels the override.
+    pub(crate) const fn applies_to(&self, document_size: u32) -> bool {
+        self.document_size == document_size
+    }
 }
 
 /// By pool name.
