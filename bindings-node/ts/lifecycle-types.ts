@@ -1964,6 +1964,8 @@ export interface Node {
   drain?: Drain;
   /** Whether the node is attached to the control-plane endpoint. Absent if the caller does not manage an endpoint. */
   endpoint_attached?: boolean | null;
+  /** Claims, hooks and other facts that only the caller can know. */
+  facts?: NodeFacts;
   /** Reason why a new node will never become ready. Setting it makes the engine release the node's machine. */
   failed?: string | null;
   /** Name of the node in the form `{pool}-{k}`, unique in its cluster. */
@@ -2015,6 +2017,43 @@ export interface Node {
   unready?: string | null;
   /** MAAS availability zone of the node. */
   zone?: string | null;
+}
+
+/** Facts about a node that only the caller can know. Each is optional, and has no effect by default. */
+export interface NodeFacts {
+  /**
+   * Whether a power-on boots the installed system. If true, a node that loses power before it has joined is powered
+   * on. If false, the node cannot recover, so it opens no circuit breaker in a cluster that has been resumed.
+   */
+  can_boot?: Tri;
+  /**
+   * Whether the caller is changing the node in this iteration, so that the observation is about to be out of date.
+   * Every action on the node's machine waits.
+   */
+  changing?: boolean;
+  /**
+   * Whether another operation has claimed the node and has not begun its work. No drain starts in the pool until the
+   * claim ends.
+   */
+  claimed?: boolean;
+  /** Whether an operator has cordoned the node, so that it stays cordoned if the engine cancels its own drain. */
+  cordoned_by_operator?: boolean;
+  /**
+   * Whether the machine is in the status Failed testing after the caller's own tests. The engine then releases it if
+   * `must_go` is set or its pool is being removed.
+   */
+  failed_tests?: boolean;
+  /** Whether pods may be running on the node. It is then drained before any release, even if it has not joined. */
+  has_workloads?: boolean;
+  /**
+   * Whether a healthy node lacks only that hook, and the hook has not failed. The node's drain waits for it, unless
+   * `must_go` is set.
+   */
+  hook_due?: boolean;
+  /** Whether the hook that puts the node into service is running. The node's release waits for it. */
+  hook_running?: boolean;
+  /** Whether the machine must not be released, even if its cluster is being deleted. */
+  release_held?: boolean;
 }
 
 /** State that the engine remembers about a node. */
@@ -2385,6 +2424,11 @@ export interface Policy {
   remediation?: boolean;
   /** Time that a new node must stay Ready before it counts as joined, in seconds. Default: 60. */
   settle_s?: number;
+  /**
+   * Whether a paused cluster gets no action except the cancellation of drains. Otherwise its machines are still
+   * powered on, and failed new nodes are still released. Default: `false`.
+   */
+  strict_pause?: boolean;
   /** Number of failures within 24 hours after which the engine suggests marking a machine as broken. Default: 3. */
   suggest_broken_after?: number;
   /** Expected durations and deadlines of steps such as deploying and draining. */

@@ -2290,6 +2290,8 @@ class Node(TypedDict):
     """State of the node's drain, if one has started."""
     endpoint_attached: NotRequired[bool | None]
     """Whether the node is attached to the control-plane endpoint. Absent if the caller does not manage an endpoint."""
+    facts: NotRequired[NodeFacts]
+    """Claims, hooks and other facts that only the caller can know."""
     failed: NotRequired[str | None]
     """Reason why a new node will never become ready. Setting it makes the engine release the node's machine."""
     id: str
@@ -2336,6 +2338,39 @@ class Node(TypedDict):
     """
     zone: NotRequired[str | None]
     """MAAS availability zone of the node."""
+
+
+class NodeFacts(TypedDict):
+    """Facts about a node that only the caller can know. Each is optional, and has no effect by default."""
+
+    can_boot: NotRequired[Tri]
+    """Whether a power-on boots the installed system. If true, a node that loses power before it has joined is powered
+    on. If false, the node cannot recover, so it opens no circuit breaker in a cluster that has been resumed.
+    """
+    changing: NotRequired[bool]
+    """Whether the caller is changing the node in this iteration, so that the observation is about to be out of date.
+    Every action on the node's machine waits.
+    """
+    claimed: NotRequired[bool]
+    """Whether another operation has claimed the node and has not begun its work. No drain starts in the pool until the
+    claim ends.
+    """
+    cordoned_by_operator: NotRequired[bool]
+    """Whether an operator has cordoned the node, so that it stays cordoned if the engine cancels its own drain."""
+    failed_tests: NotRequired[bool]
+    """Whether the machine is in the status Failed testing after the caller's own tests. The engine then releases it if
+    `must_go` is set or its pool is being removed.
+    """
+    has_workloads: NotRequired[bool]
+    """Whether pods may be running on the node. It is then drained before any release, even if it has not joined."""
+    hook_due: NotRequired[bool]
+    """Whether a healthy node lacks only that hook, and the hook has not failed. The node's drain waits for it, unless
+    `must_go` is set.
+    """
+    hook_running: NotRequired[bool]
+    """Whether the hook that puts the node into service is running. The node's release waits for it."""
+    release_held: NotRequired[bool]
+    """Whether the machine must not be released, even if its cluster is being deleted."""
 
 
 class NodeMemory(Data):
@@ -2711,6 +2746,10 @@ class Policy(TypedDict):
     """Automatically power on, power-cycle and replace unhealthy nodes. Default: `true`."""
     settle_s: NotRequired[int]
     """Time that a new node must stay Ready before it counts as joined, in seconds. Default: 60."""
+    strict_pause: NotRequired[bool]
+    """Whether a paused cluster gets no action except the cancellation of drains. Otherwise its machines are still
+    powered on, and failed new nodes are still released. Default: `false`.
+    """
     suggest_broken_after: NotRequired[int]
     """Number of failures within 24 hours after which the engine suggests marking a machine as broken. Default: 3."""
     timings: NotRequired[Timings]
