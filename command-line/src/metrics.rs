@@ -96,6 +96,7 @@ fn source_of(operation: &str, is_success: bool) -> Option<&'static str> {
     match operation {
         "machine.list" => Some("maas"),
         "machine.query_power_state" => Some("bmc"),
+        "ready_check" => Some("ready_check"),
         "kubernetes.nodes" => Some("kubernetes"),
         "kubernetes.can" if !is_success => Some("kubernetes"),
         _ => None,
@@ -323,9 +324,7 @@ impl Metrics {
         };
         self.calls.get_or_create(&call).inc();
         self.durations.observe(duration_ms / 1000.0);
-        if let Some(source) = source_of(operation, code.is_none()) {
-            self.record_source_read(source, code.is_none());
-        }
+        self.record_source_read(operation, code.is_none());
 
         let mut last_call_at = self
             .last_call_at
@@ -337,7 +336,10 @@ impl Metrics {
         }
     }
 
-    fn record_source_read(&self, source: &'static str, is_success: bool) {
+    fn record_source_read(&self, operation: &str, is_success: bool) {
+        let Some(source) = source_of(operation, is_success) else {
+            return;
+        };
         self.source_up
             .get_or_create(&SourceLabels { source })
             .set(is_success.into());

@@ -2,7 +2,7 @@
 
 use super::decision::{Action, Blocker, Step};
 use super::fence::Fence;
-use super::incident::{Attempt, Incident, Trigger};
+use super::incident::{Attempt, Incident};
 use crate::Opening;
 use crate::prelude::*;
 use crate::spec::Repair;
@@ -214,15 +214,6 @@ pub enum Outcome {
 }
 
 impl Pool {
-    /// Returns the maintenance windows that apply to a step. Repairs and replacements need none.
-    pub(super) fn windows_for(&self, step: Step, trigger: Trigger) -> Option<&[Opening]> {
-        let is_planned = matches!(
-            (trigger, step),
-            (Trigger::Service, _) | (Trigger::Label, Step::Restart)
-        );
-        self.maintenance_windows.as_deref().filter(|_| is_planned)
-    }
-
     /// Whether a controller that may still be running holds the lease on an attempt.
     pub(super) fn is_leased(&self, attempt: &Attempt) -> bool {
         attempt.has_valid_lease(self.now_ms) && !self.stopped_controllers.contains(&attempt.holder)
@@ -259,23 +250,5 @@ impl Machine {
     pub(super) fn has_rebooted_since(&self, before: Option<&str>) -> bool {
         let boot_ids = before.zip(self.boot_id.as_deref());
         boot_ids.is_some_and(|(before, now)| !before.is_empty() && before != now)
-    }
-
-    /// Returns the reason why a release would destroy data that the pool keeps.
-    pub(super) fn release_blocker(&self) -> Option<Blocker> {
-        self.replace_blocker.clone().filter(|blocker| {
-            matches!(
-                blocker,
-                Blocker::RegionErasesDisks | Blocker::NotReleasable(_)
-            )
-        })
-    }
-
-    /// Returns the reason why a repair must not touch the machine now. A request overrides a cordon.
-    pub(super) fn reason_not_to_repair(&self, is_requested: bool) -> Option<Blocker> {
-        let is_cordoned = self.is_cordoned_by_user && !is_requested;
-        let cordon = is_cordoned.then_some(Blocker::Cordoned);
-        let unknown = (self.is_health_unknown && !is_requested).then_some(Blocker::HealthUnknown);
-        self.protection.clone().or(cordon).or(unknown)
     }
 }

@@ -27,6 +27,7 @@
 //! ```
 
 mod attempt;
+mod blockers;
 mod decision;
 mod escalation;
 mod fence;

@@ -13,6 +13,7 @@ use crate::pools::context::hook_runs::HookRuns;
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::ready_checks::AWAITS_HOOK;
 use crate::pools::observe::unready::{CheckOutcome, TimeoutAction, Unready};
+use crate::pools::plan::deadlines::ready_deadline;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_running;
 
@@ -121,16 +122,7 @@ impl Readiness {
                 .report_step(format!("{label}: not ready: {}", observed.reason));
         }
 
-        // If the pool has a repair policy, only a repair may replace the machine.
-        let is_repaired = template.repair.is_some() || tick.desired.has_policy_for(&template.name);
-        let may_be_replaced = machine.joined.is_set() && !is_repaired;
-        let (within_s, on_timeout) = match template.ready.replace_after_s {
-            Some(after_s) if may_be_replaced && template.same_machine => {
-                (after_s, TimeoutAction::Redeploy)
-            }
-            Some(after_s) if may_be_replaced => (after_s, TimeoutAction::Replace),
-            _ => (template.ready.within_s, TimeoutAction::Keep),
-        };
+        let (within_s, on_timeout) = ready_deadline(tick.desired, template, machine);
 
         Unready {
             since_ms: previous.unwrap_or(observed).since_ms,

@@ -4,6 +4,7 @@
 
 pub(crate) mod candidate_machines;
 pub(crate) mod data_warnings;
+pub(crate) mod deadlines;
 pub(crate) mod drains;
 pub(crate) mod exclusions;
 pub(crate) mod history;

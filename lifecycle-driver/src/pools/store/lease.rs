@@ -7,13 +7,12 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use lifecycle_core::Millis;
+use lifecycle_core::repair::LEASE_MS;
 
 use super::member::Member;
 use crate::simulated_host;
 
-pub(crate) const RENEW_INTERVAL_MS: Millis = 60_000;
-/// A lease expires this long after its last renewal.
-pub(crate) const LEASE_MS: Millis = 300_000;
+pub(crate) const RENEW_INTERVAL_MS: Millis = LEASE_MS / 5;
 pub(crate) const DELETION_FINGERPRINT: &str = "none";
 /// The numbers of this process's running operations.
 static ACTIVE: Mutex<BTreeSet<u32>> = Mutex::new(BTreeSet::new());

@@ -199,3 +199,24 @@ async fn next_run_marks_a_worker_broken_that_an_interrupted_run_replaced() {
     log += &run_until(testbed, &mut workers.repair(&options), HOUR, || false).await;
     assert_eq!(region.machine(&id).unwrap().status, "Broken", "{log}");
 }
+
+#[tokio::test]
+async fn worker_is_powered_on_while_the_management_cluster_is_down() {
+    let (management, kubernetes, worker) = start_one_worker_cluster_with_paused_clock().await;
+    let testbed = &management.testbed;
+    let is_off = || testbed.region().machine_named(&worker).unwrap().power_state == "off";
+    kubernetes.state().hung.insert(worker.clone());
+    kubernetes.state().mark_unreachable(&worker);
+
+    let options = options_with_policy(Repair::new().power_cycle_after_s(60));
+    let mut repair = management.driver.workers("edge").repair(&options);
+    let mut log = run_until(testbed, &mut repair, HOUR, is_off).await;
+    assert!(is_off(), "{log}");
+
+    management.objects.lock().unwrap().is_down = true;
+    log += &run_until(testbed, &mut repair, 10 * MINUTE, || false).await;
+    assert!(!is_off(), "{log}");
+
+    management.objects.lock().unwrap().is_down = false;
+    assert_eq!(repair.await.unwrap().machines, [worker]);
+}

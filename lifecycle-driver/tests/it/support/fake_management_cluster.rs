@@ -34,6 +34,7 @@ pub(crate) struct Objects {
     pub(crate) written: Vec<Value>,
     /// The status with which listing drain rules fails: 403, or 404 if the kind does not exist.
     pub(crate) drain_rule_error: Option<u16>,
+    pub(crate) is_down: bool,
     /// The last server-side apply of each object. Fields that the next apply omits are removed.
     applied: BTreeMap<(String, String), Value>,
     /// System IDs and hostnames of the machines that have not been used yet.
@@ -323,6 +324,10 @@ impl Respond for Responder {
 impl Responder {
     fn handle_request(&self, request: &Request) -> ResponseTemplate {
         let mut objects = self.0.lock().unwrap();
+        if objects.is_down {
+            return ResponseTemplate::new(503);
+        }
+
         let path: Vec<&str> = request.url.path().trim_matches('/').split('/').collect();
         if let ["apis", _, _, "maasmachines"] = *path {
             let items = objects

@@ -259,3 +259,31 @@ async fn ready_check_without_a_result_disrupts_no_machine() {
         .await;
     }
 }
+
+#[tokio::test]
+async fn time_during_a_mass_failure_does_not_count_towards_a_replacement() {
+    let lab = WorkersFixture::start(4, "ready: {replace_after_s: 1200}").await;
+    let region = lab.testbed.region();
+    // With free machines, the pool would grow during the failure, and release its surplus afterwards.
+    let mut spares = region.machines();
+    spares.retain(|it| region.allocate(&it.system_id, "admin", "other").is_ok());
+
+    lab.names[..3].iter().for_each(|name| lab.hang(name));
+    let mut watch = lab.driver().reconcile(&lab.file);
+    let mut log = lab.run_for(&mut watch, HOUR).await;
+
+    lab.kubernetes
+        .state()
+        .hung
+        .retain(|name| *name == lab.names[0]);
+    log += &lab.run_for(&mut watch, 11 * MINUTE).await;
+    for spare in spares {
+        region.release(&spare.system_id, false).unwrap();
+    }
+    log += &lab.run_for(&mut watch, 5 * MINUTE).await;
+
+    assert_eq!(count_requests(&lab, "allocate"), 0, "{log}");
+    assert_eq!(lab.cordoned_nodes(), Vec::<String>::new(), "{log}");
+    lab.run_until(&mut watch, || count_requests(&lab, "release") == 1)
+        .await;
+}
