@@ -131,6 +131,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut reported = (0, 0, 0);
     let mut failures = 0;
     let mut has_started = false;
+    let mut denials_to_retry = 0;
 
     loop {
         let planned = match run_observation_phases(reconciler, report).await {
@@ -139,6 +140,13 @@ pub(crate) async fn reconcile<R: Reconciler>(
                 reconciler.after_plan(next, report).await
             }
             Err(error) => Err(error),
+        };
+
+        let is_denied = planned.as_ref().is_err_and(is_denied_kubernetes_read);
+        let may_be_restarting = is_denied && denials_to_retry > 0;
+        denials_to_retry = match is_denied {
+            true => u32::saturating_sub(denials_to_retry, 1),
+            false => MAX_DENIED_POLLS,
         };
 
         if let Ok(next) = &planned {
@@ -178,7 +186,9 @@ pub(crate) async fn reconcile<R: Reconciler>(
                     report.report_poll_failure(&error);
                 }
             },
-            Err(error) if reconciler.is_transient(&error) => report.report_poll_failure(&error),
+            Err(error) if may_be_restarting || reconciler.is_transient(&error) => {
+                report.report_poll_failure(&error)
+            }
             Err(error) => return Err(error),
         }
 
@@ -187,6 +197,17 @@ pub(crate) async fn reconcile<R: Reconciler>(
         }
         reconciler.sleep(clock, options, report).await;
     }
+}
+
+/// A restarted API server responds with 403 until it has loaded its roles, so a run that could read tries this often again.
+const MAX_DENIED_POLLS: u32 = 12;
+
+fn is_denied_kubernetes_read(error: &Error) -> bool {
+    let is_read = matches!(
+        error.operation(),
+        Some("kubernetes.nodes" | "kubernetes.list" | "kubernetes.get")
+    );
+    is_read && error.kind() == ErrorKind::Forbidden
 }
 
 async fn run_observation_phases<R: Reconciler>(

@@ -36,6 +36,8 @@ pub(crate) struct State {
     pub(crate) broken: BTreeSet<String>,
     pub(crate) is_expired: bool,
     pub(crate) is_down: bool,
+    /// Whether it denies every request, as kube-apiserver 1.34 does just after a restart.
+    pub(crate) is_loading_roles: bool,
     /// Whether requests without a token are accepted.
     allows_anonymous: bool,
 }
@@ -63,6 +65,9 @@ impl State {
         };
         if self.is_down {
             return Failure::new(503, "ServiceUnavailable", "").into_response();
+        }
+        if self.is_loading_roles {
+            return Failure::new(403, "Forbidden", "").into_response();
         }
         if self.is_expired || !is_authenticated {
             return Failure::new(401, "Unauthorized", "Unauthorized").into_response();

@@ -287,3 +287,20 @@ async fn time_during_a_mass_failure_does_not_count_towards_a_replacement() {
     lab.run_until(&mut watch, || count_requests(&lab, "release") == 1)
         .await;
 }
+
+#[tokio::test]
+async fn repair_outlasts_a_restarted_api_server_but_not_a_revoked_role() {
+    for (denied_for, succeeds) in [(MINUTE, true), (HOUR, false)] {
+        let lab = WorkersFixture::start(3, RESTART).await;
+        lab.hang(&lab.names[0]);
+        let mut run = lab.driver().repair(&lab.file, &RepairOptions::new());
+        assert_powered_on(&lab, &mut run, Outage::Unavailable).await;
+
+        lab.kubernetes.state().is_loading_roles = true;
+        set_outage(&lab, Outage::Unavailable, false);
+        let log = lab.run_for(&mut run, denied_for).await;
+        lab.kubernetes.state().is_loading_roles = false;
+
+        assert_eq!(run.await.is_ok(), succeeds, "{log}");
+    }
+}
