@@ -187,7 +187,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                 }
             },
             Err(error) if may_be_restarting || reconciler.is_transient(&error) => {
-                report.report_poll_failure(&error)
+                report.report_poll_failure(&error);
             }
             Err(error) => return Err(error),
         }

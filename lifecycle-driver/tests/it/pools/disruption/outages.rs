@@ -268,7 +268,9 @@ async fn time_during_a_mass_failure_does_not_count_towards_a_replacement() {
     let mut spares = region.machines();
     spares.retain(|it| region.allocate(&it.system_id, "admin", "other").is_ok());
 
-    lab.names[..3].iter().for_each(|name| lab.hang(name));
+    for name in &lab.names[..3] {
+        lab.hang(name);
+    }
     let mut watch = lab.driver().reconcile(&lab.file);
     let mut log = lab.run_for(&mut watch, HOUR).await;
 
