@@ -27,6 +27,10 @@ impl Unready {
         }
     }
 
+    pub(crate) fn describe(&self) -> String {
+        format!("it is not ready: {}", self.reason)
+    }
+
     pub(crate) fn has_no_timeout(&self) -> bool {
         self.within_ms == Millis::MAX
     }

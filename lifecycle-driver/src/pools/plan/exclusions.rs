@@ -2,7 +2,6 @@
 
 use lifecycle_core::{Exclusion, Memory, Millis};
 
-use super::node_input::unready_reason;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_running;
@@ -44,5 +43,5 @@ pub(crate) fn reallocation_exclusion(snapshot: &Snapshot, machine: &Member) -> O
     }
     let unready = snapshot.unready.get(&machine.system_id);
     let unready = unready.filter(|it| it.needs_different_machine())?;
-    Some(exclusion(unready_reason(unready), snapshot.at_ms))
+    Some(exclusion(unready.describe(), snapshot.at_ms))
 }

@@ -84,7 +84,7 @@ impl NodeInput<'_> {
         } else {
             self.unready_with_deadline()
                 .filter(|it| it.must_be_replaced())
-                .map(unready_reason)
+                .map(Unready::describe)
         }
     }
 
@@ -100,7 +100,7 @@ impl NodeInput<'_> {
         } else {
             self.unready_with_deadline()
                 .filter(|it| it.is_overdue(self.snapshot.at_ms))
-                .map(unready_reason)
+                .map(Unready::describe)
         }
     }
 
@@ -235,10 +235,6 @@ impl NodeInput<'_> {
             };
         }
     }
-}
-
-pub(crate) fn unready_reason(unready: &Unready) -> String {
-    format!("it is not ready: {}", unready.reason)
 }
 
 fn service_reason(machine: &Member, now_ms: Millis) -> &'static str {
