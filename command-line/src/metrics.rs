@@ -324,7 +324,11 @@ impl Metrics {
         };
         self.calls.get_or_create(&call).inc();
         self.durations.observe(duration_ms / 1000.0);
-        self.record_source_read(operation, code.is_none());
+
+        // Every poll filters by the adoption tag, which MAAS rejects unless the tag exists.
+        if (operation, code) != ("machine.list", Some("BAD_REQUEST")) {
+            self.record_source_read(operation, code.is_none());
+        }
 
         let mut last_call_at = self
             .last_call_at
