@@ -1,7 +1,7 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api kubernetes generate test lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove explore bench packages image licences clean
+.PHONY: help demo cluster-api kubernetes helm generate test lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove explore bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
@@ -53,6 +53,7 @@ rust-quick: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCES
 rust-quick: lint
 	$(cargo_test) --tests -- $(long:%=--skip %)
 	$(if $(strip $(optional)),$(cargo_test) --test it -- --ignored $(optional))
+	$(if $(shell command -v helm),$(cargo_test) --test helm -- --ignored)
 
 rust-long: lint
 	nice -n 5 $(cargo_test) --test it -- $(long)
@@ -105,6 +106,9 @@ cluster-api: ## Test against Cluster API's real controllers. Needs Go 1.25 or la
 kubernetes: ## Test drains and fencing against a real Kubernetes control plane. Needs its programs on PATH, or micromamba.
 	cargo build --locked -p command-line
 	bash tests/kubernetes/run.sh
+
+helm: ## Compare patched pack values with the real `helm template`. Needs Helm on PATH.
+	cargo test --locked -p pack-values --test helm -- --ignored
 
 docs: lint ## Run the Rust doctests, and build the rustdoc pages in target/doc.
 	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc

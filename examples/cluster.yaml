@@ -23,6 +23,10 @@ cluster_profile:
           apiServer:
             extraArgs:
               audit-log-maxage: "90"
+      # A list in a patch replaces the pack's list. `append` adds entries instead.
+      # append: {kubeadmconfig: {preKubeadmCommands: [update-ca-certificates]}}
+      # Switches that the Palette console offers for the pack.
+      # presets: [dense]
   # secret_variables: {registry_token: {env: REGISTRY_TOKEN, version: 1}}
 
 # Add-on profiles to attach and configure. `scope` chooses between a project's and a tenant's profile of one name.

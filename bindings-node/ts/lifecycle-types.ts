@@ -2219,8 +2219,10 @@ export interface PackManifest {
   name: string;
 }
 
-/** Overrides the values of one pack in the cluster profile. Set `patch`, `values` or both. */
+/** Overrides the values of one pack in the cluster profile. Set at least one of `patch`, `append`, `presets` and `values`. */
 export interface PackOverride {
+  /** List entries to add after `patch`, in the same shape. An entry that the list already has is not added again. */
+  append?: Record<string, unknown> | null;
   /** Name of the pack in the cluster profile. */
   name: string;
   /**
@@ -2228,9 +2230,14 @@ export interface PackOverride {
    * text stays as it is. After an upgrade, the patch applies to the new version's values.
    */
   patch?: Record<string, unknown> | null;
+  /** Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none. */
+  presets?: string[];
   /** Version tag of the pack. Default: the version in the cluster profile. */
   tag?: string | null;
-  /** YAML text that replaces the pack's whole `values.yaml`. Default: the profile's values. */
+  /**
+   * YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
+   * relative to the document. Default: the profile's values.
+   */
   values: string;
 }
 
@@ -2784,18 +2791,25 @@ export interface ProfileDocument {
 
 /** A pack of a cluster profile. Its UID, layer and default values come from its registry. */
 export interface ProfilePack {
+  /** List entries to add after `patch`, in the same shape. An entry that the list already has is not added again. */
+  append?: Record<string, unknown> | null;
   /** Kubernetes manifests that Palette applies with the pack. Default: none. */
   manifests?: PackManifest[];
   /** Name of the pack in its registry, such as `cni-calico`. */
   name: string;
   /** Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. */
   patch?: Record<string, unknown> | null;
+  /** Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none. */
+  presets?: string[];
   /**
    * Name or UID of the pack's registry. Default: the registry that the profile already uses for the pack, or the one
    * that has this version.
    */
   registry?: string | null;
-  /** YAML text that replaces the pack's whole `values.yaml`. Default: the values in the registry. */
+  /**
+   * YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
+   * relative to the document. Default: the values in the registry.
+   */
   values?: string | null;
   /** Version of the pack. Omit it for a pack of your own that consists only of `manifests`. */
   version?: string | null;
@@ -3528,7 +3542,7 @@ export interface UpdatedCluster {
 
 /** A variable of a cluster profile. */
 export interface VariableDefinition {
-  /** Value for clusters that set none. */
+  /** Value for clusters that set none. With `options`, it is the label or the value of one option. */
   default_value?: string | null;
   /** Free-text description of the variable. */
   description?: string | null;
@@ -3547,6 +3561,13 @@ export interface VariableDefinition {
   multiline?: boolean;
   /** Name of the variable. */
   name: string;
+  /** The description of each option, keyed by its value. Default: the description that the profile already has. */
+  option_descriptions?: Record<string, string>;
+  /**
+   * The label of each option, keyed by its value. Clusters choose an option by its label. Default: the label that the
+   * profile already has, or else the value.
+   */
+  option_labels?: Record<string, string>;
   /** The only values that a cluster may choose. Default: any value. */
   options?: string[];
   /** Regular expression that the value must match. */

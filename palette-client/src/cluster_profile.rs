@@ -236,6 +236,18 @@ pub struct ClusterProfileOptions {
     pub publish: Option<bool>,
 }
 
+impl ClusterProfileOptions {
+    async fn with_defaults(&self, client: &crate::Client) -> Result<Self, Error> {
+        let mut options = self.clone();
+        options.kind.get_or_insert(ProfileType::Cluster);
+        options.version.get_or_insert_with(|| "1.0.0".to_owned());
+        for pack in &mut options.packs {
+            client.fill_pack_defaults(pack, &options.cloud_type).await?;
+        }
+        Ok(options)
+    }
+}
+
 /// Warns about a version that is not semantic, which Palette 4.10 and later reject.
 fn warn_if_not_semver(
     args: &Map<String, Value>,
@@ -510,19 +522,34 @@ impl ClusterProfiles {
     ///
     /// Calls `POST /v1/clusterprofiles`.
     pub async fn create(&self, options: &ClusterProfileOptions) -> Result<String, Error> {
-        let mut options = options.clone();
-        options.kind.get_or_insert(ProfileType::Cluster);
-        options.version.get_or_insert_with(|| "1.0.0".to_owned());
-        for pack in &mut options.packs {
-            self.client
-                .fill_pack_defaults(pack, &options.cloud_type)
-                .await?;
-        }
-        self.send_create(&options).await
+        self.send_create(&options.with_defaults(&self.client).await?)
+            .await
     }
 
     #[post("/v1/clusterprofiles", answer = "uid", called = "create")]
     async fn send_create(&self, options: &ClusterProfileOptions) -> Result<String, Error>;
+
+    /// Validates the packs of a new profile, including their dependencies. Returns the problems, and creates nothing.
+    ///
+    /// Calls `POST /v1/clusterprofiles/validate/packs`.
+    pub async fn validate(
+        &self,
+        options: &ClusterProfileOptions,
+    ) -> Result<Vec<crate::ClusterProblem>, Error> {
+        let options = options.with_defaults(&self.client).await?;
+        let validation = self
+            .validation(&options.cloud_type, options.kind, &options.packs)
+            .await?;
+        Ok(validation.packs.into_problems().collect())
+    }
+
+    #[post("/v1/clusterprofiles/validate/packs", reading, called = "validate")]
+    async fn validation(
+        &self,
+        #[wire("cloudType")] cloud_type: &str,
+        #[wire("type")] kind: Option<ProfileType>,
+        packs: &[ProfilePackOptions],
+    ) -> Result<crate::ProfileValidation, Error>;
 
     /// Imports a profile from a file and returns its UID. Use [`ClusterProfileHandle::export`] to create the file.
     ///

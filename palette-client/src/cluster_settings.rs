@@ -433,7 +433,7 @@ impl ClusterHandle {
 }
 
 /// The annotations that Palette adds to each response. All others are sent back, so that an update cannot remove them.
-const COMPUTED_ANNOTATIONS: [&str; 7] = [
+pub const COMPUTED_ANNOTATIONS: [&str; 7] = [
     "overlordUid",
     "ownerUid",
     "permissions",

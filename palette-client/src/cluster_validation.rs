@@ -16,8 +16,13 @@ impl ClusterValidation {
     pub(crate) fn into_problems(self) -> Vec<ClusterProblem> {
         let packs = self.profiles.into_iter().map(|profile| profile.packs);
         let parts = std::iter::once(self.node_pools).chain(packs);
-        let results = parts.flat_map(|part| part.results);
-        let problems = results.flat_map(|result| {
+        parts.flat_map(ConstraintResults::into_problems).collect()
+    }
+}
+
+impl ConstraintResults {
+    pub(crate) fn into_problems(self) -> impl Iterator<Item = ClusterProblem> {
+        self.results.into_iter().flat_map(|result| {
             let subject = result.name;
             result.errors.into_iter().map(move |error| ClusterProblem {
                 subject: subject.clone(),
@@ -25,12 +30,11 @@ impl ClusterValidation {
                 message: error.message,
                 ..ClusterProblem::default()
             })
-        });
-        problems.collect()
+        })
     }
 }
 
-/// A problem that prevents a cluster from being created.
+/// A problem that prevents a cluster or a profile from being created.
 #[model]
 pub struct ClusterProblem {
     /// The node pool or pack that has the problem.

@@ -93,6 +93,7 @@ fn classify_by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind
         "ProjectNotFoundInTenant" | "ProjectUidIsNotEmpty" => ErrorKind::Scope,
         "TooManyRequests" => ErrorKind::RateLimited,
         "BackupNotConfigured" => ErrorKind::StateConflict,
+        _ if is_about_pending_repave(message) => ErrorKind::StateConflict,
         code if code.ends_with("NotFound") => ErrorKind::NotFound,
         code if code.ends_with("TimeoutError") => ErrorKind::Unavailable,
         code if code.contains("Duplicate")
@@ -139,6 +140,11 @@ fn classify_by_code(code: &str, message: &str, status: StatusCode) -> (ErrorKind
         _ => Retryability::Never,
     };
     (kind, retry)
+}
+
+/// Palette is reported to refuse every profile update while a repave awaits approval, under a general error code.
+fn is_about_pending_repave(message: &str) -> bool {
+    message.to_ascii_lowercase().contains("repave is pending")
 }
 
 fn classify_by_status(status: StatusCode) -> (ErrorKind, Retryability) {
@@ -198,6 +204,9 @@ fn default_hint(
         ErrorKind::Unauthorized => {
             Some("check that the API key or password is correct, active, and for this tenant")
         }
+        ErrorKind::StateConflict if is_about_pending_repave(&failure.message) => Some(
+            "approve the pending repave in the Palette UI or with the cluster's `approve_repave` call, which replaces nodes; then repeat this change",
+        ),
         _ if html => Some(
             "check the Palette URL and any proxy, because the response was a web page instead of JSON",
         ),

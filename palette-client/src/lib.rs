@@ -206,6 +206,8 @@ pub use cluster_profile::{
     NewManifestOptions, ProfileName, ProfileNameSpec, ProfileOptions, ProfilePackOptions,
     ProfilePacks, ProfileType, Scope, UpdateClusterProfile, UpdatePackOptions, Variable,
 };
+#[doc(hidden)]
+pub use cluster_settings::COMPUTED_ANNOTATIONS;
 pub use cluster_settings::{
     ClusterConfig, ClusterLocation, ClusterMetadataOptions, ClusterResources, ClusterSettings,
     ComponentUpgrades, Coordinates, HostClusterConfig, HostClusterEndpoint,

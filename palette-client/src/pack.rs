@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use pack_values::{HelmScope, Values};
 use sdk_transport::{
     Error, Pager,
     definition::{calls, model, open_enum, options},
@@ -97,6 +98,53 @@ pub struct Pack {
     pub group: String,
     /// The pack's template, with its input and output parameters.
     pub template: Option<PackTemplate>,
+}
+
+impl Pack {
+    /// Returns the version that the pack's tag stands for. A floating tag such as `1.33.x` does not show an upgrade.
+    #[doc(hidden)]
+    pub fn resolved_version(&self) -> &str {
+        if self.version.is_empty() || self.kind == Some(PackType::Manifest) {
+            self.requested_tag()
+        } else {
+            &self.version
+        }
+    }
+
+    /// Returns the tag by which requests name the pack.
+    #[doc(hidden)]
+    pub fn requested_tag(&self) -> &str {
+        if self.tag.is_empty() {
+            &self.version
+        } else {
+            &self.tag
+        }
+    }
+
+    /// Compares the resolved versions, or the tags if a response omits a version.
+    #[doc(hidden)]
+    pub fn has_version_of(&self, other: &Self) -> bool {
+        let is_unresolved = self.version.is_empty() || other.version.is_empty();
+        self.resolved_version() == other.resolved_version()
+            || (is_unresolved && self.tag == other.tag && !self.tag.is_empty())
+    }
+
+    /// Returns the part of these values that Palette passes to Helm.
+    #[doc(hidden)]
+    pub fn helm_scope(&self, values: &Values<'_>) -> HelmScope {
+        // An OCI registry holds both charts and packs in Palette's format.
+        let is_addon = self.layer.as_ref().is_none_or(|it| *it == PackLayer::AddOn);
+        let is_chart = match self.kind {
+            Some(PackType::Helm) => true,
+            Some(PackType::Oci) => is_addon && !values.has_key("manifests"),
+            _ => false,
+        };
+        if is_chart && !values.has_key("charts") {
+            HelmScope::WholePack
+        } else {
+            HelmScope::Charts
+        }
+    }
 }
 
 /// Cluster-specific values for one pack, which override the profile's values. Mirrors `v1PackValuesEntity`.

@@ -3,7 +3,7 @@
 use sdk_transport::{Error, ErrorKind};
 
 use crate::{
-    Client, Pack, PackSearch, PackTag, PackType, PackVersionFilter, PackVersions,
+    Client, Pack, PackPreset, PackSearch, PackTag, PackType, PackVersionFilter, PackVersions,
     ProfilePackOptions,
 };
 
@@ -96,6 +96,54 @@ impl Client {
         Ok(versions
             .map(|it| pack_values_by_uid(&it, pack_uid))
             .unwrap_or_default())
+    }
+
+    /// Returns the presets of a pack. They belong to its version in the registry, and a profile may not have a copy.
+    #[doc(hidden)]
+    pub async fn pack_presets(&self, pack: &Pack) -> Result<Vec<PackPreset>, Error> {
+        if matches!(&*pack.pack_uid, "" | MANIFEST_PACK_UID) {
+            return Ok(Vec::new());
+        }
+
+        let versions = ignore_permanent_error(self.packs().get(&pack.pack_uid).await)?;
+        let version = versions
+            .into_iter()
+            .flat_map(|it| it.pack_values)
+            .find(|it| it.pack_uid == pack.pack_uid);
+        let listed = version.map(|it| it.presets).filter(|it| !it.is_empty());
+        Ok(listed.unwrap_or_else(|| pack.presets.clone()))
+    }
+
+    /// Returns whether Palette lists every version that a registry has of a pack.
+    #[doc(hidden)]
+    pub async fn lists_all_versions(
+        &self,
+        registry: &crate::Registry,
+        pack: &str,
+    ) -> Result<bool, Error> {
+        let uid = &registry.uid;
+        let status = match &*registry.kind {
+            _ if !registry.is_private => return Ok(true),
+            "helm" => self.helm_registries().sync_status(uid).await,
+            "oci" => {
+                match ignore_permanent_error(self.basic_oci_registries().sync_status(uid).await)? {
+                    Some(status) => Ok(status),
+                    None => self.ecr_registries().sync_status(uid).await,
+                }
+            }
+            _ => self.pack_registries().sync_status(uid).await,
+        };
+        if let Some(status) = ignore_permanent_error(status)? {
+            return Ok(status.is_sync_supported);
+        }
+
+        // This is weaker evidence: Palette also lists the versions that profiles use from an unsynchronized registry.
+        let name = pack.rsplit("--").next().unwrap_or(pack);
+        let versions = self
+            .packs()
+            .versions(name, uid, &PackVersionFilter::new())
+            .await;
+        Ok(ignore_permanent_error(versions)?.is_some_and(|it| !it.tags.is_empty()))
     }
 
     /// Adds the UID and the values that the options omit. Palette does not add them itself.

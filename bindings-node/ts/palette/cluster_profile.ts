@@ -3,6 +3,7 @@
 import { type CallOptions, Calls, type List, type Many, type Pages, definite, named } from '../calls.js';
 import type { AttachedPack, AttachedProfile, PackUpdateOptions } from './attached_profile.js';
 import type { ClusterFips } from './cluster_overview.js';
+import type { ClusterProblem } from './cluster_validation.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Pack, PackOptions, PackType } from './pack.js';
 import type { Project } from './project.js';
@@ -694,6 +695,15 @@ export class ClusterProfiles extends Calls {
    */
   async create(options: ClusterProfileOptions & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfiles.create', {}, options, call);
+  }
+
+  /**
+   * Validates the packs of a new profile, including their dependencies. Returns the problems, and creates nothing.
+   *
+   * Calls `POST /v1/clusterprofiles/validate/packs`.
+   */
+  async validate(options: ClusterProfileOptions & CallOptions, call?: CallOptions): Promise<ClusterProblem[]> {
+    return this._value('ClusterProfiles.validate', {}, options, call);
   }
 
   /**

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-/** A problem that prevents a cluster from being created. */
+/** A problem that prevents a cluster or a profile from being created. */
 export interface ClusterProblem {
   /** The node pool or pack that has the problem. */
   subject: string;

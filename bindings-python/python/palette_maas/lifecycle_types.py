@@ -2538,18 +2538,24 @@ class PackManifest(Data):
 
 
 class PackOverride(Data):
-    """Overrides the values of one pack in the cluster profile. Set `patch`, `values` or both."""
+    """Overrides the values of one pack in the cluster profile. Set at least one of `patch`, `append`, `presets` and `values`."""
 
+    append: dict[str, Any] | None = None
+    """List entries to add after `patch`, in the same shape. An entry that the list already has is not added again."""
     name: str
     """Name of the pack in the cluster profile."""
     patch: dict[str, Any] | None = None
     """Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. All other
     text stays as it is. After an upgrade, the patch applies to the new version's values.
     """
+    presets: list[str] = default([])
+    """Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none."""
     tag: str | None = None
     """Version tag of the pack. Default: the version in the cluster profile."""
     values_: str = ''
-    """YAML text that replaces the pack's whole `values.yaml`. Default: the profile's values."""
+    """YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
+    relative to the document. Default: the profile's values.
+    """
 
 
 class PackValueChange(Data):
@@ -3124,18 +3130,24 @@ class ProfileDocument(Data):
 class ProfilePack(Data):
     """A pack of a cluster profile. Its UID, layer and default values come from its registry."""
 
+    append: dict[str, Any] | None = None
+    """List entries to add after `patch`, in the same shape. An entry that the list already has is not added again."""
     manifests: list[PackManifest] = default([])
     """Kubernetes manifests that Palette applies with the pack. Default: none."""
     name: str
     """Name of the pack in its registry, such as `cni-calico`."""
     patch: dict[str, Any] | None = None
     """Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key."""
+    presets: list[str] = default([])
+    """Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none."""
     registry: str | None = None
     """Name or UID of the pack's registry. Default: the registry that the profile already uses for the pack, or the one
     that has this version.
     """
     values_: str | None = None
-    """YAML text that replaces the pack's whole `values.yaml`. Default: the values in the registry."""
+    """YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
+    relative to the document. Default: the values in the registry.
+    """
     version: str | None = None
     """Version of the pack. Omit it for a pack of your own that consists only of `manifests`."""
 
@@ -3890,7 +3902,7 @@ class VariableDefinition(Data):
     """A variable of a cluster profile."""
 
     default_value: str | None = None
-    """Value for clusters that set none."""
+    """Value for clusters that set none. With `options`, it is the label or the value of one option."""
     description: str | None = None
     """Free-text description of the variable."""
     display_name: str | None = None
@@ -3907,6 +3919,12 @@ class VariableDefinition(Data):
     """Whether the value can have several lines."""
     name: str
     """Name of the variable."""
+    option_descriptions: dict[str, str] = default({})
+    """The description of each option, keyed by its value. Default: the description that the profile already has."""
+    option_labels: dict[str, str] = default({})
+    """The label of each option, keyed by its value. Clusters choose an option by its label. Default: the label that the
+    profile already has, or else the value.
+    """
     options: list[str] = default([])
     """The only values that a cluster may choose. Default: any value."""
     regex: str | None = None

@@ -1,12 +1,14 @@
 //! Paths in a tree of values, and the differences between two trees.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use crate::display::{format_redacted, shorten};
+use crate::secrets::{may_split_password, redact_key};
 use crate::value::{Map, Value};
 
-/// The keys that lead to a value. It is displayed as `charts.cilium.hubble`.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// The keys that lead to a value. It is displayed as `charts.cilium.hubble`, without text that may be secret.
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Path(pub(crate) Vec<String>);
 
 impl Path {
@@ -22,10 +24,9 @@ impl Path {
         let values = patch
             .iter()
             .map(|(key, it)| (key.clone(), Value::from_json(it)));
-        diff_leaves(&Map::new(), &values.collect())
-            .into_iter()
-            .map(|it| it.path)
-            .collect()
+        let mut changes = diff_leaves(&Map::new(), &values.collect());
+        mask_password_fragments(&mut changes);
+        changes.into_iter().map(|it| it.path).collect()
     }
 
     /// Formats the first few paths, and counts the others.
@@ -79,10 +80,11 @@ impl Path {
 impl fmt::Display for Path {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let keys = self.0.iter().map(|key| {
+            let key = shorten(redact_key(key));
             if key.contains('.') {
                 format!("\"{key}\"")
             } else {
-                key.clone()
+                key
             }
         });
         f.write_str(&Vec::from_iter(keys).join("."))
@@ -107,12 +109,15 @@ impl Change {
     /// Returns the old and the new value for display. Each is `None` if it is not set, and hidden if it may be secret.
     #[must_use]
     pub fn displayed_values(&self) -> [Option<String>; 2] {
-        [&self.old, &self.new].map(|value| {
-            Some(crate::display::format_redacted(
-                &self.path.0,
-                value.as_ref()?,
-            ))
-        })
+        let (old, new) = (self.old.as_ref(), self.new.as_ref());
+        [(old, new), (new, old)]
+            .map(|(value, other)| Some(format_redacted(&self.path.0, value?, other)))
+    }
+
+    /// Returns whether the change only writes null for a key that is missing.
+    #[must_use]
+    pub const fn adds_null(&self) -> bool {
+        matches!((&self.old, &self.new), (None, Some(Value::Null)))
     }
 
     pub(crate) fn differs_only_in_masks(&self) -> bool {
@@ -168,4 +173,24 @@ fn diff_maps(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Chan
             }
         });
     changes.collect()
+}
+
+/// Masks each new key without a value that may be part of a password.
+pub(crate) fn mask_password_fragments(changes: &mut [Change]) {
+    let mut written = BTreeMap::<_, Vec<_>>::new();
+    for change in &*changes {
+        if let Some(((key, parent), new)) = change.path.0.split_last().zip(change.new.as_ref()) {
+            written.entry(parent.to_vec()).or_default().push((key, new));
+        }
+    }
+    written.retain(|parent, entries| may_split_password(parent, entries.iter().copied()));
+    let parents = BTreeSet::from_iter(written.into_keys());
+
+    for change in changes.iter_mut().filter(|it| it.adds_null()) {
+        if let Some((key, parent)) = change.path.0.split_last_mut()
+            && parents.contains(&*parent)
+        {
+            "***".clone_into(key);
+        }
+    }
 }

@@ -1,55 +1,73 @@
 //! Formats pack values for plans. Plans are posted in reviews, so a value that may be secret is hidden.
 
-use crate::value::Value;
+use crate::secrets::{
+    has_token, is_command_name, is_credential_name, is_secret_name, may_contain_secret,
+    precedes_password,
+};
+use crate::value::{Value, quote_if_needed};
 
 const HIDDEN: &str = "(hidden)";
 const MAX_DISPLAY_CHARS: usize = 80;
-/// A run of this many letters and digits may be a token.
-const MIN_TOKEN_CHARS: usize = 16;
-const SECRET_FRAGMENTS: [&str; 8] = [
-    "passw",
-    "passphrase",
-    "secret",
-    "token",
-    "credential",
-    "apikey",
-    "accesskey",
-    "privatekey",
-];
-/// Commands and environment variables often carry credentials.
-const SECRET_WORDS: [&str; 22] = [
-    "pass",
-    "pwd",
-    "pw",
-    "pin",
-    "psk",
-    "key",
-    "auth",
-    "bearer",
-    "header",
-    "cookie",
-    "cred",
-    "salt",
-    "dsn",
-    "connection",
-    "community",
-    "license",
-    "webhook",
-    "hook",
-    "env",
-    "command",
-    "cmd",
-    "script",
-];
+/// The keys that identify an entry of a list.
+const IDENTIFYING_KEYS: [&str; 5] = ["name", "targetPath", "path", "mountPath", "image"];
 
 /// Formats one value of a patch. `keys` lead to the value.
 #[must_use]
 pub fn display_patch_value(keys: &[String], value: &serde_json::Value) -> String {
-    format_redacted(keys, &Value::from_json(value))
+    format_redacted(keys, &Value::from_json(value), None)
 }
 
-pub(crate) fn format_redacted(keys: &[String], value: &Value) -> String {
-    let is_secret = match value {
+/// Formats a value. A long list omits the first entries if `other` starts with them too.
+pub(crate) fn format_redacted(keys: &[String], value: &Value, other: Option<&Value>) -> String {
+    let Value::List(items) = value else {
+        return if is_secret(keys, value) {
+            HIDDEN.to_owned()
+        } else {
+            shorten(value.to_flow_yaml())
+        };
+    };
+
+    let entries = format_entries(keys, items);
+    if !entries.is_empty() && entries.iter().all(|it| it == HIDDEN) {
+        return HIDDEN.to_owned();
+    }
+
+    let shared = match other {
+        Some(Value::List(other)) => items.iter().zip(other).take_while(|(a, b)| a == b).count(),
+        _ => 0,
+    };
+    let whole = format!("[{}]", entries.join(", "));
+    match shared {
+        _ if whole.chars().count() <= MAX_DISPLAY_CHARS => whole,
+        _ if shared == items.len() => format!("(a list of {shared})"),
+        0 => format!("[{}]", shorten(entries.join(", "))),
+        _ => format!(
+            "[({shared} unchanged), {}]",
+            shorten(entries[shared..].join(", "))
+        ),
+    }
+}
+
+/// Returns a short name for each entry of a list.
+pub(crate) fn name_entries(keys: &[String], items: &[Value]) -> Vec<String> {
+    let entries = items.iter().zip(format_entries(keys, items)).enumerate();
+    let names = entries.map(|(index, (item, text))| match identity(item) {
+        _ if text == HIDDEN => format!("entry {}", index + 1),
+        Some((_, name)) => name.to_owned(),
+        None => text,
+    });
+    names.map(shorten).collect()
+}
+
+pub(crate) fn shorten(text: String) -> String {
+    match text.char_indices().nth(MAX_DISPLAY_CHARS) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text,
+    }
+}
+
+fn is_secret(keys: &[String], value: &Value) -> bool {
+    match value {
         Value::Null => false,
         Value::Literal(text) if text == "true" || text == "false" => false,
         // For a short literal, check only its own key: the replica count of `external-secrets` is not a secret.
@@ -57,51 +75,66 @@ pub(crate) fn format_redacted(keys: &[String], value: &Value) -> String {
             keys.last().is_some_and(|key| is_secret_name(key))
         }
         _ => keys.iter().any(|key| is_secret_name(key)) || may_contain_secret(value),
-    };
-    let text = value.to_flow_yaml();
-    match value {
-        _ if is_secret => HIDDEN.to_owned(),
-        _ if text.chars().count() <= MAX_DISPLAY_CHARS => text,
-        Value::List(items) => format!("(a list of {})", items.len()),
-        _ => text.chars().take(MAX_DISPLAY_CHARS).chain(['…']).collect(),
     }
 }
 
-fn may_contain_secret(value: &Value) -> bool {
-    match value {
-        Value::Null => false,
-        Value::Literal(text) | Value::Text(text) => {
-            let is_token = |run: &str| {
-                run.len() >= MIN_TOKEN_CHARS
-                    && (run.contains(char::is_numeric) || run.len() >= 2 * MIN_TOKEN_CHARS)
-            };
-            let mut runs = text.split(|it: char| !it.is_ascii_alphanumeric());
-            let is_uuid = text.len() >= 2 * MIN_TOKEN_CHARS
-                && text.chars().all(|it| it.is_ascii_hexdigit() || it == '-');
-            text.contains(['\n', '@', '?']) || is_secret_name(text) || runs.any(is_token) || is_uuid
+fn format_entries(keys: &[String], items: &[Value]) -> Vec<String> {
+    let key = keys.last().map_or("", String::as_str);
+    let holds_credentials = keys.iter().any(|it| is_credential_name(it));
+    // `command` lists a program and its arguments, and `preKubeadmCommands` lists command lines.
+    let starts_command = |index: usize| {
+        is_command_name(key) && (index == 0 || key.to_lowercase().ends_with("commands"))
+    };
+
+    let entries = items.iter().enumerate().map(|(index, item)| {
+        let is_password = items[..index].last().is_some_and(precedes_password);
+        match (item, identity(item)) {
+            _ if holds_credentials || is_password => HIDDEN.to_owned(),
+            _ if !is_secret(keys, item) => item.to_flow_yaml(),
+            (Value::Text(text), _) if is_option(text) => quote_if_needed(text),
+            (Value::Text(text), _) if starts_command(index) => format_command(text),
+            (_, Some((key, name))) => format!("{{{key}: {}, {HIDDEN}}}", quote_if_needed(name)),
+            _ => HIDDEN.to_owned(),
         }
-        Value::List(items) => items.iter().any(may_contain_secret),
-        Value::Map(map) => map
-            .iter()
-            .any(|(key, it)| is_secret_name(key) || may_contain_secret(it)),
+    });
+    entries.collect()
+}
+
+/// Shows a program and its leading options. Any other argument may be a password.
+fn format_command(line: &str) -> String {
+    let mut words = Vec::from_iter(line.split_whitespace());
+    if !words.first().is_some_and(|it| is_plain_name(it)) {
+        return HIDDEN.to_owned();
+    }
+
+    let is_argument =
+        |pair: &[&str]| !is_option(pair[1]) || precedes_password(&Value::Text(pair[0].to_owned()));
+    if let Some(last_shown) = words.windows(2).position(is_argument) {
+        words.truncate(last_shown + 1);
+        words.push(HIDDEN);
+    }
+    quote_if_needed(&words.join(" "))
+}
+
+/// Returns whether a word is an option without its argument, such as `-v` or `--system`.
+fn is_option(word: &str) -> bool {
+    match word.strip_prefix("--") {
+        Some(name) => name.chars().all(|it| it.is_ascii_lowercase() || it == '-'),
+        None => word.starts_with('-') && word.len() == 2,
     }
 }
 
-fn is_secret_name(name: &str) -> bool {
-    let lowercase = name.to_lowercase();
-    let mut spaced = String::new();
-    for character in name.chars() {
-        if character.is_uppercase() && spaced.ends_with(char::is_lowercase) {
-            spaced.push(' ');
-        }
-        spaced.push(character);
-    }
-    let is_secret = |word: &str| {
-        SECRET_WORDS.contains(&word) || SECRET_WORDS.contains(&word.trim_end_matches('s'))
-    };
-    SECRET_FRAGMENTS.iter().any(|it| lowercase.contains(it))
-        || spaced
-            .to_lowercase()
-            .split(|it: char| !it.is_alphabetic())
-            .any(is_secret)
+fn is_plain_name(text: &str) -> bool {
+    text.chars()
+        .all(|it| it.is_ascii_alphanumeric() || "-_./".contains(it))
+        && !has_token(text)
+}
+
+fn identity(entry: &Value) -> Option<(&'static str, &str)> {
+    IDENTIFYING_KEYS
+        .into_iter()
+        .find_map(|key| match entry.as_map()?.get(key)? {
+            Value::Text(name) if is_plain_name(name) => Some((key, &**name)),
+            _ => None,
+        })
 }

@@ -1,21 +1,33 @@
 //! Patches, compares and merges the YAML values of Palette packs. Performs no I/O.
 //!
-//! Each edit computes the new values as a tree, and then changes only the affected parts of the text. A second parser
-//! reads the result, so an edit with any other effect is refused.
+//! Each edit computes the new values as a tree, and then changes only the affected parts of the text. The result is
+//! parsed again, so an edit with any other effect is refused.
 
 mod baseline;
 mod change;
 mod display;
+mod emit;
+mod layout;
 mod macros;
+mod number;
 mod parse;
 mod patch;
+mod preset;
+mod review;
 mod rewrite;
+mod secrets;
 mod value;
 
 pub use baseline::{Baseline, Deviations};
 pub use change::{Change, Path};
 pub use display::display_patch_value;
-pub use patch::{Patch, UnknownPath};
+pub use macros::referenced_variables;
+pub use number::{NUMBER_KEY, is_respelled_by_json};
+pub use parse::check_syntax;
+pub use patch::{HelmScope, Overrides, Patch};
+pub use preset::Preset;
+pub use review::{DroppedEntries, Review, UnknownPath};
+pub use secrets::{redact_key, split_credentials};
 
 use value::Map;
 
@@ -27,7 +39,7 @@ const MASK: &str = "********";
 #[non_exhaustive]
 pub enum Error {
     /// The text is not one YAML mapping.
-    #[error("the values cannot be read at line {line}: {reason}")]
+    #[error("the text cannot be read at line {line}: {reason}")]
     Unreadable {
         /// The line number, starting at 1.
         line: usize,
@@ -36,9 +48,12 @@ pub enum Error {
     },
     /// Editing the value at this path would also change other values.
     #[error(
-        "`{0}` cannot be edited without changing other values, for example because of an anchor or a duplicate key"
+        "`{0}` cannot be edited without changing other values, for example because of an anchor or a merge key"
     )]
     UnsafeEdit(Path),
+    /// Entries cannot be appended at this path.
+    #[error("`{0}` is not a list in both the pack and `append`")]
+    NotAList(Path),
     /// An override and an update have different values at these paths.
     #[error("an override and the update both change {}", Path::list(.0))]
     Conflict(Vec<Path>),
@@ -67,23 +82,44 @@ impl<'a> Values<'a> {
     ///
     /// # Errors
     /// [`Error::UnsafeEdit`].
-    pub fn patched(&self, patch: &Patch) -> Result<String, Error> {
+    pub fn patched(&self, patch: &Patch, helm: HelmScope) -> Result<String, Error> {
         let mut target = self.root.clone();
-        patch::apply(&mut target, patch);
+        patch::apply(&Path::default(), &mut target, patch::to_tree(patch), helm);
         rewrite::rewrite_to_match(self, &target)
     }
 
-    /// Returns the paths of a patch that these values lack.
-    #[must_use]
-    pub fn unknown_paths(&self, patch: &Patch) -> Vec<UnknownPath> {
-        patch::unknown_paths(&self.root, patch)
+    /// Returns the text with the list entries of `additions` that it lacks.
+    ///
+    /// # Errors
+    /// [`Error::NotAList`] and [`Error::UnsafeEdit`].
+    pub fn appended(&self, additions: &Patch) -> Result<String, Error> {
+        let mut target = self.root.clone();
+        patch::append(&Path::default(), &mut target, patch::to_tree(additions))?;
+        rewrite::rewrite_to_match(self, &target)
     }
 
-    /// Returns the patch that turns these values into `target`, unless no patch can.
+    /// Returns the possible mistakes of a patch of these values.
     #[must_use]
-    pub fn patch_to(&self, target: &Values<'_>) -> Option<Patch> {
-        let patch = patch::patch_between(&self.root, &target.root)?;
-        (parse::parse(&self.patched(&patch).ok()?).ok()? == target.root).then_some(patch)
+    pub fn review(&self, patch: &Patch) -> Review {
+        Review::new(&self.root, &patch::to_tree(patch))
+    }
+
+    /// Returns whether the values have this top-level key.
+    #[must_use]
+    pub fn has_key(&self, key: &str) -> bool {
+        self.root.contains_key(key)
+    }
+
+    /// Returns the overrides that turn these values into exactly those of `target`, unless none can.
+    #[must_use]
+    pub fn overrides_to(&self, target: &Values<'_>, helm: HelmScope) -> Option<Overrides> {
+        let overrides = patch::overrides_between(&self.root, &target.root)?;
+        let patched = self.patched(&overrides.patch, helm).ok()?;
+        let appended = Values::parse(&patched)
+            .ok()?
+            .appended(&overrides.append)
+            .ok()?;
+        (parse::parse(&appended).ok()? == target.root).then_some(overrides)
     }
 
     /// Returns each scalar and list that differs in `target`. A masked password equals any value.
@@ -91,6 +127,7 @@ impl<'a> Values<'a> {
     pub fn changes_to(&self, target: &Values<'_>) -> Vec<Change> {
         let mut changes = change::diff_leaves(&self.root, &target.root);
         changes.retain(|it| !it.differs_only_in_masks());
+        change::mask_password_fragments(&mut changes);
         changes
     }
 
@@ -112,4 +149,30 @@ impl<'a> Values<'a> {
             .filter(|it| it.old.is_some() && it.path.find_value(&self.root) == it.old.as_ref());
         outdated.map(|it| it.path).collect()
     }
+}
+
+/// Returns the credentials in `new` that replace other ones in `old`. A masked password equals any value.
+#[must_use]
+pub fn changed_credentials(old: &str, new: &str) -> Vec<String> {
+    let (Ok(old), Ok(new)) = (Values::parse(old), Values::parse(new)) else {
+        return differing_credentials([old, new].map(|it| split_credentials(it).1));
+    };
+
+    let changed = old.changes_to(&new).into_iter().flat_map(|change| {
+        let key = change.path.0.last();
+        differing_credentials([change.old, change.new].map(|value| {
+            let mut taken = Vec::new();
+            secrets::take_credentials(&mut Map::from_iter(key.cloned().zip(value)), &mut taken);
+            taken
+        }))
+    });
+    changed.collect()
+}
+
+fn differing_credentials([old, new]: [Vec<String>; 2]) -> Vec<String> {
+    let pairs = old.into_iter().zip(new);
+    pairs
+        .filter(|(old, new)| old != new && old != MASK)
+        .map(|(_, new)| new)
+        .collect()
 }

@@ -1,5 +1,6 @@
-//! Placeholders for Palette's `{{ … }}` macros and password masks, which are not valid YAML unless they are quoted.
+//! Palette's `{{ … }}` macros and password masks. They are not valid YAML unless quoted, so placeholders stand for them.
 
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use crate::MASK;
@@ -55,4 +56,36 @@ pub(crate) fn restore_placeholders(text: &str, unescape: impl Fn(String) -> Stri
         restored.push_str(rest);
     }
     restored
+}
+
+fn lines_without_comments(text: &str) -> impl Iterator<Item = &str> {
+    let lines = text
+        .lines()
+        .map(str::trim_start)
+        .filter(|it| !it.starts_with('#'));
+    lines.filter_map(|it| it.split(" #").next())
+}
+
+/// Returns whether macros decide the structure of the text, and not only single values.
+pub(crate) fn is_template(text: &str) -> bool {
+    let is_structural = |rest: &str| {
+        let keyword = rest.trim_start_matches('-').split_whitespace().next();
+        matches!(keyword, Some("if" | "range" | "with"))
+    };
+    lines_without_comments(text)
+        .any(|line| line.starts_with("{{") || line.split("{{").skip(1).any(is_structural))
+}
+
+/// Returns the names of the profile variables that the macros of a text refer to.
+#[must_use]
+pub fn referenced_variables(text: &str) -> BTreeSet<&str> {
+    let macros = lines_without_comments(text).flat_map(|it| it.split("{{").skip(1));
+    let macros = macros.filter_map(|it| Some(it.split_once("}}")?.0));
+    let references = macros.flat_map(|it| it.split(".spectro.var.").skip(1));
+    references
+        .filter_map(|it| {
+            it.split(|it: char| !it.is_alphanumeric() && !"_-".contains(it))
+                .next()
+        })
+        .collect()
 }

@@ -12,6 +12,21 @@ const MAX_DEPTH: usize = 100;
 const MAX_BYTES: usize = 64 << 20;
 
 pub(crate) fn parse(text: &str) -> Result<Map, Error> {
+    Ok(parse_mappings(text, 1)?.pop().unwrap_or_default())
+}
+
+/// Checks that a text is empty, consists of YAML mappings, or is a template whose structure only Palette can know.
+///
+/// # Errors
+/// [`Error::Unreadable`].
+pub fn check_syntax(text: &str) -> Result<(), Error> {
+    if macros::is_template(text) {
+        return Ok(());
+    }
+    parse_mappings(text, usize::MAX).map(drop)
+}
+
+fn parse_mappings(text: &str, max_count: usize) -> Result<Vec<Map>, Error> {
     let text = macros::replace_with_placeholders(text.trim_start_matches('\u{feff}'));
     let mut reader = Reader {
         parser: Parser::new_from_str(&text),
@@ -19,15 +34,17 @@ pub(crate) fn parse(text: &str) -> Result<Map, Error> {
         line: 1,
         bytes: 0,
     };
-    let mut root = None;
+
+    let mut mappings = Vec::new();
     while let Some(document) = reader.next_value(0)? {
         match document {
             Value::Null => {}
-            Value::Map(map) if root.is_none() => root = Some(map),
-            _ => return Err(reader.error_at_current_line("expected one YAML mapping")),
+            Value::Map(map) if mappings.len() < max_count => mappings.push(map),
+            Value::Map(_) => return Err(reader.error_at_current_line("expected one YAML mapping")),
+            _ => return Err(reader.error_at_current_line("expected a YAML mapping")),
         }
     }
-    Ok(root.unwrap_or_default())
+    Ok(mappings)
 }
 
 struct Reader<'a> {
@@ -120,7 +137,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn parse_scalar(text: &str, style: ScalarStyle, is_tagged_as_string: bool) -> Value {
+pub(crate) fn parse_scalar(text: &str, style: ScalarStyle, is_tagged_as_string: bool) -> Value {
     let text = macros::restore_placeholders(text, |original| match style {
         ScalarStyle::DoubleQuoted => {
             serde_json::from_str(&format!("\"{original}\"")).unwrap_or(original)

@@ -1,109 +1,137 @@
-//! Patches of a tree of values, with Helm's rules.
+//! The effect of `patch` and `append` on a tree of values.
+
+use std::collections::BTreeSet;
 
 use serde_json::Value as Json;
-use strsim::normalized_damerau_levenshtein;
 
+use crate::Error;
 use crate::change::Path;
 use crate::value::{Map, Value};
 
-/// Values to merge into those of a pack. Null removes a key.
+/// Values to merge into those of a pack, or list entries to add to them.
 pub type Patch = serde_json::Map<String, Json>;
 
-/// A path of a patch that the values lack.
-#[derive(Debug)]
+/// The part of a pack's values that Helm lays over a chart's defaults. There, deleting a key would restore its default,
+/// and only a literal null removes it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct UnknownPath {
-    /// The path, up to its first unknown key.
-    pub path: Path,
-    /// The existing path that may have been meant.
-    pub nearest: Option<Path>,
+pub enum HelmScope {
+    /// The values below `charts.NAME`, as in Palette's own pack format.
+    Charts,
+    /// The pack is a chart, which also gets the values outside `pack`.
+    WholePack,
 }
 
-pub(crate) fn apply(map: &mut Map, patch: &Patch) {
-    for (key, patch) in patch {
-        match (map.get_mut(key), patch) {
-            (_, Json::Null) => drop(map.remove(key)),
-            (Some(Value::Map(child)), Json::Object(patch)) => apply(child, patch),
-            (_, Json::Object(patch)) => {
-                let mut child = Map::new();
-                apply(&mut child, patch);
-                // Removing a missing key does not create its parents.
-                if !child.is_empty() || patch.is_empty() {
-                    map.insert(key.clone(), Value::Map(child));
-                }
-            }
-            _ => drop(map.insert(key.clone(), Value::from_json(patch))),
+impl HelmScope {
+    fn contains(self, path: &Path) -> bool {
+        match path.0.first().map(String::as_str) {
+            Some("charts") => path.0.len() > 2,
+            Some("pack") => false,
+            _ => self == Self::WholePack,
         }
     }
 }
 
-pub(crate) fn patch_between(old: &Map, new: &Map) -> Option<Patch> {
+/// The overrides that turn some values into others.
+#[derive(Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Overrides {
+    /// The values to merge.
+    pub patch: Patch,
+    /// The list entries to add afterwards.
+    pub append: Patch,
+}
+
+pub(crate) fn to_tree(patch: &Patch) -> Map {
+    patch
+        .iter()
+        .map(|(key, it)| (key.clone(), Value::from_json(it)))
+        .collect()
+}
+
+pub(crate) fn apply(parent: &Path, map: &mut Map, patch: Map, helm: HelmScope) {
+    for (key, new) in patch {
+        let path = parent.join(&key);
+        match (map.get_mut(&key), new) {
+            (_, Value::Null) if !helm.contains(&path) => drop(map.remove(&key)),
+            (Some(Value::Map(child)), Value::Map(patch)) => apply(&path, child, patch, helm),
+            (_, Value::Map(patch)) if !patch.is_empty() => {
+                let mut child = Map::new();
+                apply(&path, &mut child, patch, helm);
+                // Deleting a missing key does not create its parents.
+                if !child.is_empty() {
+                    map.insert(key, Value::Map(child));
+                }
+            }
+            (_, new) => drop(map.insert(key, new)),
+        }
+    }
+}
+
+pub(crate) fn append(parent: &Path, map: &mut Map, additions: Map) -> Result<(), Error> {
+    for (key, added) in additions.into_iter().filter(|(_, it)| !adds_nothing(it)) {
+        let path = parent.join(&key);
+        let value = map.entry(key).or_insert(Value::Null);
+        match (&*value, &added) {
+            (Value::Null, Value::Map(_)) => *value = Value::Map(Map::new()),
+            (Value::Null, _) => *value = Value::List(Vec::new()),
+            _ => {}
+        }
+
+        match (value, added) {
+            (Value::Map(child), Value::Map(added)) => append(&path, child, added)?,
+            (Value::List(items), Value::List(added)) => add_missing(items, added),
+            _ => return Err(Error::NotAList(path)),
+        }
+    }
+    Ok(())
+}
+
+fn adds_nothing(value: &Value) -> bool {
+    match value {
+        Value::List(items) => items.is_empty(),
+        Value::Map(map) => map.values().all(adds_nothing),
+        _ => false,
+    }
+}
+
+fn add_missing(items: &mut Vec<Value>, added: Vec<Value>) {
+    let mut present = BTreeSet::from_iter(items.clone());
+    items.extend(added.into_iter().filter(|it| present.insert(it.clone())));
+}
+
+/// Returns whether appending to `old` can give `new`.
+fn is_extension(old: &[Value], new: &[Value]) -> bool {
+    let mut extended = old.to_vec();
+    add_missing(&mut extended, new.to_vec());
+    extended == new
+}
+
+/// Returns `None` if JSON cannot express a value. The caller must check the result, because null has two meanings.
+pub(crate) fn overrides_between(old: &Map, new: &Map) -> Option<Overrides> {
     let removed = old.keys().filter(|key| !new.contains_key(*key));
     let mut patch = Patch::from_iter(removed.map(|key| (key.clone(), Json::Null)));
+    let mut append = Patch::new();
+
     for (key, value) in new
         .iter()
         .filter(|(key, value)| old.get(*key) != Some(value))
     {
-        let change = match (old.get(key), value) {
-            (Some(Value::Map(old)), Value::Map(new)) => patch_between(old, new)?.into(),
-            _ => value.to_json()?,
-        };
-        patch.insert(key.clone(), change);
-    }
-    Some(patch)
-}
-
-pub(crate) fn unknown_paths(root: &Map, patch: &Patch) -> Vec<UnknownPath> {
-    unknown_paths_below(root, &Path::default(), root, patch)
-}
-
-fn unknown_paths_below(root: &Map, parent: &Path, map: &Map, patch: &Patch) -> Vec<UnknownPath> {
-    // An empty map has no unknown keys: charts use it for maps that accept any key, such as labels.
-    let entries = patch.iter().filter(|_| !map.is_empty());
-    let unknown = entries.flat_map(|(key, patch)| match (map.get(key), patch) {
-        (Some(Value::Map(child)), Json::Object(patch)) => {
-            unknown_paths_below(root, &parent.join(key), child, patch)
+        match (old.get(key), value) {
+            (Some(Value::Map(old)), Value::Map(new)) => {
+                let nested = overrides_between(old, new)?;
+                let entry = |it: Patch| (!it.is_empty()).then(|| (key.clone(), Json::Object(it)));
+                patch.extend(entry(nested.patch));
+                append.extend(entry(nested.append));
+            }
+            (Some(Value::List(old)), Value::List(new)) if is_extension(old, new) => {
+                append.insert(
+                    key.clone(),
+                    Value::List(new[old.len()..].to_vec()).to_json()?,
+                );
+            }
+            _ => drop(patch.insert(key.clone(), value.to_json()?)),
         }
-        (Some(_), _) => Vec::new(),
-        (None, _) => {
-            let dotted = key
-                .split('.')
-                .fold(parent.clone(), |path, key| path.join(key));
-            let nearest = Some(dotted)
-                .filter(|it| it.find_value(root).is_some())
-                .or_else(|| Some(parent.join(most_similar_key(map, key)?)))
-                .or_else(|| shallowest_path_with_key(&Path::default(), root, key));
-            vec![UnknownPath {
-                path: parent.join(key),
-                nearest,
-            }]
-        }
-    });
-    unknown.collect()
-}
-
-fn most_similar_key<'m>(map: &'m Map, key: &str) -> Option<&'m String> {
-    let scored = map.keys().map(|it| {
-        (
-            normalized_damerau_levenshtein(&it.to_lowercase(), &key.to_lowercase()),
-            it,
-        )
-    });
-    Some(
-        scored
-            .filter(|(score, _)| *score > 0.5)
-            .max_by(|a, b| a.0.total_cmp(&b.0))?
-            .1,
-    )
-}
-
-/// Finds a key at another level. Examples from a chart's own manual lack Palette's `charts.NAME` prefix.
-fn shallowest_path_with_key(parent: &Path, map: &Map, key: &str) -> Option<Path> {
-    if map.contains_key(key) {
-        return Some(parent.join(key));
     }
-    let nested = map
-        .iter()
-        .filter_map(|(name, it)| shallowest_path_with_key(&parent.join(name), it.as_map()?, key));
-    nested.min_by_key(|path| path.0.len())
+    Some(Overrides { patch, append })
 }

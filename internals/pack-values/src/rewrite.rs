@@ -1,135 +1,260 @@
-//! Edits YAML text so that it parses to the target values, and preserves all unaffected text.
+//! Edits YAML text in one pass, so that it parses to the target values. All unaffected text stays.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::convert::identity;
+use std::ops::Range;
 
-use yaml_edit::{Document, Mapping, YamlFile};
-
-use crate::change::diff_subtrees;
+use crate::change::{Path, diff_subtrees};
+use crate::emit::{block_entry, block_item, block_value, flow_entry, flow_value};
+use crate::layout::{
+    Content, Entry, Node, line_start, locate_root, next_line, next_token, skip_indicator,
+};
 use crate::parse::parse;
 use crate::value::{Map, Value};
 use crate::{Error, Values, macros};
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum YamlStyle {
-    Block,
-    /// Inline YAML, such as `{a: 1}`. It is less readable, but independent of the surrounding indentation.
-    Flow,
-}
 
 pub(crate) fn rewrite_to_match(values: &Values<'_>, target: &Map) -> Result<String, Error> {
     if values.root == *target {
         return Ok(values.text.to_owned());
     }
-    let changes = diff_subtrees(&values.root, target);
-    // Try all changes in one pass first, which is faster. Only separate edits can report which path fails.
-    if changes.iter().all(|it| it.new.is_some())
-        && let Some(text) = try_rewrite(values.text, &values.root, target, YamlStyle::Block)
-    {
-        return Ok(text);
-    }
-    let mut text = values.text.to_owned();
-    let mut current = values.root.clone();
-    for change in changes {
-        let mut next = current.clone();
-        change.path.set(&mut next, change.new.as_ref());
-        let edited = [YamlStyle::Block, YamlStyle::Flow]
-            .into_iter()
-            .find_map(|style| try_rewrite(&text, &current, &next, style));
-        text = edited.ok_or(Error::UnsafeEdit(change.path))?;
-        current = next;
-    }
-    Ok(text)
+    try_rewrite(values, target).ok_or_else(|| Error::UnsafeEdit(find_unsafe_edit(values, target)))
+}
+
+/// Finds the first change that cannot be made, by bisection.
+fn find_unsafe_edit(values: &Values<'_>, target: &Map) -> Path {
+    let mut changes = diff_subtrees(&values.root, target);
+    let safe_count = Vec::from_iter(1..changes.len()).partition_point(|count| {
+        let mut partial = values.root.clone();
+        for change in &changes[..*count] {
+            change.path.set(&mut partial, change.new.as_ref());
+        }
+        try_rewrite(values, &partial).is_some()
+    });
+    changes.swap_remove(safe_count).path
 }
 
 /// Returns `None` unless the edited text has exactly the values of `target`.
-fn try_rewrite(text: &str, current: &Map, target: &Map, style: YamlStyle) -> Option<String> {
-    let file: YamlFile = macros::replace_with_placeholders(text).parse().ok()?;
-    let edited = match file.documents().find_map(|it| it.as_mapping()) {
-        Some(root) => {
-            edit_mapping(&root, current, target, style)?;
-            restore_adjacent_lines(
-                text,
-                macros::restore_placeholders(&file.to_string(), identity),
-            )
+fn try_rewrite(values: &Values<'_>, target: &Map) -> Option<String> {
+    let body = values.text.trim_start_matches('\u{feff}');
+    let byte_order_mark = &values.text[..values.text.len() - body.len()];
+    let newline = if body.contains("\r\n") { "\r\n" } else { "\n" };
+
+    let text = macros::replace_with_placeholders(body);
+    let root = locate_root(&text);
+
+    [false, true].into_iter().find_map(|ends_block_scalars| {
+        let mut editor = Editor {
+            text: &text,
+            newline,
+            ends_block_scalars,
+            output: String::new(),
+            copied: 0,
+        };
+        editor.edit_root(root.as_ref(), &values.root, target);
+        editor.insert(text.len(), "");
+
+        let edited =
+            byte_order_mark.to_owned() + &macros::restore_placeholders(&editor.output, identity);
+        (parse(&edited).ok()? == *target).then_some(edited)
+    })
+}
+
+/// Copies a text and changes parts of it, from its start to its end.
+struct Editor<'a> {
+    text: &'a str,
+    newline: &'a str,
+    /// Whether to write an empty comment where the lines after an edit could become part of a block scalar.
+    ends_block_scalars: bool,
+    output: String,
+    /// The length of the text that `output` covers.
+    copied: usize,
+}
+
+impl<'a> Editor<'a> {
+    fn replace(&mut self, range: Range<usize>, new: &str) {
+        self.output += self.text.get(self.copied..range.start).unwrap_or_default();
+        self.output += &macros::replace_with_placeholders(new).replace('\n', self.newline);
+        self.copied = self.copied.max(range.end);
+    }
+
+    fn insert(&mut self, offset: usize, new: &str) {
+        self.replace(offset..offset, new);
+    }
+
+    /// Inserts whole lines after the line that contains `offset`.
+    fn insert_lines(&mut self, offset: usize, lines: &str, indent: &str) {
+        if lines.is_empty() {
+            return;
         }
-        None => format!("{text}\n{}", to_yaml(target.clone(), style))
-            .trim_start_matches('\n')
-            .to_owned(),
-    };
-    let keeps_layout = style == YamlStyle::Flow || !has_shifted_comment(text, &edited);
-    (keeps_layout && parse(&edited).ok()? == *target).then_some(edited)
-}
 
-fn is_comment(line: &str) -> bool {
-    line.trim_start().starts_with('#')
-}
-
-/// Whether a comment's indentation changed. `yaml-edit` outdents a comment that would join a new block scalar.
-fn has_shifted_comment(before: &str, after: &str) -> bool {
-    let comments = BTreeSet::from_iter(before.lines().filter(|it| is_comment(it)));
-    let mut new = after
-        .lines()
-        .filter(|it| is_comment(it) && !comments.contains(it));
-    new.any(|new| comments.iter().any(|old| old.trim() == new.trim()))
-}
-
-/// Puts back the blank lines and comments that the editor has removed around an entry.
-fn restore_adjacent_lines(before: &str, after: String) -> String {
-    let mut lines = Vec::from_iter(before.split_inclusive('\n'));
-    let kept = Vec::from_iter(after.split_inclusive('\n'));
-    let start = lines.iter().zip(&kept).take_while(|(a, b)| a == b).count();
-    if !lines[start..].ends_with(&kept[start..]) {
-        return after;
+        let offset = next_line(self.text, offset);
+        self.insert(offset, "");
+        if !self.output.is_empty() && !self.output.ends_with('\n') {
+            self.output += self.newline;
+        }
+        self.insert(offset, lines);
+        self.end_block_scalar(offset, indent);
     }
-    let removed = start..start + lines.len() - kept.len();
-    let entry = Vec::from_iter(
-        removed.filter(|at| !is_comment(lines[*at]) && !lines[*at].trim().is_empty()),
-    );
-    let Some((first, last)) = entry.first().zip(entry.last()) else {
-        return after;
-    };
-    lines.drain(*first..=*last);
-    let restored = lines.concat();
-    // The restored lines could be part of a block scalar, so keep them only if the values stay the same.
-    if parse(&restored) == parse(&after) {
-        restored
-    } else {
-        after
-    }
-}
 
-fn to_yaml(map: Map, style: YamlStyle) -> String {
-    match style {
-        YamlStyle::Block => Value::Map(map).to_block_yaml("").trim_start().to_owned() + "\n",
-        YamlStyle::Flow => Value::Map(map).to_flow_yaml() + "\n",
+    fn end_block_scalar(&mut self, offset: usize, indent: &str) {
+        let gap = &self.text[offset..next_token(self.text, offset)];
+        let may_join = gap.contains(['\n', '#']) || gap.len() > indent.len();
+        if self.ends_block_scalars && may_join {
+            self.insert(offset, &format!("{indent}#\n"));
+        }
     }
-}
 
-fn edit_mapping(mapping: &Mapping, current: &Map, target: &Map, style: YamlStyle) -> Option<()> {
-    let style = if mapping.is_flow_style() {
-        YamlStyle::Flow
-    } else {
-        style
-    };
-    for (key, value) in target
-        .iter()
-        .filter(|(key, value)| current.get(*key) != Some(value))
-    {
-        match (mapping.get_mapping(key.as_str()), current.get(key), value) {
-            (Some(child), Some(Value::Map(old)), Value::Map(new)) if !old.is_empty() => {
-                edit_mapping(&child, old, new, style)?;
-            }
+    fn indent_at(&self, offset: usize) -> &'a str {
+        let line = &self.text[line_start(self.text, offset)..];
+        &line[..line.len() - line.trim_start_matches(' ').len()]
+    }
+
+    fn edit_root(&mut self, root: Option<&Node>, current: &Map, target: &Map) {
+        match root {
+            Some(
+                node @ Node {
+                    content: Content::Map(entries),
+                    ..
+                },
+            ) => self.edit_map(node, entries, current, target),
             _ => {
-                let entry = to_yaml(Map::from([(key.clone(), value.clone())]), style);
-                let entry: Document = macros::replace_with_placeholders(&entry).parse().ok()?;
-                let (key, value) = entry.as_mapping()?.iter().next()?;
-                mapping.set(key, value);
+                let lines =
+                    String::from_iter(target.iter().map(|(key, it)| block_entry(key, it, "")));
+                self.insert_lines(self.text.len(), &lines, "");
             }
         }
+        // An empty text would stand for the default values.
+        if target.is_empty() && root.is_some_and(|it| !it.is_flow) {
+            self.insert(self.copied, "{}\n");
+        }
     }
-    for key in current.keys().filter(|key| !target.contains_key(*key)) {
-        mapping.remove(key.as_str())?;
+
+    fn edit_map(&mut self, node: &Node, entries: &[Entry], current: &Map, target: &Map) {
+        let last_index = BTreeMap::from_iter(
+            entries
+                .iter()
+                .enumerate()
+                .map(|(index, it)| (&it.key, index)),
+        );
+        let edits = Vec::from_iter(entries.iter().enumerate().map(|(index, entry)| {
+            let edit = match (current.get(&entry.key), target.get(&entry.key)) {
+                (old, new) if old == new => EntryEdit::Keep,
+                (Some(old), Some(new)) if last_index[&entry.key] == index => {
+                    EntryEdit::Set(old, new)
+                }
+                // The earlier entries of a duplicate key go too, because parsers disagree on which one counts.
+                _ => EntryEdit::Remove,
+            };
+            (entry, edit)
+        }));
+        let added = target
+            .iter()
+            .filter(|(key, it)| !last_index.contains_key(key) && current.get(*key) != Some(it));
+
+        if node.is_flow {
+            return self.edit_flow_map(node, &edits, added.map(|(key, it)| flow_entry(key, it)));
+        }
+
+        let indent = self.indent_at(entries.first().map_or(node.start, |it| it.start));
+        for (entry, edit) in edits {
+            match edit {
+                EntryEdit::Keep => {}
+                EntryEdit::Set(old, new) => self.set_block_entry(entry, old, new, indent),
+                EntryEdit::Remove => {
+                    let end = next_line(self.text, entry.value.end);
+                    self.replace(line_start(self.text, entry.start)..end, "");
+                    self.end_block_scalar(end, indent);
+                }
+            }
+        }
+        let lines = String::from_iter(added.map(|(key, it)| block_entry(key, it, indent)));
+        self.insert_lines(node.end, &lines, indent);
     }
-    Some(())
+
+    fn edit_flow_map(
+        &mut self,
+        node: &Node,
+        edits: &[(&Entry, EntryEdit<'_>)],
+        added: impl Iterator<Item = String>,
+    ) {
+        let (mut end, mut is_empty) = (node.start + 1, true);
+        for (entry, edit) in edits {
+            // An entry is removed with the comma before it, and the first entry that stays has no comma.
+            match edit {
+                EntryEdit::Remove => self.replace(end..entry.value.end, ""),
+                _ if is_empty && end > node.start + 1 => self.replace(end..entry.start, ""),
+                _ => {}
+            }
+            if let EntryEdit::Set(old, new) = edit
+                && !self.edit_collection(entry, old, new)
+            {
+                self.replace(
+                    entry.key_end..entry.value.end,
+                    &format!(": {}", flow_value(new)),
+                );
+            }
+            is_empty &= matches!(edit, EntryEdit::Remove);
+            end = entry.value.end;
+        }
+
+        if is_empty {
+            self.replace(end..node.end - 1, &Vec::from_iter(added).join(", "));
+        } else {
+            added.for_each(|entry| self.insert(end, &format!(", {entry}")));
+        }
+    }
+
+    fn set_block_entry(&mut self, entry: &Entry, old: &Value, new: &Value, indent: &str) {
+        if self.edit_collection(entry, old, new) {
+            return;
+        }
+
+        // A comment after the old value stays on the first line.
+        let yaml = block_value(new, &format!("{indent}  "));
+        let (first_line, other_lines) = yaml.split_once('\n').unwrap_or((&yaml, ""));
+        self.replace(
+            skip_indicator(self.text, entry.key_end)..entry.value.end,
+            first_line,
+        );
+        self.insert_lines(entry.value.end, other_lines, indent);
+    }
+
+    /// Edits a map or extends a list in place. Returns false if the value must be replaced as a whole.
+    fn edit_collection(&mut self, entry: &Entry, old: &Value, new: &Value) -> bool {
+        let node = &entry.value;
+        match (&node.content, old, new) {
+            (Content::Map(entries), Value::Map(old), Value::Map(new)) if !old.is_empty() => {
+                if new.is_empty() && !node.is_flow {
+                    self.insert(skip_indicator(self.text, entry.key_end), " {}");
+                }
+                self.edit_map(node, entries, old, new);
+            }
+            (Content::List(items), Value::List(old), Value::List(new))
+                if !old.is_empty() && new.starts_with(old) =>
+            {
+                let added = new[old.len()..].iter();
+                let end = items.last().map_or(node.end, |it| it.end);
+                if node.is_flow {
+                    added.for_each(|it| self.insert(end, &format!(", {}", flow_value(it))));
+                } else {
+                    let indent =
+                        self.indent_at(next_token(self.text, next_line(self.text, entry.key_end)));
+                    self.insert_lines(
+                        end,
+                        &String::from_iter(added.map(|it| block_item(it, indent))),
+                        indent,
+                    );
+                }
+            }
+            _ => return false,
+        }
+        true
+    }
+}
+
+enum EntryEdit<'a> {
+    Keep,
+    /// The old and the new value.
+    Set(&'a Value, &'a Value),
+    Remove,
 }

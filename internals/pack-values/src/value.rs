@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use serde_json::Value as Json;
 
-use crate::MASK;
+use crate::{MASK, number};
 
 pub(crate) type Map = BTreeMap<String, Value>;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Value {
     Null,
     /// An unquoted scalar that may not be a string, such as `0644`, `yes` or a macro. It keeps its spelling, because
@@ -27,7 +27,9 @@ impl Value {
         match &*text.to_ascii_lowercase() {
             "" | "~" | "null" => Self::Null,
             word @ ("true" | "false") => Self::Literal(word.to_owned()),
-            "y" | "n" | "yes" | "no" | "on" | "off" | ".inf" | ".nan" => Self::Literal(text),
+            "y" | "n" | "yes" | "no" | "on" | "off" | ".inf" | "-.inf" | "+.inf" | ".nan" => {
+                Self::Literal(text)
+            }
             _ if is_number || text.starts_with("{{") => Self::Literal(text),
             _ => Self::Text(text),
         }
@@ -39,12 +41,15 @@ impl Value {
             Json::Bool(_) | Json::Number(_) => Self::Literal(json.to_string()),
             Json::String(text) => Self::Text(text.clone()),
             Json::Array(items) => Self::List(items.iter().map(Self::from_json).collect()),
-            Json::Object(fields) => Self::Map(
-                fields
-                    .iter()
-                    .map(|(key, it)| (key.clone(), Self::from_json(it)))
-                    .collect(),
-            ),
+            Json::Object(fields) => match number::spelling(fields) {
+                Some(text) => Self::Literal(text.to_owned()),
+                None => Self::Map(
+                    fields
+                        .iter()
+                        .map(|(key, it)| (key.clone(), Self::from_json(it)))
+                        .collect(),
+                ),
+            },
         }
     }
 
@@ -73,6 +78,7 @@ impl Value {
     pub(crate) fn equals_ignoring_masks(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Text(text), _) | (_, Self::Text(text)) if text == MASK => true,
+            (Self::Literal(a), Self::Literal(b)) => a == b || number::is_same_number(a, b),
             (Self::List(a), Self::List(b)) => {
                 a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.equals_ignoring_masks(b))
             }
@@ -88,58 +94,29 @@ impl Value {
 
     /// Returns YAML on one line. Stored hashes depend on this text.
     pub(crate) fn to_flow_yaml(&self) -> String {
+        self.to_flow_yaml_with(quote_if_needed)
+    }
+
+    pub(crate) fn to_flow_yaml_with(&self, quote: fn(&str) -> String) -> String {
+        let format = |it: &Self| it.to_flow_yaml_with(quote);
         match self {
             Self::Null => "null".to_owned(),
             Self::Literal(text) => text.clone(),
-            Self::Text(text) => quote_if_needed(text),
-            Self::List(items) => format!(
-                "[{}]",
-                Vec::from_iter(items.iter().map(Self::to_flow_yaml)).join(", ")
-            ),
+            Self::Text(text) => quote(text),
+            Self::List(items) => {
+                format!("[{}]", Vec::from_iter(items.iter().map(format)).join(", "))
+            }
             Self::Map(map) => {
                 let entries = map
                     .iter()
-                    .map(|(key, it)| format!("{}: {}", quote_if_needed(key), it.to_flow_yaml()));
+                    .map(|(key, it)| format!("{}: {}", quote(key), format(it)));
                 format!("{{{}}}", Vec::from_iter(entries).join(", "))
             }
         }
     }
-
-    /// Returns the YAML that follows a key's colon, without a final line break. Nested lines start with `indent`.
-    pub(crate) fn to_block_yaml(&self, indent: &str) -> String {
-        let deeper = format!("{indent}  ");
-        let lines: Vec<String> = match self {
-            Self::Map(map) if !map.is_empty() => map
-                .iter()
-                .map(|(key, it)| {
-                    format!(
-                        "\n{indent}{}:{}",
-                        quote_if_needed(key),
-                        it.to_block_yaml(&deeper)
-                    )
-                })
-                .collect(),
-            Self::List(items) if !items.is_empty() => items
-                .iter()
-                .map(|it| format!("\n{indent}- {}", it.to_block_yaml(&deeper).trim_start()))
-                .collect(),
-            Self::Text(text)
-                if text.trim_end().contains('\n')
-                    && !text.contains(|it| it != '\n' && needs_escape(it)) =>
-            {
-                let header = if text.ends_with('\n') { " |" } else { " |-" };
-                [header.to_owned()]
-                    .into_iter()
-                    .chain(text.lines().map(|line| format!("\n{indent}{line}")))
-                    .collect()
-            }
-            _ => return format!(" {}", self.to_flow_yaml()),
-        };
-        lines.concat()
-    }
 }
 
-fn needs_escape(character: char) -> bool {
+pub(crate) fn needs_escape(character: char) -> bool {
     character.is_control()
         || matches!(
             character,

@@ -2,7 +2,9 @@
 
 #![allow(clippy::unwrap_used)]
 
-use pack_values::{Baseline, Deviations, Error, Values};
+use pack_values::{
+    Baseline, Deviations, Error, HelmScope, Preset, Values, check_syntax, is_respelled_by_json,
+};
 use proptest::prelude::*;
 use proptest::sample::select;
 use serde_json::{Value, json};
@@ -12,7 +14,7 @@ fn parse_values(text: &str) -> Values<'_> {
 }
 
 fn apply_patch(text: &str, patch: &Value) -> Result<String, Error> {
-    Values::parse(text)?.patched(patch.as_object().unwrap())
+    Values::parse(text)?.patched(patch.as_object().unwrap(), HelmScope::Charts)
 }
 
 /// The lines of a pack, each with the path of the value that it belongs to.
@@ -196,7 +198,8 @@ fn unknown_patch_path_suggests_the_nearest_existing_path() {
     let pack = parse_values("charts:\n  cilium:\n    hubble: {enabled: false}\n    labels: {}\n");
     let nearest = |patch: Value| {
         Vec::from_iter(
-            pack.unknown_paths(patch.as_object().unwrap())
+            pack.review(patch.as_object().unwrap())
+                .unknown_paths
                 .into_iter()
                 .map(|it| it.nearest.unwrap().to_string()),
         )
@@ -212,14 +215,29 @@ fn unknown_patch_path_suggests_the_nearest_existing_path() {
 }
 
 #[test]
-fn patch_to_returns_none_if_no_patch_reproduces_the_target() {
-    let base = parse_values("a: {b: 1, c: 2}\n");
+fn derived_overrides_reproduce_the_target_or_are_absent() {
+    let derive = |target: &str, helm| {
+        let overrides =
+            parse_values("a: {b: [1], c: 2}\n").overrides_to(&parse_values(target), helm)?;
+        Some(json!([overrides.patch, overrides.append]))
+    };
     assert_eq!(
-        base.patch_to(&parse_values("a: {b: 3}\n")).map(Value::from),
-        Some(json!({"a": {"b": 3, "c": null}}))
+        derive("a: {b: [1, 3]}", HelmScope::Charts),
+        Some(json!([{"a": {"c": null}}, {"a": {"b": [3]}}]))
     );
-    for target in ["a: null\n", "a: 0644\n", "a: {{ .spectro.var.count }}\n"] {
-        assert_eq!(base.patch_to(&parse_values(target)), None);
+    assert_eq!(
+        derive("a: {b: [1, 1], c: null}", HelmScope::WholePack),
+        Some(json!([{"a": {"b": [1, 1], "c": null}}, {}]))
+    );
+
+    assert_eq!(derive("a: {b: [1]}", HelmScope::WholePack), None);
+    for target in [
+        "a: null\n",
+        "a: 0644\n",
+        "a: 1.10",
+        "a: {{ .spectro.var.count }}\n",
+    ] {
+        assert_eq!(derive(target, HelmScope::Charts), None);
     }
 }
 
@@ -230,8 +248,14 @@ fn displayed_changes_hide_possible_secrets() {
         "adminPassword: hunter2",
         "s3: {accessKey: hunter2}",
         "url: https://u:hunter2@host",
-        "vars: [{name: DB_PASS, value: hunter2}]",
-        "preKubeadmCommands: [login hunter2]",
+        "bindpw: hunter2",
+        "dbpass: hunter2",
+        "masterauth: hunter2",
+        "authkey: hunter2",
+        "authorization: hunter2",
+        "flags: --requirepass hunter2",
+        "flags: -phunter2",
+        "tokens: [hunter2]",
         "config: \"a\\nhunter2\"",
         "id: hunter2hunter2hunter2",
         "tls.key: hunter2",
@@ -283,4 +307,170 @@ fn stored_deviations_keep_their_format() {
         Deviations::between(&parse_values("a: 1"), &parse_values("a: 2")).to_string(),
         "2524c6d2370cabd5"
     );
+}
+
+#[test]
+fn null_is_written_only_where_helm_reads_the_values() {
+    let text = "pack: {a: 1}\ntop: 1\ncharts:\n  old: {}\n  web:\n    a: 1\n";
+    let patch = json!({"pack": {"a": null}, "top": null, "charts": {"old": null, "web": {"a": null, "b": {"c": null}}}});
+    let charts = "charts:\n  web:\n    a: null\n    b:\n      c: null\n";
+    for (helm, top) in [
+        (HelmScope::Charts, ""),
+        (HelmScope::WholePack, "top: null\n"),
+    ] {
+        let patched = parse_values(text).patched(patch.as_object().unwrap(), helm);
+        assert_eq!(patched.unwrap(), format!("pack: {{}}\n{top}{charts}"));
+    }
+}
+
+#[test]
+fn patch_keeps_keys_numbers_and_macros_as_typed() {
+    for (text, patch, expected) in [
+        (
+            "5432: a\ntrue: a\n80: a\n",
+            json!({"5432": "b", "true": "b", "80": null}),
+            "5432: b\ntrue: b\n",
+        ),
+        ("53: a\n\"53\": b\n", json!({"53": "c"}), "\"53\": c\n"),
+        ("a: 1\n", json!({"a": {"$number": "0x1F"}}), "a: 0x1F\n"),
+        (
+            "a: {b: 1}\n",
+            json!({"a": {"b": "{{.x}}"}, "c": ["it's {{.x}}"]}),
+            "a: {b: '{{.x}}'}\nc:\n  - 'it''s {{.x}}'\n",
+        ),
+        (
+            "a: |\n  x\nb: 1\n  # note\n",
+            json!({"b": null}),
+            "a: |\n  x\n#\n  # note\n",
+        ),
+        (
+            "{a: 1, b: 2, c: 3,}",
+            json!({"a": null, "c": null, "d": 4}),
+            "{b: 2, d: 4,}",
+        ),
+        ("a: 1\n", json!({"a": null}), "{}\n"),
+    ] {
+        assert_eq!(apply_patch(text, &patch).unwrap(), expected);
+    }
+
+    for number in [
+        "0x1F",
+        "1e3",
+        ".5",
+        "+1",
+        "-1.10",
+        "1_000",
+        "-.inf",
+        "123456789012345678901234567890",
+    ] {
+        assert!(is_respelled_by_json(number), "{number}");
+    }
+    for other in [
+        "1",
+        "-1.5",
+        "1.0",
+        "1.2.3",
+        "infinity",
+        "10Gi",
+        "0xcoffee shop",
+    ] {
+        assert!(!is_respelled_by_json(other), "{other}");
+    }
+}
+
+#[test]
+fn append_adds_only_missing_entries_and_keeps_the_text_of_the_others() {
+    let append =
+        |text: &str, additions: &Value| parse_values(text).appended(additions.as_object().unwrap());
+    let additions = json!({"a": ["x", "w", "w"], "b": [2], "c": [{"d": 1}], "e": {"f": []}});
+    let expected = "a:\n# first\n- 'x' # why\n- w\nb: [0644, 2]\nc:\n  - d: 1\n";
+    for text in ["a:\n# first\n- 'x' # why\nb: [0644]\nc:\n", expected] {
+        assert_eq!(append(text, &additions).unwrap(), expected);
+    }
+    assert!(matches!(
+        append("a: text", &additions),
+        Err(Error::NotAList(_))
+    ));
+}
+
+#[test]
+fn dropped_entries_are_named_without_secrets() {
+    let pack = parse_values(
+        "files: [{path: /a, token: hunter2}, {token: hunter2}, x]\ncommands: [sysctl --system, login hunter2]",
+    );
+    let review = pack.review(json!({"files": ["x"], "commands": []}).as_object().unwrap());
+    let names = Vec::from_iter(review.dropped_entries.iter().map(|it| it.names.join(", ")));
+    assert_eq!(
+        names,
+        [r#""sysctl --system", "login (hidden)""#, "/a, entry 2"]
+    );
+}
+
+#[test]
+fn only_the_secret_parts_of_lists_and_keys_are_hidden() {
+    for (text, shown) in [
+        (
+            "args: [--requirepass, hunter2, --port, 6379]",
+            r#"["--requirepass", (hidden), "--port", 6379]"#,
+        ),
+        (
+            "args: [--password=hunter2, fast, -p, hunter2]",
+            "[(hidden), fast,",
+        ),
+        (
+            "vars: [{name: DB_PASS, value: hunter2}, {name: A, value: b}]",
+            "[{name: DB_PASS, (hidden)}, {name: A, value: b}]",
+        ),
+        (
+            "preKubeadmCommands: [login hunter2, PW=hunter2 login]",
+            r#"["login (hidden)", (hidden)]"#,
+        ),
+        ("command: [login, hunter2]", "[login, (hidden)]"),
+        ("a: {password:hunter2}", "a.password:***"),
+        ("a: {password hunter2}", "a.password ***"),
+        ("a: {password: x,hunter2}", "a.***"),
+        ("password: {hunter2}", "password.***"),
+    ] {
+        let changes = Values::default().changes_to(&parse_values(text));
+        let lines = String::from_iter(changes.iter().map(ToString::to_string));
+        assert!(
+            lines.contains(shown) && !lines.contains("hunter2"),
+            "{lines}"
+        );
+    }
+}
+
+#[test]
+fn preset_removes_then_adds_and_replaces_the_selection_of_its_group() {
+    let remove = ["a.b".to_owned(), "a.x.y".to_owned(), "c[0]".to_owned()];
+    let preset = Preset {
+        name: "fast",
+        group: "Mode",
+        remove: &remove,
+        add: "a: {b: {new: 0644}}",
+    };
+    let text =
+        "# spectrocloud.com/enabled-presets: Mode:slow,Log:on\na: {b: {old: 1}, x.y: 2}\nc: [1]\n";
+    let selected = preset.apply_to(text).unwrap();
+    assert_eq!(
+        selected,
+        "# spectrocloud.com/enabled-presets: Mode:fast,Log:on\na: {b: {new: 0644}}\nc: []\n"
+    );
+    assert!(preset.is_selected_in(&selected) && !preset.is_selected_in(text));
+}
+
+#[test]
+fn only_mappings_empty_text_and_templates_are_valid() {
+    for text in [
+        "",
+        "# none",
+        "{}",
+        "a: 1\n---\nb: 2\n",
+        "{{- if .x }}\na: 1\n{{- end }}\n",
+    ] {
+        assert_eq!(check_syntax(text), Ok(()), "{text}");
+    }
+    for text in ["prod.yaml", "a=1", "- a\n", "a: [1\nb: {{ .x }}\n"] {
+        assert!(check_syntax(text).is_err(), "{text}");
+    }
 }

@@ -203,7 +203,17 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         REPLACES_ALL_EXCEPT_ON_CAPI,
     ),
     field_row(
+        "/cluster_profile/packs/*/presets",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
         "/cluster_profile/packs/*/patch",
+        CarriedOut,
+        REPLACES_ALL_EXCEPT_ON_CAPI,
+    ),
+    field_row(
+        "/cluster_profile/packs/*/append",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
     ),
@@ -241,7 +251,17 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         REPLACES_NOTHING,
     ),
     field_row(
+        "/addon_profiles/*/packs/*/presets",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
         "/addon_profiles/*/packs/*/patch",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/addon_profiles/*/packs/*/append",
         CarriedOut,
         REPLACES_NOTHING,
     ),

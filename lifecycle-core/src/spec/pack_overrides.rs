@@ -1,6 +1,6 @@
-//! The `values` and `patch` of a pack in a document.
+//! The `values`, `presets`, `patch` and `append` of a pack in a document.
 
-use super::reader::{Fields, New, Read, Reader};
+use super::reader::{Fields, New, Read, Reader, field_name_from_path};
 use super::tree::{Node, Value};
 use crate::Code;
 use crate::prelude::*;
@@ -21,77 +21,113 @@ pub struct PackOverride {
     pub values: String,
 }
 
-/// Overrides the values of one pack in the cluster profile. Set `patch`, `values` or both.
+/// Overrides the values of one pack in the cluster profile. Set at least one of `patch`, `append`, `presets` and `values`.
 // Programs build `PackOverride` with struct literals, so it cannot have the field `patch` itself.
 #[data(Read)]
 #[serde(deny_unknown_fields)]
-#[read(check = require_values_or_patch)]
+#[read(check = require_an_override)]
 #[cfg_attr(feature = "schema", schemars(rename = "PackOverride"))]
 pub(super) struct PackEntry {
     /// Name of the pack in the cluster profile.
     name: String,
     /// Version tag of the pack. Default: the version in the cluster profile.
     tag: Option<String>,
-    /// YAML text that replaces the pack's whole `values.yaml`. Default: the profile's values.
+    /// YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
+    /// relative to the document. Default: the profile's values.
     #[read(with = read_pack_values)]
     #[cfg_attr(feature = "schema", schemars(with = "String"))]
     values: Option<String>,
+    /// Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none.
+    #[or_default]
+    presets: Vec<String>,
     /// Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key. All other
     /// text stays as it is. After an upgrade, the patch applies to the new version's values.
     #[read(with = read_patch)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
     patch: Option<Patch>,
+    /// List entries to add after `patch`, in the same shape. An entry that the list already has is not added again.
+    #[read(with = read_append)]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
+    append: Option<Patch>,
 }
 
 impl PackEntry {
-    pub(super) fn into_overrides_and_patches(
-        entries: Vec<Self>,
-    ) -> (Vec<PackOverride>, BTreeMap<String, Patch>) {
-        let (mut packs, mut patches) = (Vec::new(), BTreeMap::new());
-        for Self {
+    fn has_edits(&self) -> bool {
+        self.patch.is_some() || self.append.is_some() || !self.presets.is_empty()
+    }
+}
+
+/// The entries of `packs`, as the fields of a profile hold them.
+#[derive(Default)]
+pub(super) struct PackFields {
+    pub(super) packs: Vec<PackOverride>,
+    pub(super) presets: BTreeMap<String, Vec<String>>,
+    pub(super) patches: BTreeMap<String, Patch>,
+    pub(super) appends: BTreeMap<String, Patch>,
+}
+
+impl PackFields {
+    pub(super) fn from_entries(entries: Vec<PackEntry>) -> Self {
+        let mut fields = Self::default();
+        for PackEntry {
             name,
             tag,
             values,
+            presets,
             patch,
+            append,
         } in entries
         {
-            patches.extend(patch.map(|patch| (name.clone(), patch)));
-            packs.push(PackOverride {
+            if !presets.is_empty() {
+                fields.presets.insert(name.clone(), presets);
+            }
+            fields.patches.extend(patch.map(|it| (name.clone(), it)));
+            fields.appends.extend(append.map(|it| (name.clone(), it)));
+            fields.packs.push(PackOverride {
                 name,
                 tag,
                 values: values.unwrap_or_default(),
             });
         }
-        (packs, patches)
+        fields
     }
 
-    pub(super) fn from_overrides_and_patches(
-        packs: Vec<PackOverride>,
-        mut patches: BTreeMap<String, Patch>,
-    ) -> Vec<Self> {
-        let mut entries = Vec::new();
-        for PackOverride { name, tag, values } in packs {
-            let patch = patches.remove(&name);
-            let values = Some(values).filter(|it| !it.is_empty() || patch.is_none());
-            entries.push(Self {
-                name,
-                tag,
-                values,
-                patch,
-            });
+    pub(super) fn into_entries(mut self) -> Vec<PackEntry> {
+        for name in self
+            .patches
+            .keys()
+            .chain(self.appends.keys())
+            .chain(self.presets.keys())
+        {
+            if self.packs.iter().all(|it| it.name != *name) {
+                self.packs.push(PackOverride::new(name, ""));
+            }
         }
-        entries.extend(patches.into_iter().map(|(name, patch)| Self {
-            name,
-            tag: None,
-            values: None,
-            patch: Some(patch),
-        }));
-        entries
+
+        let entries = self
+            .packs
+            .into_iter()
+            .map(|PackOverride { name, tag, values }| {
+                let mut entry = PackEntry {
+                    presets: self.presets.remove(&name).unwrap_or_default(),
+                    patch: self.patches.remove(&name),
+                    append: self.appends.remove(&name),
+                    values: None,
+                    name,
+                    tag,
+                };
+                entry.values = Some(values).filter(|it| !it.is_empty() || !entry.has_edits());
+                entry
+            });
+        entries.collect()
     }
 }
 
-fn require_values_or_patch(fields: &mut Fields<'_, '_>) {
-    if !fields.has_field("values") {
+fn require_an_override(fields: &mut Fields<'_, '_>) {
+    if !["values", "presets", "append"]
+        .iter()
+        .any(|it| fields.has_field(it))
+    {
         fields.mark_required("patch");
     }
 }
@@ -106,7 +142,7 @@ pub(super) fn read_pack_entries(
     let is_repeated = |name: &str| entries.iter().filter(|it| it.name == name).count() > 1;
     match entries
         .iter()
-        .find(|it| it.patch.is_some() && is_repeated(&it.name))
+        .find(|it| it.has_edits() && is_repeated(&it.name))
     {
         Some(entry) => reader.report_invalid_value(
             node,
@@ -131,17 +167,47 @@ pub(super) fn read_pack_values(node: &Node, path: &str, reader: &mut Reader) -> 
 
 pub(super) fn read_patch(node: &Node, path: &str, reader: &mut Reader) -> Option<Patch> {
     if !matches!(node.value, Value::Map(_)) {
-        let message = format!("`patch` must be a mapping, found {}", node.value.kind());
+        let message = format!(
+            "{} must be a mapping, found {}",
+            field_name_from_path(path),
+            node.value.kind()
+        );
         reader.report(
             node.position,
             Code::Type,
             path,
             message,
-            "indent the changed values below `patch:`, without `|`",
+            format!(
+                "indent the changed values below `{}:`, without `|`",
+                path.rsplit('/').next()?
+            ),
         );
         return None;
     }
     Patch::read(node, path, reader)
+}
+
+pub(super) fn read_append(node: &Node, path: &str, reader: &mut Reader) -> Option<Patch> {
+    let additions = read_patch(node, path, reader)?;
+    match first_scalar(node) {
+        // The message omits the key, which may be a mistyped password.
+        Some(scalar) => reader.report_invalid_value(
+            scalar,
+            path,
+            "has a value that is not a list",
+            "write the new entries as a list, or set the value in `patch`",
+        ),
+        None => Some(additions),
+    }
+}
+
+/// Returns the first scalar that is not in a list.
+fn first_scalar(node: &Node) -> Option<&Node> {
+    match &node.value {
+        Value::Map(entries) => entries.iter().find_map(|it| first_scalar(&it.value)),
+        Value::List(_) => None,
+        _ => Some(node),
+    }
 }
 
 impl Read for Patch {

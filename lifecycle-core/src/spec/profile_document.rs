@@ -6,7 +6,7 @@ use super::ProfileScope;
 use super::cluster::{
     SCHEMA_VERSION, default_schema_version, read_document_root, read_schema_version,
 };
-use super::pack_overrides::{Patch, read_pack_values, read_patch};
+use super::pack_overrides::{Patch, read_append, read_pack_values, read_patch};
 use super::reader::{Located, New, Read, Reader};
 use super::tree::Node;
 use crate::prelude::*;
@@ -55,7 +55,7 @@ pub enum ProfileType {
     Cluster,
     /// Only the OS, Kubernetes, network and storage layers.
     Infra,
-    /// Only add-ons.
+    /// Add-ons, including additional network and storage packs.
     AddOn,
 }
 
@@ -71,13 +71,21 @@ pub struct ProfilePack {
     /// Name or UID of the pack's registry. Default: the registry that the profile already uses for the pack, or the one
     /// that has this version.
     pub registry: Option<String>,
-    /// YAML text that replaces the pack's whole `values.yaml`. Default: the values in the registry.
+    /// YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
+    /// relative to the document. Default: the values in the registry.
     #[read(with = read_pack_values)]
     pub values: Option<String>,
+    /// Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none.
+    #[or_default]
+    pub presets: Vec<String>,
     /// Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key.
     #[read(with = read_patch)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
     pub patch: Option<Patch>,
+    /// List entries to add after `patch`, in the same shape. An entry that the list already has is not added again.
+    #[read(with = read_append)]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
+    pub append: Option<Patch>,
     /// Kubernetes manifests that Palette applies with the pack. Default: none.
     #[or_default]
     pub manifests: Vec<PackManifest>,
@@ -109,13 +117,20 @@ pub struct VariableDefinition {
     /// `string`.
     #[read(with = read_variable_format)]
     pub format: Option<String>,
-    /// Value for clusters that set none.
+    /// Value for clusters that set none. With `options`, it is the label or the value of one option.
     pub default_value: Option<String>,
     /// Regular expression that the value must match.
     pub regex: Option<String>,
     /// The only values that a cluster may choose. Default: any value.
     #[or_default]
     pub options: Vec<String>,
+    /// The label of each option, keyed by its value. Clusters choose an option by its label. Default: the label that the
+    /// profile already has, or else the value.
+    #[or_default]
+    pub option_labels: BTreeMap<String, String>,
+    /// The description of each option, keyed by its value. Default: the description that the profile already has.
+    #[or_default]
+    pub option_descriptions: BTreeMap<String, String>,
     /// Whether every cluster needs a value.
     #[or_default]
     pub required: bool,
@@ -216,6 +231,22 @@ impl ProfileDocument {
             }
         }
 
+        for (index, variable) in self.variables.iter().enumerate() {
+            for (field, texts) in [
+                ("option_labels", &variable.option_labels),
+                ("option_descriptions", &variable.option_descriptions),
+            ] {
+                if texts.keys().any(|it| !variable.options.contains(it)) {
+                    let message = format!("`{field}` has a key that is not in `options`");
+                    let finding = Finding::new(
+                        Code::Invalid,
+                        format!("/variables/{index}/{field}"),
+                        message,
+                    );
+                    findings.push(finding.hint("use the values in `options` as keys"));
+                }
+            }
+        }
         findings
     }
 }

@@ -4,7 +4,7 @@ use core::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::pack_overrides::{PackEntry, PackOverride, Patch, read_pack_entries};
+use super::pack_overrides::{PackEntry, PackFields, PackOverride, Patch, read_pack_entries};
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::{Node, Value};
 use crate::Code;
@@ -37,6 +37,14 @@ pub struct ClusterProfile {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub patches: BTreeMap<String, Patch>,
+    /// The `append` of each pack, keyed by pack name. In YAML and JSON, it is part of the pack's entry in `packs`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub appends: BTreeMap<String, Patch>,
+    /// The `presets` of each pack, keyed by pack name. In YAML and JSON, they are part of the pack's entry in `packs`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub presets: BTreeMap<String, Vec<String>>,
     /// Values for the profile's variables, keyed by variable name. Default: none.
     #[serde(default)]
     pub variables: BTreeMap<String, String>,
@@ -70,6 +78,14 @@ pub struct AddonProfile {
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(skip))]
     pub patches: BTreeMap<String, Patch>,
+    /// The `append` of each pack, keyed by pack name. In YAML and JSON, it is part of the pack's entry in `packs`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub appends: BTreeMap<String, Patch>,
+    /// The `presets` of each pack, keyed by pack name. In YAML and JSON, they are part of the pack's entry in `packs`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub presets: BTreeMap<String, Vec<String>>,
     /// Values for the add-on profile's variables, keyed by variable name. Each value is a string, or a secret such as
     /// `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
     #[serde(default)]
@@ -149,6 +165,23 @@ impl AddonProfile {
         self.patches.insert(pack.into(), patch);
         self
     }
+
+    /// Sets the list entries to add to a pack, such as `json!({"kubeadmconfig": {"preKubeadmCommands": ["sync"]}})`.
+    #[must_use]
+    pub fn append(mut self, pack: impl Into<String>, entries: Patch) -> Self {
+        self.appends.insert(pack.into(), entries);
+        self
+    }
+
+    /// Selects one more preset of a pack.
+    #[must_use]
+    pub fn preset(mut self, pack: impl Into<String>, preset: impl Into<String>) -> Self {
+        self.presets
+            .entry(pack.into())
+            .or_default()
+            .push(preset.into());
+        self
+    }
 }
 
 impl ClusterProfile {
@@ -156,6 +189,23 @@ impl ClusterProfile {
     #[must_use]
     pub fn patch(mut self, pack: impl Into<String>, patch: Patch) -> Self {
         self.patches.insert(pack.into(), patch);
+        self
+    }
+
+    /// Sets the list entries to add to a pack, such as `json!({"kubeadmconfig": {"preKubeadmCommands": ["sync"]}})`.
+    #[must_use]
+    pub fn append(mut self, pack: impl Into<String>, entries: Patch) -> Self {
+        self.appends.insert(pack.into(), entries);
+        self
+    }
+
+    /// Selects one more preset of a pack.
+    #[must_use]
+    pub fn preset(mut self, pack: impl Into<String>, preset: impl Into<String>) -> Self {
+        self.presets
+            .entry(pack.into())
+            .or_default()
+            .push(preset.into());
         self
     }
 
@@ -179,6 +229,8 @@ impl From<AddonProfile> for ClusterProfile {
             scope: addon.scope,
             packs: addon.packs,
             patches: addon.patches,
+            appends: addon.appends,
+            presets: addon.presets,
             ..Self::default()
         };
         profile.with_mixed_variables(addon.variables)
@@ -219,14 +271,15 @@ macro_rules! serialized_as {
     ($profile:ident, $serialized:ident, [$($field:ident),*]) => {
         impl From<$serialized> for $profile {
             fn from(profile: $serialized) -> Self {
-                let (packs, patches) = PackEntry::into_overrides_and_patches(profile.packs);
-                Self { packs, patches, $($field: profile.$field),* }
+                let PackFields { packs, presets, patches, appends } = PackFields::from_entries(profile.packs);
+                Self { packs, presets, patches, appends, $($field: profile.$field),* }
             }
         }
 
         impl From<$profile> for $serialized {
             fn from(profile: $profile) -> Self {
-                let packs = PackEntry::from_overrides_and_patches(profile.packs, profile.patches);
+                let $profile { packs, presets, patches, appends, .. } = profile;
+                let packs = PackFields { packs, presets, patches, appends }.into_entries();
                 Self { packs, $($field: profile.$field),* }
             }
         }

@@ -385,7 +385,10 @@ impl<T: Read> Read for BTreeMap<String, T> {
                     entry.key_position,
                     Code::DuplicateField,
                     &path,
-                    format!("duplicate key {}", quote_for_message(&entry.key)),
+                    format!(
+                        "duplicate key {}",
+                        quote_for_message(&without_value(&entry.key))
+                    ),
                     "remove one of the two",
                 );
             }

@@ -204,15 +204,19 @@ fn normalized_value(field: &str, value: Value, by: ManagedBy, is_control_plane: 
             };
             let packs = packs.into_iter().filter_map(|mut pack| {
                 pack["values"] = Value::from(values_of(pack["values"].as_str().unwrap_or("")));
-                let patch = values_of(
-                    &pack
-                        .get("patch")
-                        .map_or_else(|| "{}".to_owned(), Value::to_string),
-                );
-                // A patch can be empty, or concern only the control plane.
-                let has_no_effect =
-                    pack.get("patch").is_some() && patch == "{}" && pack["values"] == values_of("");
-                pack["patch"] = Value::from(patch);
+                let has_edits = pack.get("patch").or(pack.get("append")).is_some();
+                let mut has_no_effect =
+                    has_edits && pack.get("presets").is_none() && pack["values"] == values_of("");
+                for field in ["patch", "append"] {
+                    let edit = values_of(
+                        &pack
+                            .get(field)
+                            .map_or_else(|| "{}".to_owned(), Value::to_string),
+                    );
+                    // An edit can be empty, or concern only the control plane.
+                    has_no_effect &= edit == "{}";
+                    pack[field] = Value::from(edit);
+                }
                 (!has_no_effect).then_some(pack)
             });
             sorted_unique_array(packs.collect())

@@ -64,7 +64,10 @@ fn different_value(field: &str, value: &Value) -> Value {
             Value::Object(fields)
         }
         (_, Value::String(text)) => json!(format!("{text}-other")),
-        ("addons" | "availability_zones" | "namespaces" | "remove_first" | "tags", _) => {
+        (
+            "addons" | "availability_zones" | "namespaces" | "presets" | "remove_first" | "tags",
+            _,
+        ) => {
             json!(["other"])
         }
         (_, Value::Null) => json!(true),

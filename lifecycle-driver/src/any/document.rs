@@ -1,5 +1,7 @@
 //! Documents of any kind: detection, parsing and conversion to the typed documents.
 
+use std::path::PathBuf;
+
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::tree::{Node, Positions, Value as Tree};
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument};
@@ -8,6 +10,7 @@ use sdk_transport::text::into_one_line;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use crate::document::pack_files::{folder_of, is_values_path, with_inline_values};
 use crate::document::{
     GatewayFile, cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster,
     read_checked_gateway, read_checked_pools, read_checked_profile, read_tree, split_documents,
@@ -198,7 +201,7 @@ impl AnyDocument {
         }
     }
 
-    /// Returns the document as a cluster.
+    /// Returns the document as a cluster, with the text of each values file in place of its path.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for another kind of document.
@@ -207,7 +210,7 @@ impl AnyDocument {
             return Err(self.wrong_kind_error("a cluster"));
         };
         Ok(ClusterFile {
-            document: (**document).clone(),
+            document: with_inline_values((**document).clone(), &self.file)?,
             positions: self.positions.clone(),
             warnings: self.warnings.clone(),
         })
@@ -256,6 +259,28 @@ impl AnyDocument {
     #[must_use]
     pub fn heading(&self) -> String {
         format_heading(&self.file, self.kind(), self.name())
+    }
+
+    /// Returns the existing files from which the document takes pack values, as canonical paths.
+    pub(crate) fn values_files(&self) -> Vec<PathBuf> {
+        let values: Vec<&String> = match &self.described {
+            Described::Cluster(cluster) => {
+                let addons = cluster.addon_profiles.iter().flat_map(|it| &it.packs);
+                let packs = cluster
+                    .cluster_profile
+                    .iter()
+                    .flat_map(|it| &it.packs)
+                    .chain(addons);
+                packs.map(|it| &it.values).collect()
+            }
+            Described::Profile(profile) => profile.packs.iter().flat_map(|it| &it.values).collect(),
+            Described::Gateway(_) | Described::Pools(_) => Vec::new(),
+        };
+
+        let paths = values.into_iter().filter(|it| is_values_path(it));
+        paths
+            .filter_map(|it| folder_of(&self.file).join(it.trim()).canonicalize().ok())
+            .collect()
     }
 
     pub(crate) const fn is_profile(&self) -> bool {

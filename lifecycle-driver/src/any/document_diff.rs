@@ -12,6 +12,9 @@ use crate::Problem;
 use crate::plan::diff::{FieldDiff, diff_fields};
 use crate::plan::pointer::unescape_pointer;
 
+/// The fields of a pack that hold pack values as a tree.
+const PACK_EDITS: [&str; 2] = ["patch", "append"];
+
 /// Lists whose order has no meaning.
 const SETS: [&str; 6] = [
     "availability_zones",
@@ -84,7 +87,7 @@ fn sort_sets(value: &mut Value) {
         .as_object_mut()
         .into_iter()
         .flatten()
-        .filter(|(key, _)| *key != "patch")
+        .filter(|(key, _)| !PACK_EDITS.contains(&key.as_str()))
     {
         match field {
             Value::Array(items) if SETS.contains(&&**key) => {
@@ -99,10 +102,10 @@ fn sort_sets(value: &mut Value) {
 /// Returns a document's fields with pools and profiles keyed by name, so that their order is not a difference.
 fn comparable_fields(document: &AnyDocument) -> Result<Value, Error> {
     let mut fields = key_by_name(match &document.described {
-        Described::Cluster(cluster) => json!(cluster),
+        Described::Cluster(_) => json!(document.cluster()?.document),
         Described::Gateway(gateway) => json!(gateway),
         Described::Pools(_) => pools_with_defaults(&document.pools()?.with_inline_user_data()?),
-        Described::Profile(_) => json!(document.profile()?.with_inline_manifests()?),
+        Described::Profile(_) => json!(document.profile()?.with_inline_files()?),
     });
     sort_sets(&mut fields);
     Ok(fields)
@@ -122,7 +125,10 @@ fn pools_with_defaults(document: &PoolsDocument) -> Value {
 fn encode_patches(value: &mut Value, is_in_patch: bool) {
     match value {
         Value::Object(fields) => fields.iter_mut().for_each(|(key, it)| {
-            encode_patches(it, is_in_patch || key == "patch" && it.is_object());
+            encode_patches(
+                it,
+                is_in_patch || PACK_EDITS.contains(&key.as_str()) && it.is_object(),
+            );
         }),
         value if is_in_patch => *value = value.to_string().into(),
         Value::Array(items) => items.iter_mut().for_each(|it| encode_patches(it, false)),
@@ -130,8 +136,12 @@ fn encode_patches(value: &mut Value, is_in_patch: bool) {
     }
 }
 
-fn describe_patch_diff(diff: &FieldDiff) -> Option<String> {
-    let (_, path) = diff.path.split_once("/packs/")?.1.split_once("/patch/")?;
+/// Returns the name of the field and its change, without text that may be secret.
+fn describe_patch_diff(diff: &FieldDiff) -> Option<(String, String)> {
+    let (_pack, in_pack) = diff.path.split_once("/packs/")?.1.split_once('/')?;
+    let (_, path) = in_pack
+        .split_once('/')
+        .filter(|(field, _)| PACK_EDITS.contains(field))?;
     let keys = Vec::from_iter(path.split('/').map(unescape_pointer));
     let [old, new] = [&diff.current, &diff.desired].map(|value| match value {
         Value::Null => "(not set)".to_owned(),
@@ -140,7 +150,10 @@ fn describe_patch_diff(diff: &FieldDiff) -> Option<String> {
         }
         _ => "(a map)".to_owned(),
     });
-    Some(format!("{old} → {new}"))
+
+    let shown_keys = Vec::from_iter(keys.iter().map(|it| pack_values::redact_key(it)));
+    let field = unescape_pointer(diff.path.strip_suffix(path)?.trim_start_matches('/'));
+    Some((field + &shown_keys.join("/"), format!("{old} → {new}")))
 }
 
 fn key_by_name(mut fields: Value) -> Value {
@@ -181,7 +194,7 @@ fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String,
     }
 
     if let Some(change) = describe_patch_diff(diff) {
-        return Some((diff.name(), change));
+        return Some(change);
     }
 
     let may_be_secret = diff.path.split('/').any(|it| {

@@ -50,7 +50,7 @@ pub struct OfflinePreview {
 
 pub(crate) fn to_world_source(document: &AnyDocument) -> Result<WorldSource, Error> {
     match &document.described {
-        Described::Cluster(cluster) => Ok((&**cluster).into()),
+        Described::Cluster(_) => Ok((&document.cluster()?).into()),
         Described::Pools(_) => Ok((&document.pools()?.with_inline_user_data()?).into()),
         Described::Profile(_) => Err(Error::invalid_input(format!(
             "cluster profile \"{}\" has no machines to plan for",

@@ -13,6 +13,8 @@ mod error_hints;
 mod file;
 mod from_text;
 mod gateway_file;
+pub(crate) mod pack_files;
+mod referenced_files;
 mod size_limits;
 mod yaml;
 
@@ -32,10 +34,11 @@ use crate::Problem;
 use crate::problem::problems_to_input_error;
 
 pub use self::error_hints::ForeignFile;
-pub use self::file::{ClusterFile, DocumentRef, decode};
+pub use self::file::{ClusterFile, DocumentRef};
 pub use self::gateway_file::GatewayFile;
+pub use self::referenced_files::decode;
 
-pub(crate) use self::file::{ReferencedFiles, looks_like_path, read_file};
+pub(crate) use self::referenced_files::{ReferencedFiles, looks_like_path, read_file};
 
 /// The `read` function of a document type.
 type Read<D> = fn(&Node) -> Result<D, Vec<Located<Finding>>>;

@@ -139,20 +139,12 @@ impl TreeBuilder {
             }
             Event::SequenceEnd | Event::MappingEnd => self.end_collection(),
             Event::Scalar(text, style, anchor, tag) => {
-                if style == ScalarStyle::Plain
-                    && tag.is_none()
-                    && is_ambiguous_scalar(&text)
-                    && self.expects_patch_value()
-                {
-                    let hint = "put a string in quotes, write a boolean as `true` or `false`, or write a number without extra zeros";
-                    return Err(syntax_error(
-                        Some(at),
-                        "this unquoted value in a `patch` is ambiguous",
-                        hint,
-                    ));
-                }
-
-                self.add_value(parse_scalar(&text, style, tag.as_ref(), at)?, anchor, at)
+                let is_unquoted = style == ScalarStyle::Plain && tag.is_none();
+                let value = match self.pack_edit_field() {
+                    Some(field) if is_unquoted => self.parse_pack_scalar(&text, field, at)?,
+                    _ => parse_scalar(&text, style, tag.as_ref(), at)?,
+                };
+                self.add_value(value, anchor, at)
             }
             Event::Alias(anchor) => {
                 let Some(value) = self.anchors.get(&anchor).cloned() else {
@@ -171,18 +163,39 @@ impl TreeBuilder {
         }
     }
 
-    fn expects_patch_value(&self) -> bool {
-        let mut keys = self.open.iter().filter_map(|open| match &open.content {
-            Content::Map(_, Some((key, _))) => Some(key),
+    /// Returns `patch` or `append` if the next scalar is in that field of a pack.
+    fn pack_edit_field(&self) -> Option<&str> {
+        let keys = self.open.iter().filter_map(|open| match &open.content {
+            Content::Map(_, Some((key, _))) => Some(key.as_str()),
             _ => None,
         });
-        let expects_key = self
+        keys.skip_while(|key| *key != "packs")
+            .nth(1)
+            .filter(|key| ["patch", "append"].contains(key))
+    }
+
+    /// Parses an unquoted scalar that goes into a pack's values, where a number must keep its spelling.
+    fn parse_pack_scalar(
+        &self,
+        text: &str,
+        field: &str,
+        at: Position,
+    ) -> Result<Value, SyntaxError> {
+        let is_key = self
             .open
             .last()
             .is_some_and(|it| matches!(it.content, Content::Map(_, None)));
-        !expects_key
-            && keys.any(|key| key == "packs")
-            && keys.next().is_some_and(|key| key == "patch")
+        if !is_key && is_ambiguous_scalar(text) {
+            let message = format!("this unquoted value in `{field}` is ambiguous");
+            let hint = "put a string in quotes, write a boolean as `true` or `false`, or write a number without extra zeros";
+            return Err(syntax_error(Some(at), message, hint));
+        }
+
+        match pack_values::is_respelled_by_json(text) {
+            true if is_key => Ok(Value::String(text.to_owned())),
+            true => Ok(Node::from_json(&serde_json::json!({pack_values::NUMBER_KEY: text})).value),
+            false => parse_scalar(text, ScalarStyle::Plain, None, at),
+        }
     }
 
     fn begin_collection(

@@ -6,24 +6,22 @@ use std::ops::ControlFlow;
 use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
-use palette_client::{CloudAccount, CloudAccountOptions, ClusterOptions, Gateway, NodePoolOptions};
+use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use super::context::Context;
 use super::counted;
+use super::create_request::{cluster_create_options, validate_new_cluster};
 use super::guarded_requests::{saved_plan_for_create, saved_plan_for_new_cluster};
 use super::inventory::{PaletteInventory, list_cloud_accounts};
 use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
 use super::profiles::ObservedProfiles;
 use super::profiles::compare::ProfileComparison;
-use super::profiles::requests::{add_profiles_to_request, confirm_records, published_copy};
+use super::profiles::requests::{confirm_records, published_copy};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
-use super::sections::cluster_settings::{add_metadata_to_request, add_ssh_and_ntp_to_request};
-use super::sections::node_pool_spec::pools_from_document;
 use super::sections::profile::addon_change;
-use super::sections::schedules::add_schedules_to_request;
 use super::stored_cluster::{find_cluster, find_gateway};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::plan::safety_limits::Permit;
@@ -226,6 +224,25 @@ pub(crate) async fn submit_new_cluster(
     let (plan, mut palette, permit) = creation.authorize(context, document, despite_blockers)?;
     report.set_eta(plan.duration_p50_s);
     let account = ensure_cloud_account(context, document, &palette, report).await?;
+
+    if !palette
+        .accounts
+        .iter()
+        .flatten()
+        .any(|it| it.metadata.uid == account)
+    {
+        // Palette may have needed the new account to validate the cluster.
+        let problems = Box::pin(validate_new_cluster(
+            context,
+            document,
+            Some(&account),
+            &palette,
+        ))
+        .await;
+        if problems.iter().any(Problem::is_error) {
+            return Err(crate::problem::problems_to_error(&problems));
+        }
+    }
 
     let result = send_create_cluster(context, document, &account, &palette, permit, report).await;
     if !matches!(&result, Err(error) if error.kind() == ErrorKind::NotFound) {
@@ -449,23 +466,4 @@ pub(crate) async fn wait_for_creation(
     reconciler.run(report).await?;
     reconciler.watch.fail_if_packs_failed()?;
     Ok(reconciler.watch.last)
-}
-
-/// Builds the create request. `inventory` maps the names in the document to Palette UIDs.
-fn cluster_create_options(
-    document: &ClusterDocument,
-    account_uid: &str,
-    inventory: &PaletteInventory,
-) -> ClusterOptions {
-    let pools = pools_from_document(document).into_iter();
-    let options = ClusterOptions::new(&document.name, account_uid, &document.domain)
-        .node_pools(pools.map(|pool| pool.to_palette_request(NodePoolOptions::default())));
-    let options = add_ssh_and_ntp_to_request(document, add_metadata_to_request(document, options));
-    let backups = document.features.backup_policy.as_ref();
-    let location = backups.and_then(|policy| inventory.find_backup_location(&policy.location));
-    let mut options = add_schedules_to_request(document, location, options);
-    if let Ok(profiles) = &inventory.profiles {
-        add_profiles_to_request(profiles, &mut options);
-    }
-    options
 }

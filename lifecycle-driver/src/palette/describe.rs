@@ -12,7 +12,7 @@ use super::context::Context;
 use super::diff::DiffSources;
 use super::inventory::list_gateways;
 use super::profiles::ObservedProfiles;
-use super::profiles::export::{Overrides, export_profiles};
+use super::profiles::export::{Overrides, export_profiles, omitted_manifests};
 use super::profiles::lookup::fetch_attached_profiles;
 use super::project::find_cluster_or_fail;
 use super::sections::cluster_settings::read_pod_and_service_cidrs;
@@ -57,12 +57,11 @@ pub(crate) async fn export_document(
     document.network = read_pod_and_service_cidrs(&stored, &[]);
 
     let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
-    for warning in [
-        export_profiles(&profiles, overrides, &mut document),
-        omitted_settings(&stored),
-    ]
-    .concat()
-    {
+    let mut warnings = export_profiles(&profiles, overrides, &mut document);
+    for profile in &profiles {
+        warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
+    }
+    for warning in [warnings, omitted_settings(&stored)].concat() {
         warn(&warning);
     }
 

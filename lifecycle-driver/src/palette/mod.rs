@@ -5,6 +5,7 @@
 
 mod context;
 mod create;
+mod create_request;
 mod delete;
 mod describe;
 mod diff;
@@ -27,6 +28,7 @@ mod scale;
 mod sections;
 mod stored_cluster;
 mod update;
+mod validation;
 mod watch;
 
 pub(crate) use self::context::PlannedProfile;

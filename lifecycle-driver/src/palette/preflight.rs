@@ -7,6 +7,7 @@ use sdk_transport::{Error, Suggestion, message};
 
 use super::context::Context;
 use super::counted;
+use super::create_request::validate_new_cluster;
 use super::inventory::{PaletteInventory, format_palette_user, unknown_backup_location};
 use super::machine_maintenance::warn_if_maintenance_machines_allocatable;
 use super::plan::observe_profiles;
@@ -120,6 +121,32 @@ pub(crate) async fn run_preflight_checks(
 
     let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &context.policy);
     checks.push(check);
+
+    // Palette would only repeat what another check has found.
+    let has_passed = !checks
+        .iter()
+        .flat_map(|it| &it.problems)
+        .any(Problem::is_error);
+    if has_passed
+        && let Ok(inventory) = palette
+        && let Some(check) = checks
+            .iter_mut()
+            .find(|it| it.name == CheckName::ClusterProfile)
+    {
+        let account = document
+            .cloud_account
+            .as_ref()
+            .and_then(|it| inventory.find_cloud_account(&it.name));
+        let validation = validate_new_cluster(
+            context,
+            document,
+            account.map(|it| &*it.metadata.uid),
+            inventory,
+        );
+        let problems = [check.problems.clone(), Box::pin(validation).await].concat();
+        *check = Check::new(check.name, check.summary.clone(), problems);
+    }
+
     Preflight::from_checks(checks, addresses).with_line_numbers(positions)
 }
 

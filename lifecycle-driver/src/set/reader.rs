@@ -80,11 +80,24 @@ impl SetReader {
             return parse_documents(&text, &file).map_err(|other| other.into_error(&file));
         }
 
+        let mut files = Vec::new();
+        for path in list_document_files(path, self.is_recursive)? {
+            let (text, file) = (self.read_file)(&path)?;
+            files.push((parse_documents(&text, &file), path, file));
+        }
+        let valid = files
+            .iter()
+            .flat_map(|(parsed, ..)| parsed.iter().flatten().flatten());
+        let values_files = Vec::from_iter(valid.flat_map(|(document, _)| document.values_files()));
+
+        // Pack values, add-ons, saved plans and user data are often stored next to the documents.
         let mut documents = Vec::new();
-        for file in list_document_files(path, self.is_recursive)? {
-            let (text, file) = (self.read_file)(&file)?;
-            // Add-ons, saved plans and user data are often stored next to the documents.
-            match parse_documents(&text, &file) {
+        for (parsed, path, file) in files {
+            let has_values = path
+                .canonicalize()
+                .is_ok_and(|it| values_files.contains(&it));
+            match parsed {
+                _ if has_values => (self.report_skipped)(&file, "a file of pack values"),
                 Ok(parsed) => documents.extend(parsed),
                 Err(other) => (self.report_skipped)(&file, other.description),
             }

@@ -176,16 +176,15 @@ impl ClusterHandle {
     }
 }
 
-fn describe_pack_update(
-    current: Option<&Pack>,
-    Pack { name, tag, .. }: &Pack,
-    values: &str,
-) -> Vec<String> {
+fn describe_pack_update(current: Option<&Pack>, pack: &Pack, values: &str) -> Vec<String> {
+    let (name, version) = (&pack.name, pack.resolved_version());
     let Some(current) = current else {
-        return vec![format!("  + pack {name}  {tag}")];
+        return vec![format!("  + pack {name}  {version}")];
     };
-    let mut changes =
-        Vec::from_iter((current.tag != *tag).then(|| format!("{} → {tag}", current.tag)));
+    let mut changes = Vec::from_iter(
+        (!current.has_version_of(pack))
+            .then(|| format!("{} → {version}", current.resolved_version())),
+    );
     match (Values::parse(&current.values), Values::parse(values)) {
         (Ok(old), Ok(new)) => changes.extend(old.changes_to(&new).iter().map(ToString::to_string)),
         _ => changes.extend((current.values != values).then(|| "values".to_owned())),

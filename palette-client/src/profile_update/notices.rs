@@ -1,7 +1,5 @@
 //! Decides whether an attached profile has a pending update.
 
-use std::collections::BTreeSet;
-
 use sdk_transport::Error;
 
 use crate::pack_lookup::ignore_permanent_error;
@@ -36,7 +34,7 @@ impl UpdateNotices {
         published: &ClusterProfileTemplate,
     ) -> bool {
         (1..published.version).contains(&copy.version)
-            || pack_versions(copy) != pack_versions(published)
+            || !have_same_packs(copy, published)
             || self.0.iter().any(|it| mentions_profile(it, &copy.uid))
     }
 
@@ -51,21 +49,14 @@ impl UpdateNotices {
     }
 }
 
-fn pack_versions(profile: &ClusterProfileTemplate) -> BTreeSet<(&String, &String)> {
-    profile
-        .packs
-        .iter()
-        .map(|it| {
-            (
-                &it.name,
-                if it.tag.is_empty() {
-                    &it.version
-                } else {
-                    &it.tag
-                },
-            )
+fn have_same_packs(one: &ClusterProfileTemplate, other: &ClusterProfileTemplate) -> bool {
+    one.packs.len() == other.packs.len()
+        && one.packs.iter().all(|pack| {
+            other
+                .packs
+                .iter()
+                .any(|it| it.name == pack.name && it.has_version_of(pack))
         })
-        .collect()
 }
 
 /// Whether a notification concerns this profile. Its events have each edited profile's UID in their keys or values.

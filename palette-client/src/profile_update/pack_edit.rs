@@ -39,7 +39,8 @@ pub(crate) async fn edit_pack(
         let patch = patch
             .as_object()
             .ok_or_else(|| Error::invalid_input("`patch` must be an object"))?;
-        let patched = Values::parse(&pack.values).and_then(|it| it.patched(patch));
+        let patched =
+            Values::parse(&pack.values).and_then(|it| it.patched(patch, pack.helm_scope(&it)));
         pack.values = patched.map_err(|it| failure(ErrorKind::InvalidInput, it.to_string()))?;
     }
 

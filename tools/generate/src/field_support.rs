@@ -49,6 +49,7 @@ const PALETTE: SupportTable = &[
     ),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/values /cluster_profile/packs/*/patch \
+         /cluster_profile/packs/*/presets /cluster_profile/packs/*/append \
          /cluster_profile/variables /cluster_profile/scope /cluster_profile/secret_variables",
         Other(
             "Supported. An edit that affects the OS pack or the Kubernetes pack can replace some or all of the cluster's nodes.",
@@ -214,13 +215,15 @@ const CLUSTER_API: SupportTable = &[
     ),
     (
         "/addon_profiles/*/name /addon_profiles/*/version /addon_profiles/*/scope /addon_profiles/*/packs/*/name \
-         /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/packs/*/patch /addon_profiles/*/variables",
+         /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/packs/*/patch \
+         /addon_profiles/*/packs/*/presets /addon_profiles/*/packs/*/append /addon_profiles/*/variables",
         Other("Not supported. List the add-on's Kubernetes manifests in `addons` instead."),
     ),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/tag \
          /cluster_profile/scope /cluster_profile/secret_variables \
-         /cluster_profile/packs/*/values /cluster_profile/packs/*/patch /cluster_profile/variables /cloud_account/name /cloud_account/gateway /network/machine_subnet \
+         /cluster_profile/packs/*/values /cluster_profile/packs/*/patch \
+         /cluster_profile/packs/*/presets /cluster_profile/packs/*/append /cluster_profile/variables /cloud_account/name /cloud_account/gateway /network/machine_subnet \
          /network/vip /features/machine_management/schedule /features/machine_management/patch_on_boot \
          /features/machine_management/reboot_if_required /features/scan_policy/kube_bench/schedule /features/scan_policy/kube_hunter/schedule \
          /features/scan_policy/sonobuoy/schedule /features/backup_policy/location /features/backup_policy/schedule \

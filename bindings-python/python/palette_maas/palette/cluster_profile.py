@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import builtins
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any, Literal
@@ -1488,6 +1489,53 @@ class ClusterProfiles(Calls):
         }, timeout)
 
     @checked
+    def validate(
+        self,
+        *,
+        name: str,
+        cloud_type: str,
+        annotations: Mapping[str, str] | None = None,
+        labels: Mapping[str, str] | None = None,
+        packs: Sequence[ProfilePackOptions | Mapping[str, Any]] | None = None,
+        kind: ProfileType | None = None,
+        variables: Sequence[palette.VariableOptions | Mapping[str, Any]] | None = None,
+        version: str | None = None,
+        publish: bool | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> builtins.list[palette.ClusterProblem]:
+        """Validates the packs of a new profile, including their dependencies. Returns the problems, and creates
+        nothing.
+
+        Calls `POST /v1/clusterprofiles/validate/packs`.
+
+        Args:
+            name: The name of the profile. The combination of name and version must be unique.
+            cloud_type: The cloud type, such as `maas` or `all`.
+            annotations: The annotations of the cluster profile. The `description` annotation holds its description.
+            labels: The labels of the cluster profile. The Palette console shows them as tags.
+            packs: The packs in the profile, ordered from the lowest layer to the highest.
+            kind: The profile type. Default: a full cluster profile.
+            variables: The variables of the profile.
+            version: The profile version, such as `1.2.0`. Default: `1.0.0`.
+            publish: Whether to publish the profile immediately so that clusters can use it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+        """
+        return self._client.invoke("ClusterProfiles.validate", {
+            "annotations": annotations,
+            "labels": labels,
+            "name": name,
+            "cloud_type": cloud_type,
+            "packs": packs,
+            "kind": kind,
+            "variables": variables,
+            "version": version,
+            "publish": publish,
+            "extra": extra,
+        }, timeout)
+
+    @checked
     def import_file(
         self,
         file: str | bytes,
@@ -1682,6 +1730,53 @@ class AsyncClusterProfiles(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return await self._client.invoke("ClusterProfiles.create", {
+            "annotations": annotations,
+            "labels": labels,
+            "name": name,
+            "cloud_type": cloud_type,
+            "packs": packs,
+            "kind": kind,
+            "variables": variables,
+            "version": version,
+            "publish": publish,
+            "extra": extra,
+        }, timeout)
+
+    @checked
+    async def validate(
+        self,
+        *,
+        name: str,
+        cloud_type: str,
+        annotations: Mapping[str, str] | None = None,
+        labels: Mapping[str, str] | None = None,
+        packs: Sequence[ProfilePackOptions | Mapping[str, Any]] | None = None,
+        kind: ProfileType | None = None,
+        variables: Sequence[palette.VariableOptions | Mapping[str, Any]] | None = None,
+        version: str | None = None,
+        publish: bool | None = None,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> builtins.list[palette.ClusterProblem]:
+        """Validates the packs of a new profile, including their dependencies. Returns the problems, and creates
+        nothing.
+
+        Calls `POST /v1/clusterprofiles/validate/packs`.
+
+        Args:
+            name: The name of the profile. The combination of name and version must be unique.
+            cloud_type: The cloud type, such as `maas` or `all`.
+            annotations: The annotations of the cluster profile. The `description` annotation holds its description.
+            labels: The labels of the cluster profile. The Palette console shows them as tags.
+            packs: The packs in the profile, ordered from the lowest layer to the highest.
+            kind: The profile type. Default: a full cluster profile.
+            variables: The variables of the profile.
+            version: The profile version, such as `1.2.0`. Default: `1.0.0`.
+            publish: Whether to publish the profile immediately so that clusters can use it.
+            extra: Additional request parameters that this version has no argument for.
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+        """
+        return await self._client.invoke("ClusterProfiles.validate", {
             "annotations": annotations,
             "labels": labels,
             "name": name,

@@ -7,7 +7,7 @@ from .._model import Model
 
 
 class ClusterProblem(Model):
-    """A problem that prevents a cluster from being created."""
+    """A problem that prevents a cluster or a profile from being created."""
 
     __slots__ = ()
 

@@ -1,16 +1,14 @@
 //! Creates or edits a profile version and publishes it. Publishing comes last, so an interrupted run leaves a draft.
 
-use palette_client::{
-    ClusterProfileMetadataOptions, ClusterProfileOptions, ManifestOptions, NewManifestOptions,
-    PackType, PackUpdateOptions, ProfilePackOptions, UpdateClusterProfile, VariablesOptions,
-};
+use palette_client::{ClusterProfileMetadataOptions, UpdateClusterProfile, VariablesOptions};
 use sdk_transport::{Error, ErrorKind};
 
-use super::desired::cloud_type;
 use super::file::ProfileFile;
 use super::plan::{ProfilePlan, plan_profile};
+use super::record::DocumentRecord;
+use super::requests::{create_request, updated_pack};
 use super::results::{AppliedProfile, ProfilePreview};
-use super::stored::{PackContent, StoredProfile};
+use super::stored::{RECORD_ANNOTATION, StoredProfile};
 use super::variables::to_request;
 use crate::Operation;
 use crate::palette::context::Context;
@@ -104,7 +102,13 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
         Some(stored) => update_draft(plan, stored)
             .await
             .map(|()| stored.uid().to_owned())?,
-        None => create_draft(plan).await?,
+        None => {
+            context
+                .palette
+                .cluster_profiles()
+                .create(&create_request(&plan.document, &plan.desired))
+                .await?
+        }
     };
 
     report.announce_step(step("publishing")).await;
@@ -120,94 +124,6 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
 
     handle.publish().await?;
     Ok(uid)
-}
-
-fn non_empty(text: &str) -> Option<String> {
-    Some(text.to_owned()).filter(|it| !it.is_empty())
-}
-
-fn new_pack(
-    PackContent {
-        pack, manifests, ..
-    }: &PackContent,
-) -> ProfilePackOptions {
-    let manifests = manifests.iter().map(|it| {
-        NewManifestOptions::new()
-            .name(&it.name)
-            .content(&it.content)
-    });
-
-    let mut request = ProfilePackOptions::new()
-        .name(&pack.name)
-        .values(&pack.values)
-        .manifests(manifests);
-    (request.tag, request.pack_uid, request.registry_uid) = (
-        non_empty(&pack.tag),
-        non_empty(&pack.pack_uid),
-        non_empty(&pack.registry_uid),
-    );
-    (request.kind, request.layer) = (
-        pack.kind.clone(),
-        pack.layer.as_ref().map(ToString::to_string),
-    );
-
-    if pack.kind == Some(PackType::Manifest) {
-        request.pack_uid = Some(palette_client::MANIFEST_PACK_UID.to_owned());
-    }
-    request
-}
-
-/// A manifest keeps its UID, as in Spectro Cloud's Terraform provider.
-fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> PackUpdateOptions {
-    let (new, spec) = (new_pack(desired), &stored.profile.spec);
-    let current = spec
-        .draft
-        .iter()
-        .chain(&spec.published)
-        .flat_map(|it| &it.packs)
-        .find(|it| it.name == new.name);
-
-    let manifests = new.manifests.into_iter().map(|manifest| {
-        let mut request = ManifestOptions::new()
-            .name(&manifest.name)
-            .content(manifest.content);
-        request.uid = current.and_then(|pack| {
-            Some(
-                pack.manifests
-                    .iter()
-                    .find(|it| it.name == manifest.name)?
-                    .uid
-                    .clone(),
-            )
-        });
-        request
-    });
-
-    let mut request = PackUpdateOptions::new().name(new.name).manifests(manifests);
-    (request.tag, request.pack_uid, request.registry_uid) =
-        (new.tag, new.pack_uid, new.registry_uid);
-    (request.kind, request.layer, request.values) = (new.kind, new.layer, new.values);
-    request
-}
-
-async fn create_draft(
-    ProfilePlan {
-        context,
-        document,
-        desired,
-        ..
-    }: &ProfilePlan,
-) -> Result<String, Error> {
-    let request = ClusterProfileOptions::new()
-        .name(&document.name)
-        .version(&document.version)
-        .kind(&*desired.kind)
-        .cloud_type(cloud_type(document))
-        .labels(&desired.labels)
-        .annotations(document.description.iter().map(|it| ("description", it)))
-        .packs(desired.packs.iter().map(new_pack))
-        .variables(desired.variables.iter().map(to_request));
-    context.palette.cluster_profiles().create(&request).await
 }
 
 async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile) -> Result<(), Error> {
@@ -238,6 +154,10 @@ async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile) -> Result<(), 
 
     let mut annotations = stored.profile.metadata.annotations.clone();
     annotations.insert("description".to_owned(), desired.description.clone());
+    annotations.insert(
+        RECORD_ANNOTATION.to_owned(),
+        DocumentRecord::of(document).to_json(),
+    );
     let metadata = ClusterProfileMetadataOptions::new()
         .name(&document.name)
         .version(&document.version)

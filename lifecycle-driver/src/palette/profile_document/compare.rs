@@ -1,27 +1,42 @@
-//! The differences between two profile versions, and the rules for a version to publish. Performs no I/O.
+//! The differences between two profile versions. Performs no I/O.
 
-use lifecycle_core::spec::{ProfileDocument, ProfileType, VariableDefinition};
+use std::collections::BTreeSet;
+
+use lifecycle_core::spec::VariableDefinition;
 use lifecycle_core::{Code, PackValueChange};
-use palette_client::{MASK, PackLayer, has_masked_value};
+use palette_client::{MASK, has_masked_value};
 use serde_json::json;
 
 use super::results::ProfileAction::{self, Add, Remove, Update};
 use super::results::ProfileChange;
-use super::stored::{PackContent, ProfileContent, StoredProfile};
+use super::stored::{PackContent, ProfileContent};
 use super::variables::omits_secret_default;
 use crate::Problem;
 use crate::palette::profiles::values::list_value_changes;
-use crate::palette::sections::packs::{pack_version, same_pack_values};
+use crate::palette::sections::packs::same_pack_values;
 use crate::palette::stored_cluster::build_warning;
 use crate::plan::diff::diff_fields;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{ADDED, CHANGED, PlannedSettings, REMOVED};
 
+/// A part of a profile version that can change on its own.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Part {
+    /// The type, the description and the tags.
+    Settings,
+    PackOrder,
+    /// The version, the registry and the manifests of a pack.
+    Pack(String),
+    Values(String),
+    VariableOrder,
+    Variables,
+}
+
 #[derive(Default)]
 pub(super) struct ContentDiff {
     pub(super) changes: Vec<ProfileChange>,
     pub(super) pack_values: Vec<PackValueChange>,
-    pub(super) changes_variables: bool,
+    pub(super) parts: BTreeSet<Part>,
     /// `changes` for the saved plan.
     pub(super) settings: PlannedSettings,
     /// The secrets that the document sets, and that Palette masks.
@@ -40,6 +55,7 @@ impl ContentDiff {
             for field in diff_fields(&settings(current), &settings(desired)) {
                 diff.settings
                     .add_field(&field.name(), &field.current, &field.desired);
+                diff.parts.insert(Part::Settings);
                 diff.changes.push(ProfileChange {
                     action: Update,
                     subject: field.name(),
@@ -56,17 +72,48 @@ impl ContentDiff {
             .iter()
             .filter(|it| desired.pack(&it.pack.name).is_none())
         {
-            diff.add(Remove, format!("pack {}", pack.name), pack_version(pack));
+            diff.add(
+                Part::Pack(pack.name.clone()),
+                Remove,
+                format!("pack {}", pack.name),
+                pack.resolved_version(),
+            );
         }
 
-        let other_changes = diff.changes.len();
-        diff.compare_variables(&current.variables, &desired.variables);
-        diff.changes_variables = diff.changes.len() > other_changes;
+        diff.compare_variables(&current.definitions(), &desired.definitions());
+
+        let packs = [current, desired].map(|it| it.packs.iter().map(|it| &*it.pack.name).collect());
+        diff.compare_order(Part::PackOrder, "pack order", &packs);
+        let variables =
+            [current, desired].map(|it| it.variables.iter().map(|it| &*it.name).collect());
+        diff.compare_order(Part::VariableOrder, "variable order", &variables);
         diff
+    }
+
+    pub(super) fn changes_variables(&self) -> bool {
+        self.parts.contains(&Part::Variables) || self.parts.contains(&Part::VariableOrder)
+    }
+
+    /// Compares the order of the names that both lists have.
+    fn compare_order(&mut self, part: Part, subject: &str, [old, new]: &[Vec<&str>; 2]) {
+        let [old, new] = [(old, new), (new, old)].map(|(names, others)| {
+            Vec::from_iter(names.iter().copied().filter(|it| others.contains(it))).join(", ")
+        });
+        if old != new {
+            self.add(part, Update, subject, format!("{old} → {new}"));
+        }
+    }
+
+    pub(super) fn add_values_change(&mut self, pack: &str) {
+        let part = Part::Values(pack.to_owned());
+        if !self.parts.contains(&part) {
+            self.add(part, Update, format!("pack {pack}"), "values");
+        }
     }
 
     fn add(
         &mut self,
+        part: Part,
         action: ProfileAction,
         subject: impl Into<String>,
         detail: impl Into<String>,
@@ -79,6 +126,7 @@ impl ContentDiff {
         };
         self.settings
             .set(escape_pointer(&format!("{subject}: {detail}")), change);
+        self.parts.insert(part);
         self.changes.push(ProfileChange {
             action,
             subject,
@@ -93,25 +141,40 @@ impl ContentDiff {
         desired: &PackContent,
     ) {
         let (pack, subject) = (&desired.pack, format!("pack {}", desired.pack.name));
+        let part = || Part::Pack(pack.name.clone());
         match current.map(|it| &it.pack) {
-            None if pack_version(pack).is_empty() => {}
-            None => self.add(Add, &subject, pack_version(pack)),
-            Some(old) if pack_version(old) != pack_version(pack) => self.add(
+            None if pack.resolved_version().is_empty() => {}
+            None => self.add(part(), Add, &subject, pack.resolved_version()),
+            Some(old) if !old.has_version_of(pack) => self.add(
+                part(),
                 Update,
                 &subject,
-                format!("{} → {}", pack_version(old), pack_version(pack)),
+                format!("{} → {}", old.resolved_version(), pack.resolved_version()),
             ),
+            Some(old) if old.requested_tag() != pack.requested_tag() => {
+                self.add(
+                    part(),
+                    Update,
+                    &subject,
+                    format!("tag {} → {}", old.requested_tag(), pack.requested_tag()),
+                );
+            }
             Some(old) if old.registry_uid != pack.registry_uid && !pack.registry_uid.is_empty() => {
-                self.add(Update, &subject, "registry");
+                self.add(part(), Update, &subject, "registry");
             }
             Some(old) if !same_pack_values(&old.values, &pack.values) => {
-                self.add(Update, &subject, "values");
+                self.add_values_change(&pack.name);
             }
             Some(old) if has_masked_value(&old.values) && !has_masked_value(&pack.values) => {
                 self.masked.push(format!("the passwords of {subject}"));
             }
             Some(_) => {}
         }
+        // A new version of the pack is listed in place of its values.
+        if current.is_some_and(|it| !same_pack_values(&it.pack.values, &pack.values)) {
+            self.parts.insert(Part::Values(pack.name.clone()));
+        }
+
         let old_values = current.map_or(&desired.defaults, |it| &it.pack.values);
         self.pack_values.extend(list_value_changes(
             profile,
@@ -135,13 +198,23 @@ impl ContentDiff {
                 }
                 Some(_) => continue,
             };
-            self.add(action, &subject, format!("manifest {}", manifest.name));
+            self.add(
+                part(),
+                action,
+                &subject,
+                format!("manifest {}", manifest.name),
+            );
         }
         for removed in manifests
             .iter()
             .filter(|old| desired.manifests.iter().all(|it| it.name != old.name))
         {
-            self.add(Remove, &subject, format!("manifest {}", removed.name));
+            self.add(
+                part(),
+                Remove,
+                &subject,
+                format!("manifest {}", removed.name),
+            );
         }
     }
 
@@ -152,7 +225,7 @@ impl ContentDiff {
     ) {
         for variable in desired {
             let Some(mut old) = current.iter().find(|it| it.name == variable.name).cloned() else {
-                self.add(Add, "variable", &variable.name);
+                self.add(Part::Variables, Add, "variable", &variable.name);
                 continue;
             };
 
@@ -174,6 +247,7 @@ impl ContentDiff {
             );
             if !fields.is_empty() {
                 self.add(
+                    Part::Variables,
                     Update,
                     "variable",
                     format!("{} ({})", old.name, fields.join(", ")),
@@ -185,7 +259,7 @@ impl ContentDiff {
             .iter()
             .filter(|old| desired.iter().all(|it| it.name != old.name))
         {
-            self.add(Remove, "variable", &removed.name);
+            self.add(Part::Variables, Remove, "variable", &removed.name);
         }
     }
 
@@ -203,137 +277,4 @@ impl ContentDiff {
             )
         })
     }
-}
-
-/// Checks a version before it is written. `desired` has every pack of the document.
-pub(super) fn validate_content(
-    document: &ProfileDocument,
-    desired: &ProfileContent,
-) -> Vec<Problem> {
-    const CORE_LAYERS: [PackLayer; 4] = [
-        PackLayer::Os,
-        PackLayer::Kubernetes,
-        PackLayer::Network,
-        PackLayer::Storage,
-    ];
-
-    let (kind, mut problems) = (document.kind, Vec::new());
-    let mut reject = |path: String, message: String, hint: &str| {
-        problems.push(Problem::new(Code::Invalid, path, message).hint(hint));
-    };
-
-    for (index, PackContent { pack, .. }) in desired.packs.iter().enumerate() {
-        let is_addon = pack.layer.as_ref().is_none_or(|it| *it == PackLayer::AddOn);
-        if kind
-            == if is_addon {
-                ProfileType::Infra
-            } else {
-                ProfileType::AddOn
-            }
-        {
-            reject(
-                format!("/packs/{index}"),
-                format!(
-                    "a profile of type `{kind}` cannot have pack \"{}\"",
-                    pack.name
-                ),
-                "remove the pack, or set `type: cluster`",
-            );
-        }
-
-        if has_masked_value(&pack.values) {
-            reject(
-                format!("/packs/{index}"),
-                format!("a password in pack \"{}\" is masked", pack.name),
-                "set the password, or a variable in its place",
-            );
-        }
-    }
-
-    let count = |layer: &PackLayer| {
-        desired
-            .packs
-            .iter()
-            .filter(|it| it.pack.layer.as_ref() == Some(layer))
-            .count()
-    };
-    let wrong = Vec::from_iter(
-        CORE_LAYERS
-            .iter()
-            .filter(|it| count(it) != 1)
-            .map(|it| format!("{} for `{it}`", count(it))),
-    );
-    if kind != ProfileType::AddOn && !wrong.is_empty() {
-        let message = format!(
-            "a profile of type `{kind}` needs one pack for each core layer, but has {}",
-            wrong.join(", ")
-        );
-        reject(
-            "/packs".to_owned(),
-            message,
-            "correct `packs`, or set `type: add-on` if the profile has only add-ons",
-        );
-    }
-
-    if let Some(index) = desired
-        .variables
-        .iter()
-        .position(|it| it.default_value.as_deref() == Some(MASK))
-    {
-        reject(
-            format!("/variables/{index}/default_value"),
-            "the default value is masked".to_owned(),
-            "set the value, or remove `default_value`",
-        );
-    }
-
-    problems
-}
-
-/// Checks that an existing version may be overwritten.
-pub(super) fn validate_edit(
-    stored: &StoredProfile,
-    desired: &ProfileContent,
-    diff: &ContentDiff,
-) -> Vec<Problem> {
-    if let Some(problem) = stored.in_use_problem("edit") {
-        return vec![problem.with_path("/version")];
-    }
-
-    let mut problems = Vec::new();
-    if stored.content.kind != desired.kind {
-        let message = format!(
-            "cannot change the type of this version from `{}`",
-            stored.content.kind
-        );
-        problems.push(
-            Problem::new(Code::Unsupported, "/type", message)
-                .hint("revert `type`, or delete the version first"),
-        );
-    }
-
-    for (index, variable) in desired
-        .variables
-        .iter()
-        .enumerate()
-        .filter(|_| diff.changes_variables)
-    {
-        if stored
-            .content
-            .variables
-            .iter()
-            .any(|it| it.name == variable.name && omits_secret_default(it, variable))
-        {
-            let message = format!(
-                "changing the variables would erase the default of sensitive variable \"{}\"",
-                variable.name
-            );
-            problems.push(
-                Problem::new(Code::Required, format!("/variables/{index}"), message)
-                    .hint("set `default_value`, or raise `version`"),
-            );
-        }
-    }
-
-    problems
 }

@@ -5,12 +5,14 @@ use palette_client::{Client, MASK, PackType, Registry, has_masked_value};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 
-use super::file::{ProfileFile, ProfileSelector, is_path};
-use super::stored::{PackContent, ProfileVersions, StoredProfile};
+use super::desired::default_cloud_type;
+use super::file::{ProfileFile, ProfileSelector};
+use super::stored::{PackContent, ProfileContent, ProfileVersions, StoredProfile};
+use super::variables::inexpressible_fields;
+use crate::document::pack_files::{as_inline_values, is_manifest_path};
 use crate::palette::context::Context;
 use crate::palette::profiles::scope_of;
-use crate::palette::profiles::values::derive_patch;
-use crate::palette::sections::packs::pack_version;
+use crate::palette::profiles::values::{derive_edits, to_preset};
 
 pub(crate) async fn export_profile(
     context: &Context,
@@ -49,8 +51,9 @@ pub(crate) async fn export_profile(
     let mut document = ProfileDocument::new(&metadata.name, version, Vec::new())
         .scope(scope_of(metadata))
         .tags(metadata.tags())
-        .variables(content.variables);
-    document.kind = serde_json::from_value(content.kind.into()).unwrap_or_default();
+        .variables(content.definitions());
+    document.kind = serde_json::from_value(content.kind.as_str().into()).unwrap_or_default();
+    warn_of_inherited_settings(&document, &content);
     document.description = Some(content.description).filter(|it| !it.is_empty());
 
     for pack in content.packs {
@@ -71,6 +74,32 @@ pub(crate) async fn export_profile(
     Ok(document.into())
 }
 
+/// Warns about the settings for which a document has no field, and which `apply` takes from the previous version.
+fn warn_of_inherited_settings(document: &ProfileDocument, content: &ProfileContent) {
+    let mut omitted = Vec::from_iter(
+        content
+            .annotations
+            .keys()
+            .map(|it| format!("annotation \"{it}\"")),
+    );
+    if matches!(&*content.cloud_type, "all" | "maas")
+        && content.cloud_type != default_cloud_type(document)
+    {
+        omitted.push(format!("the cloud type \"{}\"", content.cloud_type));
+    }
+    for variable in &content.variables {
+        let fields = inexpressible_fields(variable).into_iter();
+        omitted.extend(fields.map(|it| format!("`{it}` of variable \"{}\"", variable.name)));
+    }
+
+    if !omitted.is_empty() {
+        warn(&format!(
+            "the document omits settings that only later versions of this profile inherit: {}",
+            omitted.join(", ")
+        ));
+    }
+}
+
 async fn export_pack(
     palette: &Client,
     PackContent {
@@ -79,12 +108,16 @@ async fn export_pack(
     registries: &[Registry],
 ) -> Result<ProfilePack, Error> {
     let mut entry = ProfilePack::new(&pack.name).manifests(manifests);
-    for manifest in entry.manifests.iter_mut().filter(|it| is_path(&it.content)) {
+    for manifest in entry
+        .manifests
+        .iter_mut()
+        .filter(|it| is_manifest_path(&it.content))
+    {
         manifest.content.push('\n');
     }
 
     if pack.kind != Some(PackType::Manifest) {
-        entry.version = Some(pack_version(&pack).to_owned());
+        entry.version = Some(pack.requested_tag().to_owned());
         entry.registry = registries
             .iter()
             .find(|it| it.uid == pack.registry_uid)
@@ -98,12 +131,26 @@ async fn export_pack(
         ));
     }
 
-    match derive_patch(
-        &palette.default_pack_values(&pack.pack_uid).await?,
-        &pack.values,
-    ) {
-        Some(patch) => entry.patch = Some(patch).filter(|it| *it != serde_json::json!({})),
-        None => entry.values = Some(pack.values).filter(|it| !it.is_empty()),
+    let mut defaults = palette.default_pack_values(&pack.pack_uid).await?;
+    if defaults == pack.values {
+        return Ok(entry);
+    }
+
+    let mut presets = Vec::new();
+    for preset in palette.pack_presets(&pack).await?.iter().map(to_preset) {
+        let is_switched_on =
+            preset.is_selected_in(&pack.values) && !preset.is_selected_in(&defaults);
+        if is_switched_on && let Ok(values) = preset.apply_to(&defaults) {
+            presets.push(preset.name.to_owned());
+            defaults = values;
+        }
+    }
+
+    match derive_edits(&defaults, &pack) {
+        Some([patch, append]) => {
+            (entry.presets, entry.patch, entry.append) = (presets, patch, append);
+        }
+        None => entry.values = Some(as_inline_values(pack.values)).filter(|it| !it.is_empty()),
     }
     Ok(entry)
 }

@@ -5,13 +5,12 @@ use palette_client::{Client, Pack, PackLayer, PackType, Registry, labels_from_ta
 use sdk_transport::{Error, ErrorKind};
 
 use super::stored::{PackContent, ProfileContent};
-use super::variables::normalize;
+use super::variables::build_variables;
 use crate::Problem;
 use crate::palette::profiles::values::ValuesEntry;
-use crate::palette::sections::packs::pack_version;
 use crate::problem::did_you_mean_hint;
 
-pub(super) fn cloud_type(document: &ProfileDocument) -> &'static str {
+pub(super) fn default_cloud_type(document: &ProfileDocument) -> &'static str {
     if document.kind == ProfileType::AddOn {
         "all"
     } else {
@@ -37,8 +36,14 @@ pub(super) async fn build_content(
             format!("/packs/{index}"),
             current.pack(&entry.name).map(|it| &it.pack),
         );
-        let mut pack = match find_pack(palette, entry, current, &registries, cloud_type(document))
-            .await
+        let mut pack = match find_pack(
+            palette,
+            entry,
+            current,
+            &registries,
+            default_cloud_type(document),
+        )
+        .await
         {
             Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidInput) => {
                 problems.push(Problem::from_error(&error).with_path(path));
@@ -47,25 +52,31 @@ pub(super) async fn build_content(
             found => found?,
         };
 
-        let defaults = std::mem::take(&mut pack.values);
+        if !entry.presets.is_empty() {
+            pack.presets = palette.pack_presets(&pack).await?;
+        }
+
         let values = entry.values.as_deref().filter(|it| !it.is_empty());
         let values = ValuesEntry {
             path,
-            pack: &entry.name,
-            defaults: &defaults,
+            pack: &pack,
+            stored: current.map_or("", |it| &it.values),
             values,
+            presets: &entry.presets,
             patch: entry.patch.as_ref(),
+            append: entry.append.as_ref(),
         };
         if let Some(old) =
             current.filter(|it| entry.values.is_some() && it.pack_uid != pack.pack_uid)
         {
             problems.extend(values.outdated_values_warning(
                 &palette.default_pack_values(&old.pack_uid).await?,
-                pack_version(old),
+                old.resolved_version(),
             ));
         }
 
-        pack.values = values.evaluate(problems);
+        let values = values.evaluate(problems);
+        let defaults = std::mem::replace(&mut pack.values, values);
         packs.push(PackContent {
             pack,
             manifests: entry.manifests.clone(),
@@ -73,12 +84,20 @@ pub(super) async fn build_content(
         });
     }
 
+    let keeps_cloud_type =
+        current.kind == document.kind.as_str() && matches!(&*current.cloud_type, "all" | "maas");
     Ok(ProfileContent {
+        cloud_type: if keeps_cloud_type {
+            current.cloud_type.clone()
+        } else {
+            default_cloud_type(document).to_owned()
+        },
+        annotations: current.annotations.clone(),
         kind: document.kind.to_string(),
         description: document.description.clone().unwrap_or_default(),
         labels: labels_from_tags(&document.tags),
         packs,
-        variables: document.variables.iter().cloned().map(normalize).collect(),
+        variables: build_variables(&document.variables, &current.variables),
     })
 }
 
@@ -99,13 +118,13 @@ async fn find_pack(
     let Some(version) = &entry.version else {
         let tag = current
             .filter(|it| it.kind == Some(PackType::Manifest))
-            .map_or("", pack_version);
+            .map_or("", Pack::requested_tag);
         return Ok(unlisted_pack(entry, PackType::Manifest, tag, ""));
     };
 
     let current = current.filter(|pack| registry.is_none_or(|it| it.uid == pack.registry_uid));
     // A pack stays usable after its registry has withdrawn it, and a tag such as `1.33.x` does not move.
-    if let Some(current) = current.filter(|it| pack_version(it) == version) {
+    if let Some(current) = current.filter(|it| it.requested_tag() == version) {
         let mut pack = current.clone();
         pack.values = palette.default_pack_values(&pack.pack_uid).await?;
         if !pack.values.is_empty() || entry.values.is_some() || current.values.is_empty() {
@@ -125,12 +144,14 @@ async fn find_pack(
         (Err(error), None) if error.kind() == ErrorKind::NotFound && current.is_some() => {
             palette.find_pack(&entry.name, version, None, cloud).await
         }
-        // Palette does not list the charts of a private registry.
+        // Palette does not list the charts of a registry that it does not synchronize.
         (Err(error), Some(registry))
-            if error.kind() == ErrorKind::NotFound
-                && registry.is_private
-                && entry.values.is_some() =>
+            if error.kind() == ErrorKind::NotFound && entry.values.is_some() =>
         {
+            if palette.lists_all_versions(registry, &entry.name).await? {
+                return Err(error);
+            }
+
             let kind = if registry.kind == "oci" {
                 PackType::Oci
             } else {

@@ -8,6 +8,7 @@ use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{ProfileDocument, ProfileScope};
 use sdk_transport::Error;
 
+use crate::document::pack_files::{folder_of, inline_values, is_manifest_path};
 use crate::document::{ReferencedFiles, read_checked_profile, read_file};
 
 /// A cluster profile document with its source. Errors refer to the lines of the file, even after you edit the fields.
@@ -42,7 +43,7 @@ impl ProfileFile {
         Self::parse(&text, &file)
     }
 
-    /// Parses and validates YAML or JSON text. `file` names the source in errors, and manifest paths are relative to it.
+    /// Parses and validates YAML or JSON text. `file` names the source in errors, and file paths are relative to it.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with every problem in the document and its line.
@@ -56,13 +57,18 @@ impl ProfileFile {
         })
     }
 
-    /// Returns the document with the text of each manifest in place of its path.
-    pub(crate) fn with_inline_manifests(&self) -> Result<ProfileDocument, Error> {
-        let mut files =
-            ReferencedFiles::relative_to(Path::new(&self.file).parent().unwrap_or(Path::new("")));
+    /// Returns the document with the text of each values file and manifest in place of its path.
+    pub(crate) fn with_inline_files(&self) -> Result<ProfileDocument, Error> {
+        let mut files = ReferencedFiles::relative_to(folder_of(&self.file));
         let mut document = self.document.clone();
+        for pack in &mut document.packs {
+            if let Some(values) = &mut pack.values {
+                inline_values(&mut files, &pack.name, values)?;
+            }
+        }
+
         for manifest in document.packs.iter_mut().flat_map(|it| &mut it.manifests) {
-            if is_path(&manifest.content) {
+            if is_manifest_path(&manifest.content) {
                 manifest.content = files.read(
                     &manifest.content,
                     &format!("manifest \"{}\"", manifest.name),
@@ -71,10 +77,6 @@ impl ProfileFile {
         }
         Ok(document)
     }
-}
-
-pub(super) fn is_path(content: &str) -> bool {
-    !content.contains(['\n', ':'])
 }
 
 impl From<ProfileDocument> for ProfileFile {

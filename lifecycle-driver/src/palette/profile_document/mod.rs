@@ -1,7 +1,8 @@
 //! Cluster profiles as documents. A document describes one version of a profile.
 //!
 //! `stored` reads a version from Palette, `desired` builds it from the document and the registries, and `compare` finds
-//! the differences. `plan` combines the three for `check`, `preview` and `apply`.
+//! the differences. `validate` checks a version before it is written, and `record` tells an edit of the document from a
+//! change by Palette. `plan` combines them for `check`, `preview` and `apply`.
 
 mod apply;
 mod compare;
@@ -11,8 +12,11 @@ mod desired;
 mod driver;
 mod file;
 mod plan;
+mod record;
+mod requests;
 mod results;
 mod stored;
+mod validate;
 mod variables;
 
 pub use self::file::{ProfileFile, ProfileSelector};

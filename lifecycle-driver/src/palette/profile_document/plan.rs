@@ -2,20 +2,23 @@
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ProfileDocument, ProfileScope, fingerprint};
-use palette_client::{ClusterProfile, ClusterProfileTemplate, PackType, check_tags};
+use palette_client::{ClusterProfile, ClusterProfileTemplate, PackType};
 use sdk_transport::Error;
 
-use super::compare::{ContentDiff, validate_content, validate_edit};
-use super::desired::{build_content, cloud_type};
+use super::compare::ContentDiff;
+use super::desired::build_content;
 use super::file::ProfileFile;
+use super::record::DocumentEdits;
 use super::results::ProfilePreview;
 use super::stored::{ProfileContent, ProfileVersions, StoredProfile};
-use super::variables::to_planned;
+use super::validate::{
+    validate_content, validate_edit, validate_identity, validate_texts, validate_with_palette,
+};
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::inventory::format_palette_user;
 use crate::palette::preflight::failed_palette_login_checks;
 use crate::palette::profiles::versions::parse_version;
-use crate::palette::sections::packs::{describe_pack, pack_version};
+use crate::palette::sections::packs::describe_pack;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{CHANGED, PlannedSettings};
 use crate::problem::{locate_findings, problems_to_input_error};
@@ -41,7 +44,7 @@ pub(crate) async fn plan_profile(
         return Err(problems_to_input_error(&problems));
     }
 
-    let document = file.with_inline_manifests()?;
+    let document = file.with_inline_files()?;
     let versions = ProfileVersions::fetch(context, &file.into()).await?;
     let stored = versions.find(|it| it == document.version).await?;
     let published = stored.as_ref().filter(|it| it.is_published());
@@ -56,16 +59,36 @@ pub(crate) async fn plan_profile(
     let mut diff = ContentDiff::default();
     if !problems.iter().any(Problem::is_error) {
         diff = ContentDiff::new(&document.name, current, &desired);
-        if published.is_none() || !diff.changes.is_empty() {
-            problems.extend(validate_identity(&document, stored.is_none()));
-            problems.extend(validate_content(&document, &desired));
+    }
+    if let Some(published) = published {
+        let edits = DocumentEdits::new(&document, published, &desired);
+        edits.add_masked_edits(&mut diff);
+        if published.in_use_problem("edit").is_some() {
+            tolerate_drift(&edits, &mut diff, &mut problems);
+        }
+    }
+
+    if published.is_some() && diff.changes.is_empty() {
+        problems.extend(diff.masked_values_warning());
+    } else if !problems.iter().any(Problem::is_error) {
+        problems.extend(validate_identity(&document, stored.is_none()));
+        problems.extend(validate_content(&document, &desired));
+        problems.extend(validate_texts(current, &desired));
+        problems.extend(
+            stored
+                .iter()
+                .flat_map(|it| validate_edit(it, &desired, &diff)),
+        );
+        if !problems.iter().any(Problem::is_error) {
             problems.extend(
-                stored
-                    .iter()
-                    .flat_map(|it| validate_edit(it, &desired, &diff)),
+                Box::pin(validate_with_palette(
+                    &context.palette,
+                    &document,
+                    &desired,
+                    stored.as_ref(),
+                ))
+                .await,
             );
-        } else {
-            problems.extend(diff.masked_values_warning());
         }
     }
 
@@ -90,6 +113,7 @@ pub(crate) async fn plan_profile(
         agreement.add_settings(edited_settings(&diff));
     }
 
+    let changes_variables = diff.changes_variables() || published.is_none();
     let preview = ProfilePreview {
         name: document.name.clone(),
         version: document.version.clone(),
@@ -108,9 +132,40 @@ pub(crate) async fn plan_profile(
         document,
         stored,
         desired,
-        changes_variables: diff.changes_variables || preview.is_new,
+        changes_variables,
         preview,
     })
+}
+
+/// A version in use cannot change. Unless its document was edited, its differences become a warning.
+fn tolerate_drift(edits: &DocumentEdits<'_>, diff: &mut ContentDiff, problems: &mut Vec<Problem>) {
+    if edits.is_document_unchanged() {
+        // For example, a pack was pushed again without a preset that the document selects.
+        *problems = problems.drain(..).map(Problem::into_warning).collect();
+    }
+    if diff.changes.is_empty() || diff.parts.iter().any(|it| edits.is_edited(it)) {
+        return;
+    }
+
+    let drift = std::mem::take(diff);
+    let changes = drift
+        .changes
+        .iter()
+        .map(|it| format!("{}: {}", it.subject, it.detail));
+    let values = drift.pack_values.iter().map(|it| {
+        let [old, new] = [&it.old, &it.new].map(|it| it.as_deref().unwrap_or("(not set)"));
+        format!("{}: {old} → {new}", it.path)
+    });
+
+    let message = "this version differs from its document, and needs a new version to change, because clusters use it";
+    let warning = Problem::new(Code::PackValues, "/version", message)
+        .with_evidence("differences", Vec::from_iter(changes).join("; "))
+        .with_evidence(
+            "values",
+            crate::plan::render::format_names(&Vec::from_iter(values), false),
+        )
+        .hint("raise `version` to publish these differences");
+    problems.push(warning);
 }
 
 /// Returns the registry's pack for each entry. A tag such as `1.33.x` can move to another pack.
@@ -119,7 +174,7 @@ fn resolved_packs(desired: &ProfileContent) -> PlannedSettings {
     let packs = desired.packs.iter().map(|it| &it.pack);
     for pack in packs.filter(|it| it.kind != Some(PackType::Manifest)) {
         let path = format!("packs/{}", escape_pointer(&pack.name));
-        settings.set(format!("{path}/version"), pack_version(pack));
+        settings.set(format!("{path}/version"), pack.resolved_version());
         if !pack.pack_uid.is_empty() {
             settings.set(format!("{path}/uid"), &pack.pack_uid);
         }
@@ -136,31 +191,6 @@ fn edited_settings(diff: &ContentDiff) -> PlannedSettings {
     settings
 }
 
-fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec<Problem> {
-    let mut problems = Vec::from_iter(
-        check_tags(&document.tags)
-            .err()
-            .map(|it| Problem::from_error(&it).with_path("/tags")),
-    );
-    if document.scope == Some(ProfileScope::System) {
-        problems.push(
-            Problem::new(Code::Unsupported, "/scope", "a system profile is read-only")
-                .hint("set `scope: project` or `scope: tenant`"),
-        );
-    }
-    if is_new && semver::Version::parse(&document.version).is_err() {
-        problems.push(
-            Problem::new(
-                Code::Invalid,
-                "/version",
-                "`version` is not a semantic version",
-            )
-            .hint("use a version such as 1.2.0 or 1.2.0-rc.1"),
-        );
-    }
-    problems
-}
-
 impl ProfilePlan {
     /// Returns the version as clusters will find it, if applying the document changes that.
     pub(crate) fn into_planned_profile(self) -> Option<PlannedProfile> {
@@ -171,7 +201,7 @@ impl ProfilePlan {
             .filter(|_| self.preview.has_work())?;
 
         let mut published = ClusterProfileTemplate::default();
-        cloud_type(&self.document).clone_into(&mut published.cloud_type);
+        published.cloud_type = self.desired.cloud_type;
         published.packs = self.desired.packs.into_iter().map(|it| it.pack).collect();
 
         let mut profile = ClusterProfile::default();
@@ -191,7 +221,7 @@ impl ProfilePlan {
 
         Some(PlannedProfile {
             profile,
-            variables: self.desired.variables.iter().map(to_planned).collect(),
+            variables: self.desired.variables,
         })
     }
 }

@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::{PackManifest, ProfileScope, VariableDefinition};
-use palette_client::{ClusterProfile, ClusterProfileFilter, Pack};
+use palette_client::{
+    COMPUTED_ANNOTATIONS, ClusterProfile, ClusterProfileFilter, Pack, ProfileVariable,
+};
 use sdk_transport::{Error, ErrorKind};
 
 use super::file::ProfileSelector;
-use super::variables::from_palette;
+use super::variables::{sort_as_in_console, to_definition};
 use crate::Problem;
 use crate::inventory::forecast::Forecast;
 use crate::palette::context::{Context, SELECT_PROJECT_HINT};
@@ -16,15 +18,28 @@ use crate::palette::profiles::versions::list_versions;
 use crate::palette::project::select_project_for_new_cluster;
 use crate::plan::render::format_names;
 
-/// Everything that a document defines about a profile version.
+/// The annotation that records what a document asked for.
+pub(super) const RECORD_ANNOTATION: &str = "palette-maas/document";
+/// These annotations describe one version, so a new version does not inherit them.
+const VERSION_ANNOTATIONS: [&str; 4] = [
+    "description",
+    "isInValid",
+    "inValidReason",
+    RECORD_ANNOTATION,
+];
+
+/// Everything that a request can set in a profile version.
 #[derive(Default)]
 pub(super) struct ProfileContent {
     /// The profile type, as Palette spells it.
     pub(super) kind: String,
+    pub(super) cloud_type: String,
     pub(super) description: String,
+    /// The annotations of users and other tools.
+    pub(super) annotations: BTreeMap<String, String>,
     pub(super) labels: BTreeMap<String, String>,
     pub(super) packs: Vec<PackContent>,
-    pub(super) variables: Vec<VariableDefinition>,
+    pub(super) variables: Vec<ProfileVariable>,
 }
 
 pub(super) struct PackContent {
@@ -35,6 +50,10 @@ pub(super) struct PackContent {
 }
 
 impl ProfileContent {
+    pub(super) fn definitions(&self) -> Vec<VariableDefinition> {
+        self.variables.iter().map(to_definition).collect()
+    }
+
     pub(super) fn pack(&self, name: &str) -> Option<&PackContent> {
         self.packs.iter().find(|it| it.pack.name == name)
     }
@@ -49,7 +68,8 @@ pub(super) struct StoredProfile {
 impl StoredProfile {
     pub(super) async fn fetch(context: &Context, uid: &str) -> Result<Self, Error> {
         let handle = context.palette.cluster_profile(uid);
-        let (profile, variables) = tokio::try_join!(handle.get(), handle.variables())?;
+        let (profile, mut variables) = tokio::try_join!(handle.get(), handle.variables())?;
+        sort_as_in_console(&mut variables);
 
         let (spec, mut packs) = (&profile.spec, Vec::new());
         for pack in spec.published.iter().flat_map(|it| &it.packs) {
@@ -73,7 +93,20 @@ impl StoredProfile {
             .iter()
             .chain(&spec.draft)
             .find_map(|it| it.kind.as_ref());
+        let mut annotations = profile.metadata.annotations.clone();
+        annotations.retain(|name, _| {
+            !COMPUTED_ANNOTATIONS
+                .iter()
+                .chain(&VERSION_ANNOTATIONS)
+                .any(|it| it == name)
+        });
         let content = ProfileContent {
+            cloud_type: spec
+                .published
+                .as_ref()
+                .map(|it| it.cloud_type.clone())
+                .unwrap_or_default(),
+            annotations,
             kind: kind.map(ToString::to_string).unwrap_or_default(),
             description: profile
                 .metadata
@@ -83,7 +116,7 @@ impl StoredProfile {
                 .unwrap_or_default(),
             labels: profile.metadata.labels.clone(),
             packs,
-            variables: variables.into_iter().map(from_palette).collect(),
+            variables,
         };
         Ok(Self { profile, content })
     }

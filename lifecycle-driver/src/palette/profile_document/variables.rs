@@ -1,12 +1,17 @@
 //! Conversion of profile variables between documents and Palette.
 
 use lifecycle_core::spec::VariableDefinition;
-use palette_client::{ProfileVariable, VariableChoiceOptions, VariableInput, VariableOptions};
+use palette_client::{
+    ProfileVariable, VariableChoice, VariableChoiceOptions, VariableInput, VariableOptions,
+};
+use serde_json::{Value, json};
 
 const DEFAULT_FORMAT: &str = "string";
+/// The position of a variable in the console. Palette returns this field, although its specification lacks it.
+const ORDER: &str = "order";
 
 /// Removes the fields that have their default values, so that equivalent variables are equal.
-pub(super) fn normalize(mut variable: VariableDefinition) -> VariableDefinition {
+fn normalize(mut variable: VariableDefinition) -> VariableDefinition {
     for text in [
         &mut variable.display_name,
         &mut variable.description,
@@ -18,18 +23,36 @@ pub(super) fn normalize(mut variable: VariableDefinition) -> VariableDefinition 
     }
     variable.display_name.take_if(|it| *it == variable.name);
     variable.format.take_if(|it| it == DEFAULT_FORMAT);
+    variable
+        .option_labels
+        .retain(|value, label| !label.is_empty() && label != value);
+    variable.option_descriptions.retain(|_, it| !it.is_empty());
     variable.multiline &= variable.options.is_empty();
     variable
 }
 
-pub(super) fn from_palette(stored: ProfileVariable) -> VariableDefinition {
-    let variable = VariableDefinition::new(stored.name)
-        .display_name(stored.display_name)
-        .description(stored.description)
-        .format(stored.format.map(|it| it.to_string()).unwrap_or_default())
-        .default_value(stored.default_value)
-        .regex(stored.regex)
-        .options(stored.options.into_iter().map(|it| it.value))
+pub(super) fn sort_as_in_console(variables: &mut [ProfileVariable]) {
+    variables.sort_by_key(|it| it.extra.get(ORDER).and_then(Value::as_i64));
+}
+
+/// Returns the part of a variable that a document can express.
+pub(super) fn to_definition(stored: &ProfileVariable) -> VariableDefinition {
+    let options = stored.options.iter();
+    let variable = VariableDefinition::new(&stored.name)
+        .display_name(&stored.display_name)
+        .description(&stored.description)
+        .format(
+            stored
+                .format
+                .as_ref()
+                .map(ToString::to_string)
+                .unwrap_or_default(),
+        )
+        .default_value(&stored.default_value)
+        .regex(&stored.regex)
+        .options(options.clone().map(|it| &it.value))
+        .option_labels(options.clone().map(|it| (&it.value, &it.label)))
+        .option_descriptions(options.map(|it| (&it.value, &it.description)))
         .required(stored.required)
         .sensitive(stored.is_sensitive)
         .immutable(stored.immutable)
@@ -38,42 +61,139 @@ pub(super) fn from_palette(stored: ProfileVariable) -> VariableDefinition {
     normalize(variable)
 }
 
-pub(super) fn to_request(variable: &VariableDefinition) -> VariableOptions {
-    let choice = |value: &String| {
-        VariableChoiceOptions::new()
-            .value(value)
-            .label(value)
-            .is_default(variable.default_value.as_ref() == Some(value))
-    };
+/// Builds a document's variables. Every field that the document does not name keeps its value in `current`.
+pub(super) fn build_variables(
+    definitions: &[VariableDefinition],
+    current: &[ProfileVariable],
+) -> Vec<ProfileVariable> {
+    let mut variables = Vec::from_iter(definitions.iter().map(|definition| {
+        build_variable(
+            definition,
+            current.iter().find(|it| it.name == definition.name),
+        )
+    }));
+
+    let is_rearranged = variables
+        .iter()
+        .map(|it| &it.name)
+        .ne(current.iter().map(|it| &it.name));
+    if is_rearranged && current.iter().any(|it| it.extra.contains_key(ORDER)) {
+        for (index, variable) in variables.iter_mut().enumerate() {
+            variable.extra.insert(ORDER.to_owned(), json!(index + 1));
+        }
+    }
+    variables
+}
+
+fn build_variable(
+    definition: &VariableDefinition,
+    current: Option<&ProfileVariable>,
+) -> ProfileVariable {
+    let named = normalize(definition.clone());
+    if let Some(current) = current.filter(|it| to_definition(it) == named) {
+        return current.clone();
+    }
+
+    let mut variable = current.cloned().unwrap_or_default();
+    variable.options = build_options(definition, &variable.options);
+    set_default(&mut variable, named.default_value.unwrap_or_default());
+    variable.input_type = Some(match (&*named.options, named.multiline) {
+        ([], false) => VariableInput::Text,
+        ([], true) => VariableInput::Multiline,
+        _ => VariableInput::Dropdown,
+    });
+
+    variable.display_name = named.display_name.unwrap_or_else(|| named.name.clone());
+    variable.name = named.name;
+    variable.description = named.description.unwrap_or_default();
+    variable.format = Some(named.format.as_deref().unwrap_or(DEFAULT_FORMAT).into());
+    variable.regex = named.regex.unwrap_or_default();
+    (variable.required, variable.is_sensitive) = (named.required, named.sensitive);
+    (variable.immutable, variable.hidden) = (named.immutable, named.hidden);
+    variable
+}
+
+fn build_options(
+    definition: &VariableDefinition,
+    current: &[VariableChoice],
+) -> Vec<VariableChoice> {
+    let options = definition.options.iter().map(|value| {
+        let known = current.iter().find(|it| it.value == *value);
+        let mut option = known.cloned().unwrap_or_default();
+        option.value.clone_from(value);
+        option.label.clone_from(
+            definition
+                .option_labels
+                .get(value)
+                .or(known.map(|it| &it.label))
+                .unwrap_or(value),
+        );
+        if let Some(description) = definition.option_descriptions.get(value) {
+            option.description.clone_from(description);
+        }
+        option
+    });
+    options.collect()
+}
+
+/// Palette names the default of a dropdown by its label, and also marks that option.
+fn set_default(variable: &mut ProfileVariable, default: String) {
+    // Without a default value, the mark alone selects the default.
+    if variable.default_value.is_empty() && default.is_empty() {
+        return;
+    }
+
+    let options = &mut variable.options;
+    let by_label = options.iter().position(|it| it.label == default);
+    let selected = by_label.or_else(|| options.iter().position(|it| it.value == default));
+    variable.default_value = default;
+    for (index, option) in options.iter_mut().enumerate() {
+        option.is_default = Some(index) == selected && !variable.default_value.is_empty();
+        if option.is_default && !option.label.is_empty() {
+            variable.default_value.clone_from(&option.label);
+        }
+    }
+}
+
+pub(super) fn to_request(variable: &ProfileVariable) -> VariableOptions {
+    let non_empty = |text: &String| Some(text.clone()).filter(|it| !it.is_empty());
+    let options = variable.options.iter().map(|option| {
+        let mut request = VariableChoiceOptions::new()
+            .value(&option.value)
+            .is_default(option.is_default);
+        (request.label, request.description) =
+            (non_empty(&option.label), non_empty(&option.description));
+        request.extra.extend(option.extra.clone());
+        request
+    });
 
     let mut request = VariableOptions::new()
         .name(&variable.name)
-        .display_name(variable.display_name.as_ref().unwrap_or(&variable.name))
-        .format(variable.format.as_deref().unwrap_or(DEFAULT_FORMAT))
-        .input_type(match (&*variable.options, variable.multiline) {
-            ([], false) => VariableInput::Text,
-            ([], true) => VariableInput::Multiline,
-            _ => VariableInput::Dropdown,
-        })
-        .options(variable.options.iter().map(choice))
+        .options(options)
         .required(variable.required)
-        .is_sensitive(variable.sensitive)
+        .is_sensitive(variable.is_sensitive)
         .immutable(variable.immutable)
         .hidden(variable.hidden);
-    request.description.clone_from(&variable.description);
-    request.default_value.clone_from(&variable.default_value);
-    request.regex.clone_from(&variable.regex);
+    (request.format, request.input_type) = (variable.format.clone(), variable.input_type.clone());
+    request.display_name = non_empty(&variable.display_name);
+    request.description = non_empty(&variable.description);
+    request.default_value = non_empty(&variable.default_value);
+    request.regex = non_empty(&variable.regex);
+    request.extra.extend(variable.extra.clone());
     request
 }
 
-/// Returns the fields that the plan of a cluster reads.
-pub(super) fn to_planned(variable: &VariableDefinition) -> ProfileVariable {
-    let mut planned = ProfileVariable::default();
-    planned.name.clone_from(&variable.name);
-    planned.default_value = variable.default_value.clone().unwrap_or_default();
-    (planned.required, planned.is_sensitive, planned.immutable) =
-        (variable.required, variable.sensitive, variable.immutable);
-    planned
+/// Returns the fields of a variable that its definition alone does not reproduce.
+pub(super) fn inexpressible_fields(stored: &ProfileVariable) -> Vec<String> {
+    let rebuilt = build_variable(&to_definition(stored), None);
+    let differences = crate::plan::diff::diff_fields(&json!(stored), &json!(rebuilt));
+    let lost = differences
+        .iter()
+        .filter(|it| ![json!(null), json!(""), json!(false)].contains(&it.current));
+    // The document has the order as that of its list.
+    lost.map(crate::plan::diff::FieldDiff::name)
+        .filter(|it| it.rsplit('/').next() != Some(ORDER))
+        .collect()
 }
 
 /// Returns whether the document omits the default of a sensitive variable, as `describe` does.

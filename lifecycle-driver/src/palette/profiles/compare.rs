@@ -10,14 +10,13 @@ use lifecycle_core::{Code, PackValueChange};
 use palette_client::{MASK, Pack, PackOptions, has_masked_value};
 use sdk_transport::{Message, Suggestion, message};
 
-use super::values::list_value_changes;
+use super::values::{check_variable_references, list_value_changes};
 use super::{AttachedProfile, ProfileUpdate, ResolvedProfile, scope_of};
 use crate::palette::diff::{
     ReplacedNodes, nodes_replaced_by_pack_edit, nodes_replaced_by_pack_version, rejected_change,
 };
 use crate::palette::sections::packs::{
-    describe_pack, desired_pack_values, pack_uses_variable, pack_version, published_packs,
-    same_pack_values,
+    describe_pack, desired_pack_values, pack_uses_variable, published_packs, same_pack_values,
 };
 use crate::palette::stored_cluster::{Variable, build_warning};
 use crate::plan::pointer::escape_pointer;
@@ -126,8 +125,14 @@ impl<'a> ProfileComparison<'a> {
                 continue;
             };
 
-            let version = pack_version(pack);
-            if let Some(tag) = own.tag.as_ref().filter(|tag| *tag != version) {
+            self.check_variables_are_defined(&path, pack, &own.values);
+
+            let version = pack.resolved_version();
+            if let Some(tag) = own
+                .tag
+                .as_ref()
+                .filter(|tag| *tag != version && **tag != pack.tag)
+            {
                 let difference = format!(
                     "the document sets pack \"{name}\" to {tag}, but the profile has {version}"
                 );
@@ -165,6 +170,19 @@ impl<'a> ProfileComparison<'a> {
             let hint = format!("change the {hidden} in the cluster's profile in the Palette UI");
             self.warn(&format!("{path}/values"), message, hint);
         }
+    }
+
+    /// Checks the references that an override adds to a pack.
+    fn check_variables_are_defined(&mut self, path: &str, pack: &Pack, values: &str) {
+        let Some(definitions) = &self.resolved.definitions else {
+            return;
+        };
+
+        let mut defined = BTreeSet::from_iter(definitions.iter().map(|it| &*it.name));
+        defined.extend(::pack_values::referenced_variables(&pack.values));
+        self.request_problems.extend(check_variable_references(
+            path, &pack.name, values, &defined,
+        ));
     }
 
     fn compare_packs(&mut self) {
@@ -238,9 +256,9 @@ impl<'a> ProfileComparison<'a> {
         let by_version = nodes_replaced_by_pack_version(pack);
         match current {
             None => self.add_pack_change(format!("add {}", describe_pack(pack)), by_version),
-            Some(current) if pack_version(current) != pack_version(pack) => {
+            Some(current) if !current.has_version_of(pack) => {
                 self.add_pack_change(
-                    format!("{} → {}", describe_pack(current), pack_version(pack)),
+                    format!("{} → {}", describe_pack(current), pack.resolved_version()),
                     by_version,
                 );
                 if overridden.is_some() && own.is_none() && kept.is_none() {
@@ -281,7 +299,10 @@ impl<'a> ProfileComparison<'a> {
         let is_reset = overridden.is_some() && self.resolved.is_attached();
         // Palette counts a pack that a request omits as removed, and may take omitted values as empty.
         let mut options = pack_request(pack);
-        options.tag = own.and_then(|own| own.tag.clone()).or(options.tag);
+        let other_tag = own
+            .and_then(|own| own.tag.clone())
+            .filter(|it| it != pack.resolved_version());
+        options.tag = other_tag.or(options.tag);
         options.values = self
             .sendable_values(pack, current, values)
             .filter(|it| !it.is_empty());
@@ -579,7 +600,7 @@ fn variable_path(name: &str) -> String {
 /// Identifies a pack by name, tag and type, as Palette's own clients do.
 pub(crate) fn pack_request(pack: &Pack) -> PackOptions {
     let mut options = PackOptions::default().name(&pack.name);
-    options.tag = Some(pack_version(pack).to_owned()).filter(|tag| !tag.is_empty());
+    options.tag = Some(pack.requested_tag().to_owned()).filter(|tag| !tag.is_empty());
     options.kind.clone_from(&pack.kind);
     options
 }

@@ -1,12 +1,14 @@
-//! Conversion of a cluster's profiles to the fields of a document. Performs no I/O.
+//! Conversion of a cluster's profiles to the fields of a document.
 
 use lifecycle_core::spec::{
     AddonProfile, ClusterDocument, ClusterProfile as ProfileReference, SecretVariable,
 };
-use palette_client::{MASK, has_masked_value};
+use palette_client::{Client, MASK, has_masked_value};
+use sdk_transport::{Error, ErrorKind};
 
 use super::AttachedProfile;
-use super::values::derive_patch;
+use super::values::derive_edits;
+use crate::document::pack_files::as_inline_values;
 use crate::palette::sections::packs::build_pack_override;
 
 /// The form in which an exported document has its pack overrides.
@@ -51,6 +53,8 @@ pub(crate) fn export_profiles(
                 scope: exported.scope,
                 packs: exported.packs,
                 patches: exported.patches,
+                appends: exported.appends,
+                presets: exported.presets,
                 variables: plain.chain(secrets).collect(),
             });
         }
@@ -79,20 +83,23 @@ fn export_profile(
             let source = profile
                 .source_pack(&pack.name)
                 .filter(|_| form == Overrides::Patches && !profile.has_pending_update);
-            let patch = source
+            let edits = source
                 .filter(|_| !has_masked_value(&pack.values))
-                .and_then(|it| derive_patch(&it.values, &pack.values));
-            exported.packs.push(build_pack_override(
-                pack,
-                if patch.is_some() {
+                .and_then(|it| derive_edits(&it.values, pack));
+            let values = match edits {
+                None | Some([None, None]) => as_inline_values(pack.values.clone()),
+                Some([patch, append]) => {
+                    exported
+                        .patches
+                        .extend(patch.map(|it| (pack.name.clone(), it)));
+                    exported
+                        .appends
+                        .extend(append.map(|it| (pack.name.clone(), it)));
                     String::new()
-                } else {
-                    pack.values.clone()
-                },
-            ));
-            exported
-                .patches
-                .extend(patch.map(|it| (pack.name.clone(), it)));
+                }
+            };
+            exported.packs.push(build_pack_override(pack, values));
+
             if has_masked_value(&pack.values) {
                 warnings.push(format!(
                     "the document has {MASK} in place of the passwords of pack \"{}\"",
@@ -100,20 +107,6 @@ fn export_profile(
                 ));
             }
         }
-
-        let published = profile
-            .source_pack(&pack.name)
-            .map_or(&[][..], |it| &it.manifests);
-        let own = pack
-            .manifests
-            .iter()
-            .filter(|own| published.iter().all(|it| it.name != own.name));
-        warnings.extend(own.map(|it| {
-            format!(
-                "the document omits manifest \"{}\" of pack \"{}\"",
-                it.name, pack.name
-            )
-        }));
     }
 
     for variable in profile.variables.iter().flatten() {
@@ -139,4 +132,52 @@ fn export_profile(
     }
 
     exported
+}
+
+/// Returns a warning for each manifest that the cluster has added, edited or removed. Documents have no field for that.
+pub(crate) async fn omitted_manifests(
+    palette: &Client,
+    profile: &AttachedProfile,
+) -> Result<Vec<String>, Error> {
+    let (cluster, source) = (
+        palette.cluster(&profile.cluster_uid),
+        palette.cluster_profile(&profile.copy.uid),
+    );
+    let unreadable = [ErrorKind::NotFound, ErrorKind::Forbidden, ErrorKind::Decode];
+
+    let mut warnings = Vec::new();
+    for pack in &profile.copy.packs {
+        let published = profile.source_pack(&pack.name).cloned().unwrap_or_default();
+        let read = tokio::try_join!(
+            cluster.pack_manifests(pack),
+            source.published_manifests(&published)
+        );
+        let Some((own, inherited)) = crate::problem::ignore_error_kinds(&unreadable, read)? else {
+            warnings.push(format!("the document omits any changes to the manifests of pack \"{}\", which cannot be read", pack.name));
+            continue;
+        };
+
+        let mut omit = |part: &str, name: &str| {
+            warnings.push(format!(
+                "the document omits {part}manifest \"{name}\" of pack \"{}\"",
+                pack.name
+            ));
+        };
+        for manifest in &own {
+            match inherited.iter().find(|it| it.name == manifest.name) {
+                None => omit("", &manifest.name),
+                Some(it) if it.content != manifest.content => {
+                    omit("the cluster's own content for ", &it.name);
+                }
+                Some(_) => {}
+            }
+        }
+        for removed in inherited
+            .iter()
+            .filter(|it| own.iter().all(|own| own.name != it.name))
+        {
+            omit("that the cluster lacks ", &removed.name);
+        }
+    }
+    Ok(warnings)
 }

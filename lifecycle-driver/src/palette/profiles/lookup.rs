@@ -180,7 +180,8 @@ async fn resolve(
         profile.spec.published = Some(pending.copy.clone());
     }
 
-    let mut value_problems = expand_patches(&mut entry, &profile, attached.as_ref());
+    let mut value_problems =
+        expand_patches(palette, &mut entry, &profile, attached.as_ref()).await?;
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|it| it.is_error() || pending.is_none());
     if !entry.is_addon() {

@@ -1,21 +1,25 @@
-//! Turns the patches in a cluster document into complete pack values, which is all that later steps see.
+//! Turns the pack edits in a cluster document into complete pack values, which is all that later steps see.
 
 use lifecycle_core::spec::PackOverride;
-use palette_client::{ClusterProfile, PackType};
+use palette_client::{Client, ClusterProfile, PackType};
+use sdk_transport::Error;
 
 use super::values::ValuesEntry;
 use super::{AttachedProfile, ProfileEntry};
 use crate::Problem;
 use crate::palette::sections::packs::published_packs;
 
-/// Replaces each patch of an entry with the values that it gives on the selected profile.
-pub(super) fn expand_patches(
+/// Replaces the `presets`, `patch` and `append` of each pack with the values that they give on the selected profile.
+pub(super) async fn expand_patches(
+    palette: &Client,
     entry: &mut ProfileEntry,
     profile: &ClusterProfile,
     attached: Option<&AttachedProfile>,
-) -> Vec<Problem> {
+) -> Result<Vec<Problem>, Error> {
     let patches = std::mem::take(&mut entry.desired.patches);
-    for name in patches.keys() {
+    let appends = std::mem::take(&mut entry.desired.appends);
+    let presets = std::mem::take(&mut entry.desired.presets);
+    for name in patches.keys().chain(appends.keys()).chain(presets.keys()) {
         if entry.desired.packs.iter().all(|it| it.name != *name) {
             entry.desired.packs.push(PackOverride::new(name, ""));
         }
@@ -32,12 +36,21 @@ pub(super) fn expand_patches(
             continue;
         };
 
+        let mut pack = pack.clone();
+        if presets.contains_key(&own.name) {
+            pack.presets = palette.pack_presets(&pack).await?;
+        }
+
         let values = ValuesEntry {
             path: format!("{}/packs/{index}", entry.path),
-            pack: &pack.name,
-            defaults: &pack.values,
+            pack: &pack,
+            stored: attached
+                .and_then(|it| it.pack(&pack.name))
+                .map_or("", |it| &it.values),
             values: Some(&*own.values).filter(|it| !it.is_empty()),
+            presets: presets.get(&own.name).map_or(&[], Vec::as_slice),
             patch: patches.get(&own.name),
+            append: appends.get(&own.name),
         };
         problems.extend(replaced.and_then(|old| {
             values.outdated_values_warning(
@@ -46,15 +59,16 @@ pub(super) fn expand_patches(
             )
         }));
 
-        match (values.values, values.patch) {
+        match (values.values, values.first_edit()) {
             (None, None) => {}
-            // The patch alone would replace the values that the response omits.
-            (None, Some(_)) if pack.values.is_empty() && pack.kind != Some(PackType::Manifest) => {
-                problems.push(values.patch_error("Palette does not return its values"));
+            // The edit alone would replace the values that the response omits.
+            (None, Some(field))
+                if pack.values.is_empty() && pack.kind != Some(PackType::Manifest) =>
+            {
+                problems.push(values.edit_error(field, "Palette does not return its values"));
             }
             _ => own.values = values.evaluate(&mut problems),
         }
     }
-
-    problems
+    Ok(problems)
 }

@@ -22,7 +22,7 @@ pub(super) async fn find_removed_overrides(
         return Ok(Vec::new());
     };
 
-    expand_patches(&mut entry, &attached.source, Some(attached));
+    expand_patches(palette, &mut entry, &attached.source, Some(attached)).await?;
     if !entry.is_addon() {
         add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &attached.source);
     }

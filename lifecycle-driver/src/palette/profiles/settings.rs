@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::compare::ProfileComparison;
 use super::{ProfileEntry, ResolvedProfile};
-use crate::palette::sections::packs::{pack_version, published_packs};
+use crate::palette::sections::packs::published_packs;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{CHANGED, CONTENT, KNOWN_AFTER_APPLY, PlannedSettings, keyed_digest};
 
@@ -29,9 +29,12 @@ pub(crate) fn resolved_versions(resolved: &ResolvedProfile) -> PlannedSettings {
     settings.set(format!("{path}/version"), version);
 
     let packs = published_packs(profile).iter();
-    for pack in packs.filter(|it| !pack_version(it).is_empty()) {
+    for pack in packs.filter(|it| !it.resolved_version().is_empty()) {
         let name = escape_pointer(&pack.name);
-        settings.set(format!("{path}/packs/{name}/version"), pack_version(pack));
+        settings.set(
+            format!("{path}/packs/{name}/version"),
+            pack.resolved_version(),
+        );
     }
     settings
 }

@@ -261,6 +261,11 @@ pub(crate) fn adjust_for_pending_repave(
             .steps
             .sort_by_key(|step| step.request != UpdateRequest::Profile);
     }
+
+    changes.problems.push(profile::pending_repave_warning(
+        reasons,
+        &changes.pending_repave,
+    ));
 }
 
 /// Rejects a Kubernetes downgrade up front. Palette would reject it only after other changes had been sent.

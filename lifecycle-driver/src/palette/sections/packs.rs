@@ -107,14 +107,6 @@ pub(crate) fn pack_ubuntu_release(pack: &Pack) -> Option<&str> {
         .filter(|release| release.as_bytes().get(2) == Some(&b'.'))
 }
 
-pub(crate) fn pack_version(pack: &Pack) -> &str {
-    if pack.tag.is_empty() {
-        &pack.version
-    } else {
-        &pack.tag
-    }
-}
-
 pub(crate) fn find_pack_by_layer<'p>(
     packs: impl IntoIterator<Item = &'p Pack>,
     layer: &PackLayer,
@@ -278,7 +270,7 @@ pub(crate) fn add_cidrs_to_pack_overrides(
 }
 
 pub(crate) fn describe_pack(pack: &Pack) -> String {
-    format!("{} {}", pack.name, pack_version(pack))
+    format!("{} {}", pack.name, pack.resolved_version())
 }
 
 pub(crate) fn build_pack_override(pack: &Pack, values: String) -> PackOverride {

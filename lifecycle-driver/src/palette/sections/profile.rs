@@ -3,15 +3,15 @@
 use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, pack_values};
 use lifecycle_core::{Code, Version};
 use palette_client::{ClusterProfile, Pack, PackLayer, RepaveReason};
-use sdk_transport::{Message, Suggestion, message};
+use sdk_transport::{ErrorKind, Message, Suggestion, message};
 
 use super::packs::{
-    desired_pack_values, find_pack_by_layer, os_pack_provides_image, pack_version, published_packs,
+    desired_pack_values, find_pack_by_layer, os_pack_provides_image, published_packs,
     same_pack_values,
 };
 use crate::palette::diff::{
-    ChangeSet, ChangeStep, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
-    nodes_replaced_by_pack_edit,
+    ChangeSet, ChangeStep, DiffSources, FieldComparison, PendingRepave, ReplacedNodes,
+    UpdateRequest, nodes_replaced_by_pack_edit,
 };
 use crate::palette::profiles::compare::ProfileComparison;
 use crate::palette::profiles::ranges::check_ranges_unchanged;
@@ -332,19 +332,16 @@ pub(crate) fn document_reverts_pending_repave(
 
         let values = desired_pack_values(pack, desired);
         let is_by_variable = after.is_some_and(|after| {
-            pack_version(before) == pack_version(after)
-                && !packs_differ_only_in_values(before, after)
+            before.has_version_of(after) && !packs_differ_only_in_values(before, after)
         });
-        !is_by_variable
-            && pack_version(before) == pack_version(pack)
-            && same_pack_values(&before.values, values)
+        !is_by_variable && before.has_version_of(pack) && same_pack_values(&before.values, values)
     };
 
     !reasons.is_empty() && reasons.iter().all(is_reverted)
 }
 
 fn packs_differ_only_in_values(before: &Pack, after: &Pack) -> bool {
-    pack_version(before) == pack_version(after)
+    before.has_version_of(after)
         && before.values != after.values
         && pack_values(&before.values) != pack_values(&after.values)
 }
@@ -364,7 +361,7 @@ pub(crate) fn pending_repave_nodes(reasons: &[RepaveReason]) -> (ReplacedNodes, 
     let kubernetes = find_pack_by_layer(before, &PackLayer::Kubernetes);
     (
         replaces.max().unwrap_or(ReplacedNodes::Updated),
-        kubernetes.and_then(|pack| pack_version(pack).parse().ok()),
+        kubernetes.and_then(|pack| pack.resolved_version().parse().ok()),
     )
 }
 
@@ -374,4 +371,36 @@ pub(super) fn changes_only_values(reason: &RepaveReason) -> bool {
         .as_ref()
         .and_then(|it| it.current.as_ref().zip(it.target.as_ref()));
     packs.is_some_and(|(before, after)| packs_differ_only_in_values(before, after))
+}
+
+/// Names the repave that awaits approval, and says what that means for this run.
+pub(super) fn pending_repave_warning(reasons: &[RepaveReason], repave: &PendingRepave) -> Problem {
+    let packs = reasons.iter().filter_map(|reason| {
+        let pack = reason.pack.as_ref()?;
+        Some(match (&pack.current, &pack.target) {
+            (Some(old), Some(new)) if old.has_version_of(new) => format!("{} values", old.name),
+            (Some(old), Some(new)) => format!(
+                "{} {} → {}",
+                old.name,
+                old.resolved_version(),
+                new.resolved_version()
+            ),
+            (old, new) => old.as_ref().or(new.as_ref())?.name.clone(),
+        })
+    });
+
+    let problem = if *repave == PendingRepave::Reverted {
+        let message = "a repave is pending, so Palette may refuse to revert the cluster profile";
+        Problem::warning(ErrorKind::StateConflict.code(), message).hint(message![
+            "if Palette refuses, the only way forward is to approve the repave, which replaces nodes: use the Palette UI or ",
+            Suggestion::ClusterCall("approve_repave")
+        ])
+    } else {
+        Problem::warning(
+            crate::APPROVAL_NEEDED,
+            "a repave is pending, and must be approved before any other change",
+        )
+        .hint("review the pending changes, because approving this update approves them too")
+    };
+    problem.with_evidence("pending", Vec::from_iter(packs).join(", "))
 }

@@ -123,6 +123,14 @@ async fn profile_that_a_user_attached_keeps_its_settings_and_is_never_detached()
         describe(&mut lab).await,
         r#"the document omits manifest "routes" of pack "nginx""#
     );
+
+    let packs = json!([{"name": "nginx", "manifests": [{"name": "class", "content": "edited"}]}]);
+    lab.attach(json!({"uid": state["uid"], "packValues": packs}))
+        .await;
+    assert_eq!(
+        describe(&mut lab).await,
+        r#"the document omits the cluster's own content for manifest "class" of pack "nginx""#
+    );
 }
 
 #[tokio::test]

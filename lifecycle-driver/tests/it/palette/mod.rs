@@ -9,6 +9,7 @@ mod gateway;
 mod hints;
 mod lifecycle;
 mod node_pools;
+mod pack_overrides;
 mod pack_patches;
 mod preflight;
 mod profile_checks;

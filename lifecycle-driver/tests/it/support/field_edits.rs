@@ -122,6 +122,13 @@ fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
             vec![("/cluster_profile/packs/0/name", json!("cni-calico"))]
         }
         "/cluster_profile/packs/*/tag" => vec![("/cluster_profile/packs/0/tag", json!("1.32.9"))],
+        "/cluster_profile/packs/*/presets" => {
+            vec![("/cluster_profile/packs/0/presets", json!(["dense"]))]
+        }
+        "/cluster_profile/packs/*/append" => vec![(
+            "/cluster_profile/packs/0/append",
+            json!({"kubeadmconfig": {"preKubeadmCommands": ["sync"]}}),
+        )],
         "/cluster_profile/packs/*/patch" => vec![(
             "/cluster_profile/packs/0/patch",
             json!({"pack": {"more": 1}}),

@@ -13,6 +13,7 @@ pub(crate) fn write_requests(testbed: &Testbed) -> Vec<SeenRequest> {
         "/validate",
         "/dashboard/clusterprofiles",
         "/validate/repave",
+        "/validate/packs",
     ];
     let mut requests = testbed.history().requests();
     requests.retain(|request| {

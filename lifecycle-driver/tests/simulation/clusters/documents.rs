@@ -135,7 +135,32 @@ pub(super) fn cluster_fields() -> Vec<Field> {
         (
             "addon_profiles/*/packs/*/patch",
             2,
-            json!([{"replicas": 4}, null]),
+            json!([{"replicas": 4}, {"charts": {"ingress-nginx": {"affinity": null}}}, null]),
+        ),
+        (
+            "addon_profiles/*/packs/*/presets",
+            2,
+            json!([["host-network"], null]),
+        ),
+        (
+            "addon_profiles/*/packs/*/append",
+            2,
+            json!([{"args": ["fast"]}, null]),
+        ),
+        (
+            "cluster_profile/packs/*/presets",
+            3,
+            json!([["cross-subnet"], null]),
+        ),
+        (
+            "cluster_profile/packs/*/append",
+            2,
+            json!([{"peers": ["east"]}, null]),
+        ),
+        (
+            "cluster_profile/packs/1/append",
+            3,
+            json!([{"kubeadmconfig": {"preKubeadmCommands": ["sync"]}}, null]),
         ),
         ("addon_profiles/*/scope", 1, json!(["tenant", null])),
         (

@@ -33,7 +33,17 @@ pub(super) fn profile_fields() -> Vec<Field> {
         (
             "packs/*/patch",
             6,
-            json!([{"pack": {"namespace": "edge"}}, {"charts": null}, null]),
+            json!([{"pack": {"namespace": "edge"}}, {"charts": null}, {"charts": {"ingress-nginx": {"controller": null}}}, null]),
+        ),
+        (
+            "packs/*/presets",
+            2,
+            json!([["host-network"], ["missing"], null]),
+        ),
+        (
+            "packs/*/append",
+            2,
+            json!([{"args": ["fast"]}, {"pack": ["no list"]}, null]),
         ),
         ("packs/*/registry", 1, json!(["Public Repo", null])),
         ("packs/*/values", 2, json!(["replicas: 5\n", null])),
@@ -50,6 +60,16 @@ pub(super) fn profile_fields() -> Vec<Field> {
         ("variables/*/multiline", 1, json!([true])),
         ("variables/*/name", 1, json!(["level"])),
         ("variables/*/options", 1, json!([["1", "2"]])),
+        (
+            "variables/*/option_labels",
+            1,
+            json!([{"1": "Basic"}, null]),
+        ),
+        (
+            "variables/*/option_descriptions",
+            1,
+            json!([{"2": "With support"}, null]),
+        ),
         ("variables/*/regex", 1, json!(["[0-9]"])),
         ("variables/*/required", 1, json!([true])),
         ("variables/*/sensitive", 4, json!([true])),
@@ -61,6 +81,9 @@ pub(super) fn profile_fields() -> Vec<Field> {
 }
 
 pub(super) fn edit(lab: &Lab, edit: &Edit) {
+    if edit.field.contains("/option_") {
+        lab.profile.lock().unwrap()["variables"][0]["options"] = json!(["1", "2"]);
+    }
     set(
         &mut lab.profile.lock().unwrap(),
         &Vec::from_iter(edit.field.split('/')),

@@ -199,10 +199,12 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         "omits_node_ready",
         "removes_unnamed_packs",
         "repave_stalls_deletion",
+        "repushes_packs",
         "repaves_only_for_node_values",
     ];
     let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
     rules.extend([
+        ("validation_status".to_owned(), 1, json!([403, 404])),
         ("annotations".to_owned(), 2, json!(["merge", "drop"])),
         ("gateways_have_proxy_values".to_owned(), 1, json!([false])),
     ]);

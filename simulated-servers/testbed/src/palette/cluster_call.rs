@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::account;
 use super::call::Call;
 use super::cluster::Cluster;
+use super::pack_constraints::{ensure_validation_route, unmet_constraints};
 use super::pool::{self, Pool};
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
@@ -65,6 +66,8 @@ pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
 /// `POST /v1/spectroclusters/maas/validate`: reports pool and profile errors in the response body. Other errors fail
 /// the request.
 pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
+    ensure_validation_route(state.rules)?;
+
     let mut results: Vec<Value> = array_items(&call.body["spec"]["machinepoolconfig"])
         .iter()
         .filter_map(|pool| {
@@ -75,10 +78,27 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
             ))
         })
         .collect();
-    let profiles = validate_profiles(state, &call.body["spec"]["profiles"]);
+
+    let spec = &call.body["spec"];
+    let attached = array_items(&spec["profiles"])
+        .iter()
+        .filter_map(|it| state.profile(string_field(it, "uid")).ok());
+    let packs = Vec::from_iter(attached.flat_map(|it| it.packs.clone()));
+    let unmet = unmet_constraints(state.rules, &packs, &spec["machinepoolconfig"]);
+    results.extend(
+        unmet
+            .iter()
+            .map(|(name, error)| validation_result_json(name, error)),
+    );
+
+    let profiles = validate_profiles(state, &spec["profiles"]);
     let is_valid_value = |profile: &Value| array_items(&profile["packs"]["results"]).is_empty();
     if results.is_empty() && profiles.iter().all(is_valid_value) {
-        match cluster_from_request(state, call) {
+        // Validation must not change the UIDs that later resources get.
+        let uids = state.uids.clone();
+        let built = cluster_from_request(state, call);
+        state.uids = uids;
+        match built {
             Err(api_error) if api_error.has_code("InvalidMachinePoolConfig") => {
                 results.push(validation_result_json("", &api_error));
             }

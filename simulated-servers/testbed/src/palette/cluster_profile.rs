@@ -39,7 +39,7 @@ pub(crate) fn resolve_profile(
         };
         match string_field(values, "tag") {
             "" => {}
-            tag if tag == pack.tag => {}
+            tag if tag == pack.shown_tag() => {}
             tag => {
                 let message = format!(
                     "{place}.packValues[{at}].tag: pack '{name}' of this profile has the tag '{}', not '{tag}'",
@@ -251,6 +251,15 @@ fn apply_or_defer_profiles(
 ) -> HandlerResult {
     let now_ms = state.now_ms;
     let is_later = call.body["spcApplySettings"]["actionType"] == "DownloadAndInstallLater";
+    if state.rules.repave_blocks_profile_updates
+        && state.cluster(call.path_param("uid"))?.repave.is_pending()
+    {
+        return Err(ApiError::forbidden_by_rule(
+            "ClusterUpdateFailure",
+            "The profiles cannot change, because a repave is pending for approval",
+        ));
+    }
+
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     check_kubernetes_upgrade(cluster, &profiles)?;
     if let Some(action) = call.body["spcApplySettings"]["actionType"].as_str() {

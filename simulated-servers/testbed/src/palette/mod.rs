@@ -56,6 +56,7 @@ mod node;
 mod node_revision;
 mod object;
 mod pack;
+mod pack_constraints;
 mod pool;
 mod profile;
 mod profile_call;

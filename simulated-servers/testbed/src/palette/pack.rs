@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::call::Call;
-use super::catalog::{CATALOGUE, CatalogEntry, REGISTRY_NAME, supported_clouds};
+use super::catalog::{CATALOGUE, CatalogEntry, REGISTRY_NAME, presets_json, supported_clouds};
 use super::object::{Object, SECRET_MASK, supports_sync, text_matches};
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
@@ -21,6 +21,7 @@ pub(crate) struct Pack {
     /// `spectro`, `helm`, `manifest` or `oci`.
     pub(crate) kind: String,
     pub(crate) manifests: Vec<Manifest>,
+    pub(crate) has_floating_tag: bool,
 }
 
 /// A Kubernetes manifest that is attached to a pack.
@@ -48,6 +49,7 @@ impl CatalogEntry {
             registry_uid: uid_from_name(REGISTRY_NAME),
             kind: "spectro".to_owned(),
             manifests: Vec::new(),
+            has_floating_tag: false,
         }
     }
 }
@@ -63,17 +65,31 @@ struct RegistryPack<'s> {
 }
 
 impl State {
+    fn catalog_pack(&self, listed: &CatalogEntry, tag: &str) -> Pack {
+        let mut pack = listed.to_pack(tag);
+        if self.rules.repushes_packs {
+            pack.values += "revision: 2\n";
+        }
+        pack
+    }
+
     /// Returns the available packs: the catalog, plus `added_packs` for each synced registry that a client has added.
     fn available_packs(&self) -> Vec<RegistryPack<'_>> {
         let mut offers = Vec::new();
         for registry in self.objects_of_kind("registry") {
             if registry.is_builtin {
-                offers.extend(CATALOGUE.iter().map(|listed| RegistryPack {
-                    versions: listed.tags.iter().map(|tag| listed.to_pack(tag)).collect(),
-                    display: listed.display,
-                    addon: listed.addon,
-                    clouds: supported_clouds(listed.name),
-                    registry,
+                offers.extend(CATALOGUE.iter().map(|listed| {
+                    RegistryPack {
+                        versions: listed
+                            .tags
+                            .iter()
+                            .map(|tag| self.catalog_pack(listed, tag))
+                            .collect(),
+                        display: listed.display,
+                        addon: listed.addon,
+                        clouds: supported_clouds(listed.name),
+                        registry,
+                    }
                 }));
             } else if supports_sync(registry) {
                 offers.extend(self.added_packs.iter().map(|(name, tags)| {
@@ -145,6 +161,7 @@ impl State {
                 registry_uid: uid_from_name(REGISTRY_NAME),
                 kind: or("type", "spectro"),
                 manifests: Vec::new(),
+                has_floating_tag: false,
                 tag,
             };
 
@@ -178,6 +195,7 @@ fn custom_pack(registry: &Object, name: &str, tag: &str) -> Pack {
         registry_uid: registry.uid.clone(),
         kind: kind.to_owned(),
         manifests: Vec::new(),
+        has_floating_tag: false,
     }
 }
 
@@ -222,7 +240,7 @@ impl RegistryPack<'_> {
         });
         let values = versions.iter().map(|pack| {
             json!({
-                "packUid": pack.uid, "values": pack.values, "annotations": {}, "dependencies": [], "presets": [],
+                "packUid": pack.uid, "values": pack.values, "annotations": {}, "dependencies": [], "presets": presets_json(&pack.name),
                 "readme": format!("# {} {}\n", self.display, pack.tag), "schema": [],
             })
         });
@@ -255,6 +273,7 @@ impl Pack {
             registry_uid: string_field(wanted, "registryUid").to_owned(),
             kind: kind.to_owned(),
             manifests: Vec::new(),
+            has_floating_tag: false,
         };
 
         // A profile can include a pack twice by using a name such as `another--nginx`.
@@ -288,7 +307,27 @@ impl Pack {
         }
 
         pack.apply_values_and_manifests(wanted);
+        pack.has_floating_tag = state.rules.stores_floating_tags;
+        if state.rules.rewrites_pack_values {
+            let lines = pack.values.split_inclusive('\n');
+            pack.values = lines
+                .map(|it| {
+                    if it.starts_with("  namespace:") {
+                        "  namespace: palette-system\n"
+                    } else {
+                        it
+                    }
+                })
+                .collect();
+        }
         Ok(pack)
+    }
+
+    pub(crate) fn shown_tag(&self) -> String {
+        match self.tag.rsplit_once('.') {
+            Some((series, _)) if self.has_floating_tag => format!("{series}.x"),
+            _ => self.tag.clone(),
+        }
     }
 
     /// Applies a request's values and manifests. A manifest without a UID gets a UID derived from its content.
@@ -340,7 +379,7 @@ impl Pack {
     /// Builds the JSON for Palette's `v1PackRef` schema.
     pub(crate) fn reference_json(&self) -> Value {
         json!({
-            "name": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind, "values": self.masked_values(),
+            "name": self.name, "layer": self.layer, "tag": self.shown_tag(), "version": self.tag, "type": self.kind, "values": self.masked_values(),
             "packUid": self.uid, "registryUid": self.registry_uid, "digest": digest(&self.values), "annotations": {},
             "manifests": self.manifest_references(),
         })
@@ -363,7 +402,7 @@ impl Pack {
     /// Builds the JSON for Palette's `v1PackRefSummary` schema.
     pub(crate) fn summary_json(&self) -> Value {
         json!({
-            "name": self.name, "displayName": self.name, "layer": self.layer, "tag": self.tag, "version": self.tag, "type": self.kind,
+            "name": self.name, "displayName": self.name, "layer": self.layer, "tag": self.shown_tag(), "version": self.tag, "type": self.kind,
             "packUid": self.uid, "annotations": {},
         })
     }

@@ -6,6 +6,7 @@ use super::catalog::CATALOGUE;
 use super::cluster::Cluster;
 use super::pack::Pack;
 use super::reply::ApiError;
+use super::rules::Rules;
 use super::state::{State, string_field};
 use super::tenant::UidGenerator;
 
@@ -234,8 +235,8 @@ impl Profile {
     }
 
     /// Rejects a set of packs that is invalid for the profile type.
-    pub(crate) fn check_layers(&self, packs: &[Pack]) -> Result<(), ApiError> {
-        check_layers(&self.kind, packs)
+    pub(crate) fn check_layers(&self, rules: Rules, packs: &[Pack]) -> Result<(), ApiError> {
+        check_layers(rules, &self.kind, packs)
     }
 
     /// Saves the packs as the draft.
@@ -275,7 +276,7 @@ impl Profile {
 }
 
 /// Rejects a set of packs that is invalid for the profile type.
-pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
+pub(super) fn check_layers(rules: Rules, kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
     let wrong = |code, message: String| Err(ApiError::forbidden_by_rule(code, message));
     for (at, pack) in packs.iter().enumerate() {
         if packs[..at].iter().any(|other| other.name == pack.name) {
@@ -288,7 +289,9 @@ pub(super) fn check_layers(kind: &str, packs: &[Pack]) -> Result<(), ApiError> {
             );
         }
         let is_core = CORE_LAYERS.contains(&pack.layer.as_str());
-        if kind == "add-on" && is_core || kind == "infra" && !is_core {
+        let suits_addon = !is_core
+            || rules.addons_hold_network_and_storage && ["cni", "csi"].contains(&&*pack.layer);
+        if kind == "add-on" && !suits_addon || kind == "infra" && !is_core {
             return wrong(
                 "ClusterProfilePackNotAllowed",
                 format!(

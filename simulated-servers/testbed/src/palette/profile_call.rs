@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use super::call::Call;
 use super::object::text_matches;
 use super::pack::Pack;
+use super::pack_constraints::{ensure_validation_route, unmet_constraints};
 use super::profile::{Profile, check_layers, variable_definition_json};
 use super::reply::{ApiError, HandlerResult, Reply};
 use super::state::{State, array_items, string_field};
@@ -64,7 +65,7 @@ fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profi
         return Err(ApiError::invalid(message));
     }
     let packs = parse_template_packs(state, &spec["template"])?;
-    check_layers(kind, &packs)?;
+    check_layers(state.rules, kind, &packs)?;
 
     Ok(Profile {
         uid: state.uids.next(),
@@ -111,10 +112,14 @@ pub(crate) fn import_file(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `POST /v1/clusterprofiles/import/validate`: validates like `create`, but stores nothing.
 pub(crate) fn validate_import(state: &mut State, call: &Call) -> HandlerResult {
+    ensure_validation_route(state.rules)?;
+
+    let uids = state.uids.clone();
     let (mut export, known) = (call.body.clone(), state.imported_packs.len());
     state.import_packs(&mut export);
     let built = build_profile(state, call, &export);
     state.imported_packs.truncate(known);
+    state.uids = uids;
     built?;
     call.shaped_reply(state, &call.body)
 }
@@ -135,6 +140,8 @@ pub(crate) fn validate_name(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `POST /v1/clusterprofiles/validate/packs` and `…/{uid}/validate/packs`.
 pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
+    ensure_validation_route(state.rules)?;
+
     let mut results = Vec::new();
     let mut add = |name: &str, api_error: &ApiError| {
         let error = json!({"code": api_error.string_code(), "message": api_error.message});
@@ -147,8 +154,11 @@ pub(crate) fn validate_packs(state: &State, call: &Call) -> HandlerResult {
             Err(api_error) => add(string_field(wanted, "name"), &api_error),
         }
     }
-    if let Err(api_error) = check_layers(string_field(&call.body, "type"), &packs) {
+    if let Err(api_error) = check_layers(state.rules, string_field(&call.body, "type"), &packs) {
         add("", &api_error);
+    }
+    for (name, api_error) in unmet_constraints(state.rules, &packs, &Value::Null) {
+        add(name, &api_error);
     }
     call.shaped_reply(state, &json!({"packs": {"results": results}}))
 }
@@ -231,7 +241,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
         check_version(state, call, &name, &version)?;
     }
     let packs = parse_template_packs(state, &call.body["spec"]["template"])?;
-    check_layers(&kind, &packs)?;
+    check_layers(state.rules, &kind, &packs)?;
     let profile = state.profile_mut(uid)?;
     profile.draft = Some(packs);
     if !version.is_empty() {

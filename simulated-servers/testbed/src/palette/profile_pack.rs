@@ -17,7 +17,7 @@ fn edit_draft_packs<T>(
     let profile = state.profile(call.path_param("uid"))?;
     let mut packs = profile.current_packs().to_vec();
     let done = act(&mut packs)?;
-    profile.check_layers(&packs)?;
+    profile.check_layers(state.rules, &packs)?;
     state.profile_mut(call.path_param("uid"))?.save_draft(packs);
     Ok(done)
 }

@@ -49,6 +49,20 @@ pub struct Rules {
     pub gateways_have_proxy_values: bool,
     /// Selects what happens to the annotations in a request for a cluster.
     pub annotations: AnnotationUpdates,
+    /// Refuse every update of a cluster's profiles while a repave awaits approval.
+    pub repave_blocks_profile_updates: bool,
+    /// Allow network and storage packs in an add-on profile.
+    pub addons_hold_network_and_storage: bool,
+    /// Give the packs of new profiles a tag such as `1.33.x` beside their version.
+    pub stores_floating_tags: bool,
+    /// Set `pack.namespace` to `palette-system` in the values that a request gives a profile.
+    pub rewrites_pack_values: bool,
+    /// Serve other default values for every built-in pack, under the same version and UID.
+    pub repushes_packs: bool,
+    /// Report in the validation routes that `k8s-dashboard` requires `nginx`, and `prometheus-operator` 8 worker CPUs.
+    pub has_pack_constraints: bool,
+    /// The HTTP status of the validation routes for profiles and new clusters: 200, 403 or 404.
+    pub validation_status: u16,
 }
 
 /// Selects what happens to the annotations in a request for a cluster.
@@ -118,6 +132,13 @@ impl Default for Rules {
             masks_defaults: false,
             gateways_have_proxy_values: true,
             annotations: AnnotationUpdates::Replace,
+            repave_blocks_profile_updates: false,
+            addons_hold_network_and_storage: true,
+            stores_floating_tags: false,
+            rewrites_pack_values: false,
+            repushes_packs: false,
+            has_pack_constraints: false,
+            validation_status: 200,
         }
     }
 }

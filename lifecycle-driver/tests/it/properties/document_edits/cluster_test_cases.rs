@@ -80,6 +80,26 @@ fn profile_edits() -> Vec<Edit> {
         attach("/addon_profiles/*/packs/*/values", "1.13.1"),
         attach("/addon_profiles/*/variables", "1.13.1"),
         new_edit(
+            "/addon_profiles/*/packs/*/presets",
+            "attached",
+            json!({"/addon_profiles": example_addon("1.13.1"), "/addon_profiles/0/packs/0/presets": ["host-network"]}),
+        ),
+        new_edit(
+            "/addon_profiles/*/packs/*/append",
+            "attached",
+            json!({"/addon_profiles": example_addon("1.13.1"), "/addon_profiles/0/packs/0/append": {"args": ["fast"]}}),
+        ),
+        new_edit(
+            "/cluster_profile/packs/*/presets",
+            "selected",
+            json!({"/cluster_profile/packs/0/presets": ["dense"]}),
+        ),
+        new_edit(
+            "/cluster_profile/packs/*/append",
+            "added",
+            json!({"/cluster_profile/packs/0/append": {"kubeadmconfig": {"preKubeadmCommands": ["sync"]}}}),
+        ),
+        new_edit(
             "/addon_profiles/*/packs/*/patch",
             "attached",
             json!({"/addon_profiles": example_addon("1.13.1"), "/addon_profiles/0/packs/0/patch": {"replicas": 4}}),

@@ -127,7 +127,11 @@ fn check_describe_has_field(
 ) -> Result<(), String> {
     let place = edit.field.replace('*', "0");
     // Plain `describe` has the patched text in `values`.
-    let described_place = place.replace("/packs/0/patch", "/packs/0/values");
+    let described_place = ["patch", "append", "presets"]
+        .iter()
+        .fold(place.clone(), |place, field| {
+            place.replace(&format!("/packs/0/{field}"), "/packs/0/values")
+        });
     let has = |document, place: &str| {
         json!(document)
             .pointer(place)

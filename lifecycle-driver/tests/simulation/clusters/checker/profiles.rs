@@ -1,6 +1,6 @@
 //! Promise 7 for profiles: a version in use, the packs of a cluster and their overrides all stay.
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use super::{Checker, PaletteState, Transition};
 use crate::checks::{Check, Verdict};
@@ -24,6 +24,8 @@ fn overridden_lines(pack: &Value) -> impl Iterator<Item = &str> {
     items(&pack["overridden_lines"])
         .filter_map(Value::as_str)
         .map(bare)
+        // A comment sets no value.
+        .filter(|it| !it.starts_with('#'))
 }
 
 fn values_of(pack: &Value) -> &str {
@@ -36,6 +38,10 @@ fn lines_of(entry: &Value) -> Vec<String> {
         for (key, value) in entries(patch) {
             match value {
                 Value::Object(_) => lines.push(format!("{key}:")),
+                Value::Array(added) => {
+                    lines.push(format!("{key}:"));
+                    lines.extend(added.iter().map(|it| format!("- {}", it.as_str().unwrap())));
+                }
                 _ => lines.push(format!("{key}: {}", value.to_string().trim_matches('"'))),
             }
             add_lines(value, lines);
@@ -43,7 +49,21 @@ fn lines_of(entry: &Value) -> Vec<String> {
     }
 
     let mut lines = Vec::new();
+    for preset in items(&entry["presets"]) {
+        let values = match preset.as_str().unwrap() {
+            "cross-subnet" => {
+                json!({"manifests": {"calico": {"encapsulationMode": "CrossSubnet"}}})
+            }
+            "host-network" => {
+                json!({"charts": {"ingress-nginx": {"controller": {"hostNetwork": true}}}})
+            }
+            other => panic!("the checker does not know preset {other}"),
+        };
+        add_lines(&values, &mut lines);
+    }
     add_lines(&entry["patch"], &mut lines);
+    add_lines(&entry["append"], &mut lines);
+
     // The patch applies on top of the values.
     let is_patched = |line: &&str| {
         lines

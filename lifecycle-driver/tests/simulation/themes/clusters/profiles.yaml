@@ -4,6 +4,8 @@ start:
     - {field: addon_profiles/0/version, to: {any: ['1.0.0', '2.0.0']}}
     - {field: cluster_profile/packs/0/patch, to: {manifests: {calico: {logLevel: debug}}}}
     - maybe: {field: addon_profiles/0/packs/0/patch, to: {replicas: 4}}
+    - maybe: {field: cluster_profile/packs/0/presets, to: [cross-subnet]}
+    - maybe: {field: cluster_profile/packs/1/append, to: {kubeadmconfig: {preKubeadmCommands: [sync]}}}
   rules: [{maybe: {field: removes_unnamed_packs, to: true}}, {maybe: {field: masks_defaults, to: true}}]
 steps:
   - {do: {edit_profile: 1400}, then: {seconds: 70}}

@@ -1,5 +1,7 @@
 //! The packs of the built-in registry. Their values are written for the simulator, in the style of real packs.
 
+use serde_json::{Value, json};
+
 /// A pack of the catalogue.
 pub(crate) struct CatalogEntry {
     pub(crate) name: &'static str,
@@ -122,6 +124,54 @@ pub(crate) fn supported_clouds(name: &str) -> &'static [&'static str] {
         "edge-native-byoi" | "edge-k3s" => &["edge-native"],
         "ubuntu-maas" | "kubernetes" | "kubernetes-rke2" => &["maas"],
         _ => &["maas", "edge-native"],
+    }
+}
+
+/// Returns the presets of a pack as `v1PackPreset`.
+pub(crate) fn presets_json(pack: &str) -> Vec<Value> {
+    let preset = |group: &str, name: &str, remove: &[&str], add: &str| json!({"group": group, "name": name, "displayName": name, "remove": remove, "add": add});
+    match pack {
+        "cni-cilium-oss" => vec![
+            preset(
+                "Routing",
+                "tunnel-routing",
+                &["charts.cilium.autoDirectNodeRoutes"],
+                "charts: {cilium: {routingMode: tunnel}}",
+            ),
+            preset(
+                "Routing",
+                "native-routing",
+                &[],
+                "charts: {cilium: {routingMode: native, autoDirectNodeRoutes: true}}",
+            ),
+        ],
+        "cni-calico" => vec![
+            preset(
+                "Encapsulation",
+                "always",
+                &[],
+                "manifests: {calico: {encapsulationMode: Always}}",
+            ),
+            preset(
+                "Encapsulation",
+                "cross-subnet",
+                &[],
+                "manifests: {calico: {encapsulationMode: CrossSubnet}}",
+            ),
+        ],
+        "kubernetes" => vec![preset(
+            "Pods",
+            "dense",
+            &[],
+            "kubeadmconfig: {kubeletExtraArgs: {max-pods: '250'}}",
+        )],
+        "nginx" => vec![preset(
+            "Network",
+            "host-network",
+            &[],
+            "charts: {ingress-nginx: {controller: {hostNetwork: true}}}",
+        )],
+        _ => Vec::new(),
     }
 }
 

@@ -1,0 +1,216 @@
+//! Recognizes the keys, values and arguments that may be secret. In doubt, they are.
+
+use crate::value::{Map, Value};
+
+/// A run of this many letters and digits may be a token.
+const MIN_TOKEN_CHARS: usize = 16;
+/// A name with one of these parts is that of a credential, such as `dbpass` and `authkey`.
+const CREDENTIAL_PARTS: [&str; 12] = [
+    "pass", "pwd", "secret", "token", "cred", "key", "auth", "bearer", "cookie", "licens",
+    "licenc", "jwt",
+];
+/// These are too short to count inside a word, but they do at its end, as in `bindpw`.
+const CREDENTIAL_ENDINGS: [&str; 5] = ["pw", "pin", "psk", "salt", "dsn"];
+/// Common names that contain such a part by chance.
+const HARMLESS_PARTS: [&str; 13] = [
+    "passthrough",
+    "bypass",
+    "passive",
+    "compass",
+    "keycloak",
+    "keyboard",
+    "keystone",
+    "valkey",
+    "monkey",
+    "topologykey",
+    "authentik",
+    "authelia",
+    "oauth2-proxy",
+];
+/// Settings that often carry a credential.
+const CARRIER_WORDS: [&str; 7] = [
+    "header",
+    "connection",
+    "connectionstring",
+    "community",
+    "webhook",
+    "hook",
+    "env",
+];
+const COMMAND_WORDS: [&str; 5] = ["command", "cmd", "runcmd", "bootcmd", "script"];
+/// Options that take a password in common clients, although their names do not say so.
+const PASSWORD_OPTIONS: [&str; 6] = ["-p", "-P", "-a", "-w", "-u", "--user"];
+
+/// Returns whether a word of a name, such as `extra` or `env` in `extraEnvs`, matches.
+fn has_word(name: &str, matches: impl Fn(&str) -> bool) -> bool {
+    let mut spaced = String::new();
+    for character in name.chars() {
+        if character.is_uppercase() && spaced.ends_with(char::is_lowercase) {
+            spaced.push(' ');
+        }
+        spaced.push(character);
+    }
+    spaced
+        .to_lowercase()
+        .split(|it: char| !it.is_alphabetic())
+        .any(|word| matches(word.trim_end_matches('s')))
+}
+
+pub(crate) fn is_credential_name(name: &str) -> bool {
+    let rest = HARMLESS_PARTS
+        .iter()
+        .fold(name.to_lowercase(), |name, it| name.replace(it, " "));
+    CREDENTIAL_PARTS.iter().any(|it| rest.contains(it))
+        || has_word(name, |word| {
+            CREDENTIAL_ENDINGS.iter().any(|it| word.ends_with(it))
+        })
+}
+
+pub(crate) fn is_command_name(name: &str) -> bool {
+    has_word(name, |word| COMMAND_WORDS.contains(&word))
+}
+
+pub(crate) fn is_secret_name(name: &str) -> bool {
+    is_credential_name(name)
+        || is_command_name(name)
+        || has_word(name, |word| CARRIER_WORDS.contains(&word))
+}
+
+/// Returns whether the list entry after this one may be a password.
+pub(crate) fn precedes_password(entry: &Value) -> bool {
+    let Value::Text(text) = entry else {
+        return false;
+    };
+    let has_argument = text.trim_end_matches('=').contains('=');
+    PASSWORD_OPTIONS.contains(&&**text) || (is_secret_name(text) && !has_argument)
+}
+
+pub(crate) fn has_token(text: &str) -> bool {
+    let is_token = |run: &str| {
+        run.len() >= MIN_TOKEN_CHARS
+            && (run.contains(char::is_numeric) || run.len() >= 2 * MIN_TOKEN_CHARS)
+    };
+    let is_uuid = text.len() >= 2 * MIN_TOKEN_CHARS
+        && text.chars().all(|it| it.is_ascii_hexdigit() || it == '-');
+    is_uuid
+        || text
+            .split(|it: char| !it.is_ascii_alphanumeric())
+            .any(is_token)
+}
+
+pub(crate) fn may_contain_secret(value: &Value) -> bool {
+    match value {
+        Value::Null => false,
+        Value::Literal(text) | Value::Text(text) => {
+            let is_password_option =
+                |word: &str| PASSWORD_OPTIONS.iter().any(|it| word.starts_with(it));
+            text.contains(['\n', '@', '?'])
+                || text.starts_with("Basic ")
+                || is_secret_name(text)
+                || has_token(text)
+                || text.split_whitespace().any(is_password_option)
+        }
+        Value::List(items) => items.iter().any(may_contain_secret),
+        Value::Map(map) => map.iter().any(|(key, it)| {
+            is_secret_name(key) || redact_key(key) != *key || may_contain_secret(it)
+        }),
+    }
+}
+
+/// Masks the part of a key that may be a value. Without a space, YAML reads `password:hunter2` as one key.
+#[must_use]
+pub fn redact_key(key: &str) -> String {
+    let name = key
+        .split_inclusive([':', '=', ' ', '\t'])
+        .next()
+        .unwrap_or_default();
+    let rest = &key[name.len()..];
+
+    // Keys such as `clusterPoolIPv4PodCIDRList` are as long as a token, but have few digits.
+    let is_token = has_token(name) && name.matches(char::is_numeric).count() > 3;
+    let is_port = rest.parse::<u16>().is_ok() && !is_secret_name(name);
+    if is_token {
+        "***".to_owned()
+    } else if rest.is_empty() || is_port {
+        key.to_owned()
+    } else {
+        format!("{name}***")
+    }
+}
+
+/// Returns whether a new key without a value may be part of a password. YAML reads such a key in `password: {abc}` and
+/// in `{password: a,bc}`. `entries` are those that were written together with the key.
+pub(crate) fn may_split_password<'a>(
+    parent: &[String],
+    mut entries: impl Iterator<Item = (&'a String, &'a Value)>,
+) -> bool {
+    let is_password = |key: &String| {
+        ["password", "pass", "pw", "token", "key"]
+            .iter()
+            .any(|it| key.to_lowercase().ends_with(it))
+    };
+    parent.last().is_some_and(is_password) || entries.any(|(key, it)| is_credential(key, it))
+}
+
+pub(crate) fn is_credential(key: &str, value: &Value) -> bool {
+    let is_set = match value {
+        Value::Literal(text) | Value::Text(text) => !matches!(&**text, "" | "true" | "false"),
+        _ => false,
+    };
+    is_set && is_credential_name(key)
+}
+
+/// Empties each credential, and moves its text to `taken`.
+pub(crate) fn take_credentials(map: &mut Map, taken: &mut Vec<String>) {
+    let names_credential =
+        matches!(map.get("name"), Some(Value::Text(name)) if is_credential_name(name));
+    for (key, value) in map {
+        if is_credential(key, value) || (names_credential && key == "value") {
+            take_scalar(value, taken);
+        }
+        take_nested_credentials(value, taken);
+    }
+}
+
+fn take_nested_credentials(value: &mut Value, taken: &mut Vec<String>) {
+    match value {
+        Value::Map(map) => take_credentials(map, taken),
+        Value::List(items) => {
+            let mut is_password = false;
+            for item in items {
+                if std::mem::replace(&mut is_password, precedes_password(item)) {
+                    take_scalar(item, taken);
+                }
+                take_nested_credentials(item, taken);
+            }
+        }
+        _ => {}
+    }
+}
+
+fn take_scalar(value: &mut Value, taken: &mut Vec<String>) {
+    if let Value::Literal(text) | Value::Text(text) = value {
+        taken.push(std::mem::take(text));
+        *value = Value::Text(String::new());
+    }
+}
+
+/// Returns the values in a normal form without their credentials, and the credentials.
+#[must_use]
+pub fn split_credentials(text: &str) -> (String, Vec<String>) {
+    let mut taken = Vec::new();
+    if let Ok(mut root) = crate::parse::parse(text) {
+        take_credentials(&mut root, &mut taken);
+        return (Value::Map(root).to_flow_yaml(), taken);
+    }
+
+    // A template has no tree, so its lines are read one by one.
+    let lines = text.trim().lines().map(|line| match line.split_once(':') {
+        Some((key, value)) if is_credential_name(key) => {
+            taken.push(value.trim().trim_matches(['"', '\'']).to_owned());
+            key
+        }
+        _ => line,
+    });
+    (Vec::from_iter(lines).join("\n"), taken)
+}

@@ -1,0 +1,105 @@
+//! Reads and decodes document files, and the files that they refer to.
+
+use std::path::Path;
+
+use sdk_transport::{Error, file};
+
+/// Returns the text of a file, and its name for messages.
+pub(crate) fn read_file(path: &Path) -> Result<(String, String), Error> {
+    let file = path.display().to_string();
+    let bytes = file::read(path)
+        .map_err(|error| Error::invalid_input(format!("cannot read {file}: {error}")))?;
+    Ok((decode(&bytes, &file)?, file))
+}
+
+/// Returns whether a value is clearly a path, so that an error can repeat it although no such file exists.
+///
+/// Any other value may be a secret that was given in place of a file name.
+pub(crate) fn looks_like_path(value: &str) -> bool {
+    let is_plain = |character: char| character.is_alphanumeric() || "._-~/\\".contains(character);
+    let extension = Path::new(value).extension();
+    let has_extension = extension.is_some_and(|extension| (1..=5).contains(&extension.len()));
+    let prefixes = ["/", "./", "../", "~/"];
+    let has_prefix = prefixes.iter().any(|prefix| value.starts_with(prefix));
+    value.chars().all(is_plain) && (has_extension || has_prefix)
+}
+
+pub(crate) struct ReferencedFiles<'a> {
+    folder: &'a Path,
+    bytes_read: usize,
+}
+
+impl<'a> ReferencedFiles<'a> {
+    /// Maximum total size. A document can refer to the same large file thousands of times.
+    const MAX_BYTES: usize = 256 << 20;
+
+    pub(crate) fn relative_to(folder: &'a Path) -> Self {
+        Self {
+            folder,
+            bytes_read: 0,
+        }
+    }
+
+    pub(crate) fn exists(&self, name: &str) -> bool {
+        self.folder.join(name.trim()).exists()
+    }
+
+    pub(crate) fn read(&mut self, name: &str, field: &str) -> Result<String, Error> {
+        let default_hint = "use a path relative to the document, or write the text inline with `|`";
+        let path = self.folder.join(name.trim());
+        if !looks_like_path(name.trim()) && !path.exists() {
+            let message =
+                format!("{field}: file not found (a single-line value is treated as a file path)");
+            return Err(Error::invalid_input(message).with_hint(default_hint));
+        }
+        let (text, _) = read_file(&path).map_err(|error| {
+            Error::invalid_input(format!("{field}: {}", error.message()))
+                .with_hint(error.hint().unwrap_or(default_hint))
+        })?;
+        self.bytes_read += text.len();
+        if self.bytes_read > Self::MAX_BYTES {
+            let limit = file::size_text(Self::MAX_BYTES);
+            return Err(Error::invalid_input(format!(
+                "{field}: the files that the document refers to exceed the limit of {limit} in total"
+            )));
+        }
+        Ok(text)
+    }
+}
+
+/// Decodes a file as UTF-8, or as UTF-16 with a byte order mark, which some Windows editors write. Strips the mark.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for any other encoding, with the line number, and for more
+/// than 32 MiB.
+pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
+    if bytes.len() > file::MAX_FILE_BYTES {
+        let error = file::too_large(file::MAX_FILE_BYTES);
+        return Err(Error::invalid_input(format!("cannot read {file}: {error}")));
+    }
+    if bytes.starts_with(b"\x1f\x8b") {
+        return Err(
+            Error::invalid_input(format!("{file} is compressed with gzip"))
+                .with_hint("decompress the file with `gunzip`"),
+        );
+    }
+
+    let decode_utf16 = |from: fn([u8; 2]) -> u16| {
+        let to_unit = |pair: &[u8]| from([pair[0], pair.get(1).copied().unwrap_or_default()]);
+        String::from_utf16(&Vec::from_iter(bytes[2..].chunks(2).map(to_unit))).ok()
+    };
+    let text = match bytes {
+        [0xff, 0xfe, ..] => decode_utf16(u16::from_le_bytes),
+        [0xfe, 0xff, ..] => decode_utf16(u16::from_be_bytes),
+        // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
+        _ if bytes.contains(&0) => None,
+        _ => String::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).into()).ok(),
+    };
+
+    text.ok_or_else(|| {
+        let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);
+        let line = bytes[..valid].iter().filter(|byte| **byte == b'\n').count() + 1;
+        Error::invalid_input(format!("{file} is not valid UTF-8 at line {line}"))
+            .with_hint("save the file as UTF-8")
+    })
+}

@@ -1,0 +1,98 @@
+//! Converts the responses of Palette's validation routes to problems. Performs no I/O.
+
+use lifecycle_core::Code;
+use palette_client::ClusterProblem;
+use sdk_transport::{Error, ErrorKind};
+
+use crate::Problem;
+
+/// Shorter text would also match the words of a message.
+const MIN_SECRET_BYTES: usize = 4;
+
+/// One request to validate a profile or a cluster.
+pub(crate) struct Validation {
+    /// What is validated, such as `the cluster`.
+    subject: &'static str,
+    /// The request's credentials, the longest first. Palette's messages may quote them.
+    secrets: Vec<String>,
+}
+
+impl Validation {
+    /// `texts` are the request's pack values and manifests, and `secrets` the values of its sensitive variables.
+    pub(crate) fn new<'a>(
+        subject: &'static str,
+        texts: impl Iterator<Item = &'a String>,
+        mut secrets: Vec<String>,
+    ) -> Self {
+        secrets.extend(texts.flat_map(|it| pack_values::split_credentials(it).1));
+        secrets.retain(|it| it.len() >= MIN_SECRET_BYTES);
+        secrets.sort_by_key(|it| std::cmp::Reverse(it.len()));
+        Self { subject, secrets }
+    }
+
+    /// `locate` returns the JSON pointer for the name of a pack or pool.
+    pub(crate) fn problems(
+        &self,
+        response: Result<Vec<ClusterProblem>, Error>,
+        locate: impl Fn(&str) -> Option<String>,
+    ) -> Vec<Problem> {
+        match response {
+            Ok(found) => Vec::from_iter(found.iter().map(|it| {
+                let problem = self
+                    .rejection(&it.code, &it.message)
+                    .with_evidence("concerns", &it.subject);
+                problem.with_path(locate(&it.subject).unwrap_or_default())
+            })),
+            // Another run has just created it, which the create request handles.
+            Err(error) if is_name_taken(&error) => Vec::new(),
+            Err(error) if is_rejection(&error) => {
+                vec![self.rejection(error.server_code().unwrap_or_default(), error.message())]
+            }
+            Err(error) => {
+                let message = format!(
+                    "Palette did not validate {}: {}",
+                    self.subject,
+                    self.redact(error.message())
+                );
+                let hint = "check the packs' dependencies and minimum resources yourself, or use an API key that may validate them";
+                vec![Problem::warning(Code::Unsupported.as_str(), message).hint(hint)]
+            }
+        }
+    }
+
+    fn rejection(&self, code: &str, reason: &str) -> Problem {
+        let message = format!("Palette rejects {}: {}", self.subject, self.redact(reason));
+        Problem::new(Code::Invalid, "", message)
+            .with_evidence("Palette code", code)
+            .hint("change the document to meet this requirement")
+    }
+
+    fn redact(&self, message: &str) -> String {
+        self.secrets
+            .iter()
+            .fold(message.to_owned(), |text, secret| {
+                text.replace(secret, "***")
+            })
+    }
+}
+
+fn is_name_taken(error: &Error) -> bool {
+    error.kind() == ErrorKind::AlreadyExists
+        && !error.server_code().is_some_and(|it| it.contains("Pack"))
+}
+
+/// Returns whether Palette has judged the request. A missing route, a missing permission and an outage say nothing about it.
+fn is_rejection(error: &Error) -> bool {
+    // The router's own errors have a number as their code.
+    let Some(code) = error.server_code().filter(|it| it.parse::<u32>().is_err()) else {
+        return false;
+    };
+    match error.kind() {
+        ErrorKind::BadRequest | ErrorKind::StateConflict | ErrorKind::AlreadyExists => {
+            error.status() != Some(405)
+        }
+        // `PackMacroUndefined` has status 404, and `PackValuesOverrideForbidden` has 403.
+        ErrorKind::NotFound | ErrorKind::Forbidden => code.starts_with("Pack"),
+        _ => false,
+    }
+}

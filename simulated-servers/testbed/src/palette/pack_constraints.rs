@@ -1,0 +1,66 @@
+//! The pack constraints that only the validation routes check. They are invented for the simulator.
+
+use serde_json::Value;
+
+use super::pack::Pack;
+use super::reply::ApiError;
+use super::rules::Rules;
+use super::state::array_items;
+
+const MONITORING_MIN_CPUS: u64 = 8;
+
+/// Fails if the validation routes are forbidden or missing.
+pub(super) fn ensure_validation_route(rules: Rules) -> Result<(), ApiError> {
+    match rules.validation_status {
+        200 => Ok(()),
+        403 => Err(ApiError::new(
+            403,
+            "AccessDenied",
+            "The role does not allow validation",
+        )),
+        status => Err(ApiError::new(
+            status,
+            "ResourceNotFound",
+            "The route does not exist",
+        )),
+    }
+}
+
+/// Returns each pack with an unmet constraint. `pools` is null for a profile.
+pub(super) fn unmet_constraints(
+    rules: Rules,
+    packs: &[Pack],
+    pools: &Value,
+) -> Vec<(&'static str, ApiError)> {
+    let has = |name: &str| rules.has_pack_constraints && packs.iter().any(|it| it.name == name);
+    let mut unmet = Vec::new();
+    if has("k8s-dashboard") && !has("nginx") {
+        unmet.push((
+            "k8s-dashboard",
+            ApiError::forbidden_by_rule(
+                "DependencyPackWithMinVersionRequired",
+                "Pack 'nginx' is required",
+            ),
+        ));
+    }
+
+    let workers = array_items(pools)
+        .iter()
+        .filter(|it| it["poolConfig"]["isControlPlane"] != true);
+    let cpus = workers.filter_map(|it| {
+        it["poolConfig"]["size"]
+            .as_u64()?
+            .checked_mul(it["cloudConfig"]["instanceType"]["minCPU"].as_u64()?)
+    });
+    if has("prometheus-operator")
+        && !pools.is_null()
+        && cpus.fold(0, u64::saturating_add) < MONITORING_MIN_CPUS
+    {
+        let message = format!("The workers need at least {MONITORING_MIN_CPUS} CPU cores in total");
+        unmet.push((
+            "prometheus-operator",
+            ApiError::forbidden_by_rule("MachinePoolWithMinCpuRequired", message),
+        ));
+    }
+    unmet
+}
