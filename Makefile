@@ -103,7 +103,7 @@ cluster-api: ## Test against Cluster API's real controllers. Needs Go 1.25 or la
 	tests/management-cluster/management-cluster build
 	cargo test --locked -p lifecycle-driver --test it -- --ignored --nocapture cluster_api
 
-kubernetes: ## Test drains and fencing against a real Kubernetes control plane. Needs its programs on PATH, or micromamba.
+kubernetes: ## Test drains, fencing and gateway manifests against a real Kubernetes control plane. Needs its programs on PATH, or micromamba.
 	cargo build --locked -p command-line
 	bash tests/kubernetes/run.sh
 

@@ -30,6 +30,7 @@ use crate::{
 struct Options {
     maas_endpoint: Option<String>,
     maas_api_key: Option<String>,
+    bootstrap_kubeconfig: Option<String>,
     interval_ms: Option<u64>,
     timeout_ms: Option<u64>,
 }
@@ -43,7 +44,10 @@ impl Options {
     }
 
     fn build_driver(self, maas: maas_client::Client, palette: palette_client::Client) -> Driver {
-        let driver = Driver::new(maas, palette).watch(self.watch_options());
+        let mut driver = Driver::new(maas, palette).watch(self.watch_options());
+        if let Some(path) = self.bootstrap_kubeconfig {
+            driver = driver.bootstrap_kubeconfig(path);
+        }
         match (self.maas_endpoint, self.maas_api_key) {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),
             (None, Some(key)) => driver.account_api_key(key),

@@ -150,7 +150,7 @@ const SET_OPTIONS = {
   delete: ['signal', 'timeoutMs', 'plan'],
   apply: [
     'signal', 'timeoutMs', 'plan', 'maxLost', 'ignoreWindows', 'approve_repave', 'wait_for_approval', 'ignore_blockers',
-    'manifest',
+    'manifest', 'bootstrapKubeconfig',
   ],
 };
 
@@ -159,16 +159,16 @@ export function startSetOperation(
   driver: NativeDriver, name: 'apply' | 'delete', set: DocumentSet, options: (object | undefined)[], hooks: Hooks = {},
 ): Operation<SetOutcome> {
   return new Operation(driver, name, 'SetOutcome', () => {
-    const merged = Object.assign({}, ...options.map((it) => optionsOf(it))) as OperationLimits;
+    const merged = Object.assign({}, ...options.map((it) => optionsOf(it))) as OperationLimits & Pick<GatewayApplyOptions, 'bootstrapKubeconfig'>;
     checked(merged, SET_OPTIONS[name]);
-    const { signal, timeoutMs, ...own } = merged;
+    const { signal, timeoutMs, bootstrapKubeconfig, ...own } = merged;
 
     // An `undefined` limit is sent as `null` and rejected, so that it cannot disable the limit.
     const limits = Object.entries(own).filter(([key]) => key === 'plan' || key === 'maxLost');
     const given = { ...own, ...Object.fromEntries(limits.map(([key, value]) => [key, value ?? null])) };
     return {
       given: { ...setArgument(set), options: given },
-      options: { timeoutMs, ...(signal && { signal }) },
+      options: { timeoutMs, ...(signal && { signal }), ...(bootstrapKubeconfig !== undefined && { bootstrapKubeconfig }) },
       known: SET_OPTIONS[name],
       hooks,
     };

@@ -67,6 +67,11 @@ export interface DriverOptions {
   maasApiKey?: string | Secret;
   /** The URL at which the Palette gateway reaches MAAS. Default: the MAAS client's URL. */
   maasEndpoint?: string;
+  /**
+   * Kubeconfig, with one context, of the temporary cluster to which the driver applies a new gateway's manifest.
+   * `check()` and `preview()` test that cluster. Default: you apply the manifest.
+   */
+  bootstrapKubeconfig?: string | undefined;
   /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000. */
   intervalMs?: number | undefined;
   /**
@@ -315,9 +320,12 @@ export class Driver {
       return new Operation<AppliedCluster>(this.#native, 'apply', 'AppliedCluster', () => withLimits(document, apply, options));
     }
     return new Operation<InstalledGateway>(this.#native, 'apply', 'InstalledGateway', () => {
-      const { manifest, ...others } = optionsOf(apply);
+      const { manifest, bootstrapKubeconfig, ...others } = optionsOf(apply);
       if (manifest !== undefined && typeof manifest !== 'string') throw invalidInput('`manifest` must be a file path, as a string');
-      return withLimits(document, others, options, [manifest ?? null]);
+      const call = withLimits(document, others, options, [manifest ?? null]);
+      if (bootstrapKubeconfig === undefined) return call;
+      const limits = { ...call.options, bootstrapKubeconfig };
+      return { ...call, options: limits, known: [...APPLY_LIMITS, 'bootstrapKubeconfig'] };
     });
   }
 

@@ -64,6 +64,8 @@ export interface GatewayApplyOptions extends ApplyOptions {
    * `gateway-manifest.yaml`.
    */
   manifest?: string | undefined;
+  /** Kubeconfig of the temporary cluster to apply that manifest to, instead of writing it. Overrides the driver's option. */
+  bootstrapKubeconfig?: string | undefined;
 }
 
 /** Options for {@link Driver.update}. */
@@ -92,9 +94,9 @@ export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
  * @internal Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it
  * cannot disable the limit.
  */
-export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined }): object {
-  const { timeoutMs, ignoreWindows, plan = null, agreed = null, maxLost = null } = limits;
-  return { timeoutMs, ignoreWindows, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
+export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string }): object {
+  const { timeoutMs, ignoreWindows, bootstrapKubeconfig, plan = null, agreed = null, maxLost = null } = limits;
+  return { timeoutMs, ignoreWindows, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */

@@ -100,7 +100,7 @@ impl Driver {
 #[pymethods]
 impl Driver {
     #[new]
-    #[pyo3(signature = (maas, palette, awaited, watch, endpoint, key))]
+    #[pyo3(signature = (maas, palette, awaited, watch, endpoint, key, bootstrap_kubeconfig = None))]
     fn new(
         maas: &Client,
         palette: Option<&Client>,
@@ -108,6 +108,7 @@ impl Driver {
         watch: &Bound<'_, PyAny>,
         endpoint: Option<String>,
         key: Option<String>,
+        bootstrap_kubeconfig: Option<std::path::PathBuf>,
     ) -> PyResult<Self> {
         let watch: WatchOptions = from_python("", watch, Quoting::Plain)?;
 
@@ -138,6 +139,10 @@ impl Driver {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),
             (None, Some(key)) => driver.account_api_key(key),
             (_, None) => driver,
+        };
+        let driver = match bootstrap_kubeconfig {
+            Some(path) => driver.bootstrap_kubeconfig(path),
+            None => driver,
         };
         Ok(Self {
             driver: ProcessLocal::new("driver", AnyDriver::Clusters(Box::new(driver))),

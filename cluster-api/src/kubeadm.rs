@@ -119,9 +119,9 @@ fn is_domain_or_subdomain(domain: &str, parent: &str) -> bool {
 }
 
 /// Returns whether the kubelet fails to start with this label. Nodes may not assign most Kubernetes-reserved labels to
-/// themselves.
+/// themselves. The rule is that of `IsKubeletLabel` in `k8s.io/kubelet`.
 pub(crate) fn is_refused_by_kubelet(key: &str) -> bool {
-    const KUBELET_ALLOWED_LABELS: [&str; 12] = [
+    const KUBELET_ALLOWED_LABELS: [&str; 11] = [
         "kubernetes.io/hostname",
         "kubernetes.io/arch",
         "kubernetes.io/os",
@@ -131,7 +131,6 @@ pub(crate) fn is_refused_by_kubelet(key: &str) -> bool {
         "node.kubernetes.io/instance-type",
         "failure-domain.beta.kubernetes.io/region",
         "failure-domain.beta.kubernetes.io/zone",
-        "failure-domain.kubernetes.io/region",
         "topology.kubernetes.io/region",
         "topology.kubernetes.io/zone",
     ];

@@ -31,6 +31,7 @@ mod differences;
 pub mod drain_rule;
 mod field_map;
 mod flux;
+mod health_limit;
 mod image;
 mod kubeadm;
 mod names;

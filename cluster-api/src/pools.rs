@@ -9,6 +9,7 @@ use lifecycle_core::{OnDrainDeadline, Pct, Strategy};
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 
+use crate::health_limit::{HealthLimit, LIMIT_ANNOTATION};
 use crate::kubeadm::{control_plane_config, worker_config};
 use crate::names::{
     BOOTSTRAP_API_VERSION, CONTROL_PLANE_API_VERSION, CORE_API_VERSION, INFRASTRUCTURE_API_VERSION,
@@ -94,7 +95,13 @@ pub(crate) fn build_control_plane_objects(
     );
     control_plane["metadata"]["labels"] = json!({ POOL_LABEL: pool.name });
 
-    let health = build_health_check(document, &pool.name, pool.max_unhealthy, options);
+    let health = build_health_check(
+        document,
+        &pool.name,
+        pool.max_unhealthy,
+        (pool.size, pool.size),
+        options,
+    );
     [machines, control_plane]
         .into_iter()
         .chain(health)
@@ -194,7 +201,13 @@ pub(crate) fn build_worker_pool_objects(
         .collect()
     };
 
-    let health = build_health_check(document, &pool.name, pool.max_unhealthy, options);
+    let health = build_health_check(
+        document,
+        &pool.name,
+        pool.max_unhealthy,
+        bounds.unwrap_or((size, size)),
+        options,
+    );
     let objects = [machines, kubeadm].into_iter().chain(groups);
     objects.chain(health).collect()
 }
@@ -330,6 +343,7 @@ fn build_health_check(
     document: &ClusterDocument,
     pool: &str,
     max_unhealthy: Pct,
+    sizes: (u32, u32),
     options: &Options,
 ) -> Option<Value> {
     let kind = "MachineHealthCheck";
@@ -338,6 +352,16 @@ fn build_health_check(
     if is_never && find_object(&flatten_lists(&options.earlier), kind, &own_name).is_none() {
         return None;
     }
+    let is_raised = HealthLimit {
+        max_unhealthy,
+        sizes,
+    }
+    .is_raised_to_one();
+    let limit = if is_raised {
+        Pct::Count(1)
+    } else {
+        max_unhealthy
+    };
     let unhealthy_conditions = ["False", "Unknown"].map(
         |status| json!({"type": "Ready", "status": status, "timeoutSeconds": HEALTH_TIMEOUT_S}),
     );
@@ -345,13 +369,11 @@ fn build_health_check(
         "clusterName": document.name,
         "selector": {"matchLabels": {POOL_LABEL: pool}},
         "checks": {"nodeStartupTimeoutSeconds": HEALTH_TIMEOUT_S, "unhealthyNodeConditions": unhealthy_conditions},
-        "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": count_or_percent(max_unhealthy)}},
+        "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": count_or_percent(limit)}},
     });
-    Some(build_object(
-        CORE_API_VERSION,
-        kind,
-        &own_name,
-        options,
-        &spec,
-    ))
+    let mut check = build_object(CORE_API_VERSION, kind, &own_name, options, &spec);
+    if is_raised {
+        check["metadata"]["annotations"][LIMIT_ANNOTATION] = count_or_percent(max_unhealthy);
+    }
+    Some(check)
 }

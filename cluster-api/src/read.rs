@@ -454,9 +454,14 @@ impl<'v> ClusterObjects<'v> {
     /// Returns the pool's `max_unhealthy`, which is 0 if it has no MachineHealthCheck.
     fn max_unhealthy(&self, pool: &str) -> Value {
         let limit = "/spec/remediation/triggerIf/unhealthyLessThanOrEqualTo";
-        match self.find_health_check(pool) {
-            Some(check) => check.pointer(limit).cloned().unwrap_or(json!("100%")),
-            None => json!(0),
+        let Some(check) = self.find_health_check(pool) else {
+            return json!(0);
+        };
+
+        let limit = check.pointer(limit).cloned().unwrap_or(json!("100%"));
+        match check["metadata"]["annotations"].get(crate::health_limit::LIMIT_ANNOTATION) {
+            Some(percent) if limit == 1 => percent.clone(),
+            _ => limit,
         }
     }
 

@@ -6,6 +6,7 @@
 use lifecycle_core::spec::{Arch, ClusterDocument, MachineRequirements, is_synchronised};
 use lifecycle_core::{Code, Erase, Finding, ManagedBy, OnNoSpare, Severity, Strategy};
 
+use crate::health_limit::check_health_limits;
 use crate::image::{is_plain_ubuntu, kubernetes_of_image};
 use crate::kubeadm::is_refused_by_kubelet;
 use crate::{Options, kubeadm};
@@ -36,6 +37,7 @@ pub(crate) fn check_document_support(
     check_image_and_version(document, &mut findings);
     check_network(document, &mut findings);
     check_pools(document, &mut findings);
+    check_health_limits(document, &mut findings);
     check_features(document, &mut findings);
     findings
 }

@@ -58,8 +58,17 @@ pub(crate) struct GlobalArgs {
     /// Palette project, by name or UID [default: the login profile's project, or $PALETTE_PROJECT]
     #[arg(long, global = true, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     pub(crate) project: Option<String>,
+    /// Maximum wait for one API response, such as 10m [default: 2m; 5m for a MAAS list; 30s for Kubernetes]
+    #[arg(long, global = true, env = "PALETTE_MAAS_REQUEST_TIMEOUT", hide_env_values = true, value_name = "TIME", value_parser = parse_request_timeout)]
+    pub(crate) request_timeout: Option<std::time::Duration>,
     #[command(flatten)]
     pub(crate) output_args: OutputArgs,
+}
+
+/// Also accepts a number of seconds, as `kubectl` does.
+fn parse_request_timeout(text: &str) -> Result<std::time::Duration, String> {
+    let unit = if text.parse::<u32>().is_ok() { "s" } else { "" };
+    crate::commands::service_machines::parse_timeout(&format!("{text}{unit}"))
 }
 
 impl GlobalArgs {
@@ -72,6 +81,7 @@ impl GlobalArgs {
         output_args.show_secrets |= overrides.show_secrets;
         self.profile = call.profile.clone().or(self.profile.take());
         self.project = call.project.clone().or(self.project.take());
+        self.request_timeout = call.request_timeout.or(self.request_timeout);
     }
 }
 

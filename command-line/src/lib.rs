@@ -114,12 +114,11 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     let code = suggestion::sync_scope(
         move |suggestion| output::hints::render_suggestion(suggestion, &call_options, &servers),
         || {
-            runtime.block_on(invocation.run(dispatch_subcommand(
-                arguments.command,
-                call,
-                is_dry_run,
-                &invocation,
-            )))
+            let command = dispatch_subcommand(arguments.command, call, is_dry_run, &invocation);
+            runtime.block_on(sdk_transport::request_timeout::scope(
+                invocation.global_args.request_timeout,
+                invocation.run(command),
+            ))
         },
     );
 

@@ -6,7 +6,7 @@ use jiff::{Timestamp, ToSpan};
 use lifecycle_core::spec::{MaintenanceWindow, PoolsDocument};
 use lifecycle_core::{Code, Finding, Millis, Opening, ms_of};
 
-use crate::problem::most_similar_name;
+use crate::time_zone_hint::time_zone_hint;
 
 /// A window lasts at most a week, and a drain can outlast it.
 const PAST_DAYS: usize = 9;
@@ -110,24 +110,12 @@ pub(crate) fn check_document(document: &PoolsDocument) -> Vec<Finding> {
     let unknown = windows
         .filter(|(_, it)| find_zone(&it.time_zone).is_none())
         .map(|(index, window)| {
-            let known = Vec::from_iter(
-                TimeZoneDatabase::bundled()
-                    .available()
-                    .map(|it| it.to_string()),
-            );
-            let city = format!("/{}", window.time_zone.to_lowercase().replace(' ', "_"));
-            let by_city = known
-                .iter()
-                .find(|it| it.to_lowercase().ends_with(&city))
-                .map(String::as_str);
-            let hint = match by_city
-                .or_else(|| most_similar_name(&window.time_zone, known.iter().map(String::as_str)))
-            {
-                Some(name) => format!("did you mean \"{name}\"?"),
-                None => "use an IANA name, such as `Europe/Berlin` or `UTC`".to_owned(),
-            };
+            let hint = time_zone_hint(&window.time_zone);
 
-            let message = format!("unknown time zone {:?}", window.time_zone);
+            let message = format!(
+                "unknown time zone {:?}",
+                sdk_transport::text::shorten(window.time_zone.clone(), 80)
+            );
             Finding::new(
                 Code::Invalid,
                 format!("/maintenance_windows/{index}/time_zone"),

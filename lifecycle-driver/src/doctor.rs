@@ -388,3 +388,11 @@ fn has_only_masked_passwords(pack: &palette_client::Pack) -> bool {
     });
     passwords.all(|value| value.is_empty() || value == MASK || value.contains("{{"))
 }
+
+/// Returns the API server of the current kubeconfig context, and the proxy for it. Sends no request.
+#[doc(hidden)]
+#[must_use]
+pub fn kubernetes_route() -> Option<(url::Url, Option<sdk_transport::route::ProxyServer>)> {
+    let server = crate::kubernetes::ApiServer::discover(None).ok()?;
+    Some((server.address().parse().ok()?, server.proxy().cloned()))
+}

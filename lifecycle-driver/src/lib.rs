@@ -47,6 +47,7 @@ mod set;
 pub mod simulated_host;
 mod status;
 pub mod stored_file;
+mod time_zone_hint;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;

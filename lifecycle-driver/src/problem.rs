@@ -408,8 +408,11 @@ pub(crate) fn most_similar_name<'a>(
     wrong: &str,
     known: impl IntoIterator<Item = &'a str>,
 ) -> Option<&'a str> {
+    // The cost of a comparison is the product of both lengths.
+    const MAX_COMPARED_BYTES: usize = 256;
     known
         .into_iter()
+        .filter(|name| name.len().max(wrong.len()) <= MAX_COMPARED_BYTES)
         .map(|name| (normalized_damerau_levenshtein(wrong, name), name))
         .filter(|(similarity, _)| *similarity > 0.5)
         .max_by(|(a, _), (b, _)| a.total_cmp(b))

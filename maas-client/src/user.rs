@@ -24,11 +24,27 @@ pub struct User {
 }
 
 impl User {
-    /// Returns whether the user is known to lack admin permissions. Returns false for users of an external identity
-    /// provider, whose groups determine their permissions in MAAS 3.8 and newer.
+    /// Returns whether this is a local account without the administrator flag. In MAAS 3.8 and newer, the groups of such
+    /// a user can still grant any permission.
     #[must_use]
     pub fn is_no_administrator(&self) -> bool {
         self.is_local && !self.is_superuser
+    }
+}
+
+/// From this version, MAAS checks the entitlements of a user's groups (`maasserver/authorization.py`). `is_superuser` only
+/// selects the first group of a new user.
+const ENTITLEMENTS_MIN_VERSION: (u32, u32) = (3, 8);
+
+impl Client {
+    /// Returns whether MAAS is certain to refuse this user an administrator's action. Otherwise, MAAS must decide.
+    #[doc(hidden)]
+    pub async fn refuses_admin_actions(&self, user: &User) -> bool {
+        user.is_no_administrator()
+            && self
+                .known_version()
+                .await
+                .is_none_or(|it| it < ENTITLEMENTS_MIN_VERSION)
     }
 }
 

@@ -147,6 +147,12 @@ impl Client {
         }
     }
 
+    /// Returns the proxy that the requests go through.
+    #[doc(hidden)]
+    pub fn proxy(&self) -> Option<&sdk_transport::route::ProxyServer> {
+        self.http.proxy()
+    }
+
     /// Returns a copy of the client that records the status, headers (including `AuditUid`) and attempt count of each
     /// response in `log`.
     #[must_use]

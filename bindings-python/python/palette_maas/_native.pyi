@@ -199,7 +199,8 @@ class Driver:
     """The native driver behind `Driver` and `PoolDriver`."""
 
     def __new__(
-        cls, maas: Client, palette: Client | None, awaited: bool, watch: dict[str, int], endpoint: str | None, key: str | None
+        cls, maas: Client, palette: Client | None, awaited: bool, watch: dict[str, int], endpoint: str | None, key: str | None,
+        bootstrap_kubeconfig: str | None = None,
     ) -> Driver: ...
     @staticmethod
     def cluster_api(maas: Client, awaited: bool, watch: dict[str, int], management: dict[str, str]) -> Driver:

@@ -207,6 +207,7 @@ class _Driver:
         *,
         maas_endpoint: str | None = None,
         maas_api_key: str | Secret[str] | None = None,
+        bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
         interval: float | timedelta = 20,
         timeout: float | timedelta = 24 * 3600,
     ) -> None:
@@ -218,6 +219,8 @@ class _Driver:
             maas_endpoint: The URL at which the Palette gateway reaches MAAS. Default: the URL of `maas`.
             maas_api_key: The MAAS API key for the gateway to use. Required only if the driver has to create the cloud
                 account. Palette stores this key.
+            bootstrap_kubeconfig: Kubeconfig, with one context, of the temporary cluster to which the driver applies a
+                new gateway's manifest. `check()` and `preview()` test that cluster. Default: you apply the manifest.
             interval: Polling interval during an operation, in seconds or as a timedelta.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
@@ -229,7 +232,8 @@ class _Driver:
             clients = maas._client, palette._client
         except AttributeError:
             raise errors.InvalidInputError("expected a MAAS client and a Palette client, in this order") from None
-        self._native = _native.Driver(*clients, self._awaited, watch, maas_endpoint, key)
+        bootstrap = None if bootstrap_kubeconfig is None else os.fspath(bootstrap_kubeconfig)
+        self._native = _native.Driver(*clients, self._awaited, watch, maas_endpoint, key, bootstrap)
 
     @classmethod
     @checked
@@ -238,6 +242,7 @@ class _Driver:
         *,
         maas_endpoint: str | None = None,
         maas_api_key: str | Secret[str] | None = None,
+        bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
         interval: float | timedelta = 20,
         timeout: float | timedelta = 24 * 3600,
     ) -> Self:
@@ -249,12 +254,14 @@ class _Driver:
             maas_endpoint: The URL at which the Palette gateway reaches MAAS. Default: `MAAS_URL`.
             maas_api_key: The MAAS API key for the gateway to use. Required only if the driver has to create the cloud
                 account. Palette stores this key, so it does not default to your own `MAAS_API_KEY`.
+            bootstrap_kubeconfig: Kubeconfig, with one context, of the temporary cluster to which the driver applies a
+                new gateway's manifest. `check()` and `preview()` test that cluster. Default: you apply the manifest.
             interval: Polling interval during an operation, in seconds or as a timedelta.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         client: maas.Client | maas.AsyncClient = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
         clusters: palette.Client | palette.AsyncClient = palette.AsyncClient.from_env() if cls._awaited else palette.Client.from_env()
-        return cls(client, clusters, maas_endpoint=maas_endpoint, maas_api_key=maas_api_key, interval=interval, timeout=timeout)
+        return cls(client, clusters, maas_endpoint=maas_endpoint, maas_api_key=maas_api_key, bootstrap_kubeconfig=bootstrap_kubeconfig, interval=interval, timeout=timeout)
 
     def _begin(
         self,
@@ -327,6 +334,7 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
+        bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
     ) -> Operation[SetOutcome]: ...
 
     @overload
@@ -343,6 +351,7 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
+        bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
     ) -> Operation[InstalledGateway]: ...
 
     @overload
@@ -364,6 +373,7 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
+        bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
     ) -> Operation[AppliedCluster]: ...
 
     @checked
@@ -381,6 +391,7 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
+        bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
     ) -> Operation[Any]:
         """Creates or updates a cluster, gateway or cluster profile to match the document, or resumes an interrupted run.
 
@@ -416,6 +427,8 @@ class _Driver:
                 started continue after a timeout; repeat the call to resume.
             manifest: Path for the manifest that registers a new gateway, as in `install_gateway()`. Default:
                 `gateway-manifest.yaml`.
+            bootstrap_kubeconfig: Kubeconfig of the temporary cluster to apply that manifest to, instead of writing it
+                to a file. Overrides the driver's `bootstrap_kubeconfig`.
         """
         options = {
             "approve_repave": approve_repave,
@@ -423,14 +436,15 @@ class _Driver:
             "ignore_blockers": ignore_blockers or despite_blockers,
         }
         path = None if manifest is None else os.fspath(manifest)
+        bootstrap = {"bootstrap_kubeconfig": None if bootstrap_kubeconfig is None else os.fspath(bootstrap_kubeconfig)}
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, manifest=path, **options)
-            return self._begin("apply", asked, SetOutcome, _limits(timeout))
+            return self._begin("apply", asked, SetOutcome, _limits(timeout) | bootstrap)
 
         arguments = [_written(document), options, path]
         is_cluster = "control_plane" in document or "master" in document
         result: type[Any] = AppliedCluster if is_cluster else AppliedProfile if _is_profile(document) else InstalledGateway
-        return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost))
+        return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost) | bootstrap)
 
     @checked
     def create(self, document: Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:

@@ -186,3 +186,51 @@ fn hints_remove_their_findings() {
         assert_eq!(findings(&[mistake, fix]), [], "{mistake}");
     }
 }
+
+#[test]
+fn small_pool_may_replace_one_node_or_gets_a_warning() {
+    for (size, given, expected, warns) in [
+        (1, "40%", json!(1), false),
+        (2, "40%", json!(1), false),
+        (3, "40%", json!("40%"), false),
+        (3, "30%", json!("30%"), true),
+    ] {
+        let document = document_with(&[
+            ("/workers/0/size", json!(size)),
+            ("/workers/0/max_unhealthy", json!(given)),
+        ]);
+        let generated = manifests(&document, &Options::new()).unwrap();
+        let check = crate::common::objects_of_kind(&generated, "MachineHealthCheck")[1];
+        assert_eq!(
+            check["spec"]["remediation"]["triggerIf"]["unhealthyLessThanOrEqualTo"],
+            expected
+        );
+        assert_eq!(
+            generated
+                .warnings
+                .iter()
+                .any(|it| it.path.ends_with("max_unhealthy")),
+            warns
+        );
+    }
+}
+
+#[test]
+fn reserved_label_is_accepted_only_if_the_kubelet_allows_it() {
+    for (prefix, is_allowed) in [
+        ("failure-domain", false),
+        ("failure-domain.beta", true),
+        ("topology", true),
+        ("a.node", true),
+        ("anode", false),
+    ] {
+        for name in ["region", "zone"] {
+            let labels = json!({format!("{prefix}.kubernetes.io/{name}"): "west"});
+            assert_eq!(
+                finding_codes(&[("/workers/0/labels", labels)]).is_ok(),
+                is_allowed,
+                "{prefix} {name}"
+            );
+        }
+    }
+}

@@ -230,7 +230,9 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
     let common = GlobalArgs::augment_args(Command::new("common")).arg(show_secrets);
     let mut options: Vec<&Arg> = common.get_arguments().collect();
     // Headings appear in the order of their first option.
-    options.sort_by_key(|option| ["profile", "project"].contains(&option.get_id().as_str()));
+    options.sort_by_key(|option| {
+        ["profile", "project", "request_timeout"].contains(&option.get_id().as_str())
+    });
     options.retain(|option| option.get_id() != "project" || client == "palette");
 
     for option in options {

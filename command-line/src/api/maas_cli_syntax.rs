@@ -34,7 +34,7 @@ const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
 ];
 
 /// Global options, which are never treated as abbreviations of other options.
-const GLOBAL_OPTIONS: [&str; 13] = [
+const GLOBAL_OPTIONS: [&str; 14] = [
     "",
     "file",
     "filename",
@@ -44,6 +44,7 @@ const GLOBAL_OPTIONS: [&str; 13] = [
     "output",
     "profile",
     "project",
+    "request_timeout",
     "show_secrets",
     "sort_by",
     "timeout",

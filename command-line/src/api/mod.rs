@@ -307,9 +307,15 @@ fn parse_global_args(known: &ApiCommand, matches: &ArgMatches) -> GlobalArgs {
         let found = matches.try_get_one::<String>(name).ok().flatten();
         found.filter(|_| !own.contains(&name)).cloned()
     };
+    // The variable must not override a flag that precedes the command.
+    let is_timeout_given =
+        matches.value_source("request_timeout") == Some(clap::parser::ValueSource::CommandLine);
     GlobalArgs {
         profile: one("profile"),
         project: one("project"),
+        request_timeout: is_timeout_given
+            .then(|| matches.get_one("request_timeout").copied())
+            .flatten(),
         output_args: OutputArgs {
             output: matches.try_get_one("output").ok().flatten().cloned(),
             sort_by: one("sort_by"),

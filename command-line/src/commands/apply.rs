@@ -15,8 +15,8 @@ use sdk_transport::Error;
 
 use crate::commands::plan::{self, PlanArguments, build_view, fetch_status_if_exists, set_target};
 use crate::commands::pools::{self, HookArgs};
-use crate::commands::service_machines::parse_seconds;
-use crate::context::driver_selection::BackendArgs;
+use crate::commands::service_machines::parse_timeout;
+use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::inapplicable_options::{self, OptionScope};
@@ -61,8 +61,10 @@ pub(crate) struct ApplyArguments {
     #[arg(long = "ignore-blockers", alias = "despite-blockers", help_heading = CLUSTER_OPTIONS)]
     despite_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
-    #[arg(long, value_name = "FILE", help_heading = CLUSTER_OPTIONS)]
+    #[arg(long, value_name = "FILE", conflicts_with = "bootstrap_kubeconfig", help_heading = CLUSTER_OPTIONS)]
     manifest: Option<PathBuf>,
+    #[command(flatten)]
+    bootstrap: BootstrapArgs,
     /// Take machines out of service even outside the document's `maintenance_windows`
     #[arg(long, help_heading = POOL_OPTIONS)]
     ignore_windows: bool,
@@ -83,13 +85,6 @@ pub(crate) struct ApplyArguments {
     backend: BackendArgs,
 }
 
-fn parse_timeout(text: &str) -> Result<Duration, String> {
-    match parse_seconds(text)? {
-        0 => Err("the timeout must be at least 1s".to_owned()),
-        seconds => Ok(Duration::from_secs(seconds.into())),
-    }
-}
-
 pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ApplyArguments,
@@ -98,6 +93,7 @@ pub(crate) async fn run(
         let mut dry_run = PlanArguments::new(arguments.files, arguments.backend);
         dry_run.approve_repave = arguments.approve_repave;
         dry_run.max_lost = arguments.max_lost;
+        dry_run.bootstrap = arguments.bootstrap;
         dry_run.ignore_windows = arguments.ignore_windows;
         return plan::run(invocation, dry_run).await;
     }
@@ -118,7 +114,8 @@ pub(crate) async fn apply_documents(
     let configure = |driver| {
         let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
             .with_limits(None, arguments.max_lost)
-            .ignore_windows(arguments.ignore_windows);
+            .ignore_windows(arguments.ignore_windows)
+            .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig());
         match arguments.timeout {
             Some(timeout) => driver.timeout(timeout),
             None => driver,
@@ -278,6 +275,7 @@ impl ApplyArguments {
                 OptionScope::ClustersAndGateways,
             ),
             ("--manifest", self.manifest.is_some(), OptionScope::Gateways),
+            self.bootstrap.flag(),
             self.backend.first_given_backend_flag(),
         ];
         inapplicable_options::reject_inapplicable_options(&given, documents.iter().map(Some))?;

@@ -15,8 +15,9 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
 
     if servers.has_maas_url() {
         let maas = servers.maas_client()?;
+        let route = describe_route(maas.proxy());
         log!(
-            "Checking MAAS at {}",
+            "Checking MAAS at {} ({route})",
             format_url_without_credentials(maas.base_url())
         );
         let mut calls = Calls::new(|_| ());
@@ -31,14 +32,15 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
             calls
                 .made
                 .iter()
-                .map(|made| api_check_to_table_row("MAAS", made)),
+                .map(|made| api_check_to_table_row("MAAS", &route, made)),
         );
     }
 
     if servers.has_palette_url() {
         let palette = servers.palette_client()?;
+        let route = describe_route(palette.proxy());
         log!(
-            "Checking Palette at {}",
+            "Checking Palette at {} ({route})",
             format_url_without_credentials(palette.base_url())
         );
         let mut calls = Calls::new(|_| ());
@@ -48,8 +50,16 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
             calls
                 .made
                 .iter()
-                .map(|made| api_check_to_table_row("Palette", made)),
+                .map(|made| api_check_to_table_row("Palette", &route, made)),
         );
+    }
+
+    if let Some((server, proxy)) = lifecycle_driver::doctor::kubernetes_route() {
+        let (server, route) = (
+            format_url_without_credentials(&server),
+            describe_route(proxy.as_ref()),
+        );
+        log!("The current Kubernetes context is at {server} ({route}); no request is sent to it");
     }
 
     let count = rows.len();
@@ -74,6 +84,13 @@ pub(crate) async fn run(invocation: &Invocation) -> Result<(), ExitReason> {
     }
 }
 
+fn describe_route(proxy: Option<&sdk_transport::route::ProxyServer>) -> String {
+    proxy.map_or_else(
+        || "direct".to_owned(),
+        |it| format!("through the proxy {it}"),
+    )
+}
+
 fn untested_version_warning((major, minor): (u32, u32)) -> String {
     let ((first, second), (third, fourth)) = (OLDEST_MAAS, NEWEST_MAAS);
     format!(
@@ -81,7 +98,7 @@ fn untested_version_warning((major, minor): (u32, u32)) -> String {
     )
 }
 
-fn api_check_to_table_row(server: &str, made: &Made) -> Value {
+fn api_check_to_table_row(server: &str, route: &str, made: &Made) -> Value {
     let error = made.error.as_ref();
     let result = match (error, made.unknown.is_empty()) {
         (Some(_), _) => "failed",
@@ -90,6 +107,7 @@ fn api_check_to_table_row(server: &str, made: &Made) -> Value {
     };
     json!({
         "server": server,
+        "route": route,
         "call": made.name,
         "took_ms": made.took.as_millis(),
         "ok": error.is_none(),

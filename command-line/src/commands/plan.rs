@@ -11,7 +11,7 @@ use lifecycle_driver::{PlanView, Preflight, Status, timed_steps};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::commands::status::fetch_status;
-use crate::context::driver_selection::BackendArgs;
+use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::{inapplicable_options, saved_plan};
@@ -25,6 +25,8 @@ use crate::output::plans::{print_plans, shows_all};
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     files: DocumentArgs,
+    #[command(flatten)]
+    pub(crate) bootstrap: BootstrapArgs,
     #[command(flatten)]
     backend: BackendArgs,
 }
@@ -43,7 +45,7 @@ pub(crate) struct PlanArguments {
     #[arg(long, conflicts_with = "from")]
     pub(crate) ignore_windows: bool,
     /// Compare with the documents in PATH instead of with the servers; needs no credentials
-    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "through", "management", "context", "namespace"], help_heading = "Offline options")]
+    #[arg(long, value_name = "PATH", conflicts_with_all = ["out", "through", "management", "context", "namespace", "bootstrap_kubeconfig"], help_heading = "Offline options")]
     from: Option<PathBuf>,
     /// Number of free machines to assume with --from [default: as many as the change needs]
     #[arg(
@@ -60,11 +62,13 @@ pub(crate) struct PlanArguments {
     #[arg(skip)]
     pub(crate) max_lost: Option<Pct>,
     #[command(flatten)]
+    pub(crate) bootstrap: BootstrapArgs,
+    #[command(flatten)]
     backend: BackendArgs,
 }
 
 impl PlanArguments {
-    pub(crate) const fn new(files: DocumentArgs, backend: BackendArgs) -> Self {
+    pub(crate) fn new(files: DocumentArgs, backend: BackendArgs) -> Self {
         Self {
             files,
             detailed_exitcode: false,
@@ -74,6 +78,7 @@ impl PlanArguments {
             approve_repave: false,
             max_lost: None,
             ignore_windows: false,
+            bootstrap: BootstrapArgs::default(),
             backend,
         }
     }
@@ -86,11 +91,16 @@ pub(crate) async fn run_preflight_checks(
     let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
     inapplicable_options::reject_inapplicable_options(
-        &[backend.first_given_backend_flag()],
+        &[
+            backend.first_given_backend_flag(),
+            arguments.bootstrap.flag(),
+        ],
         documents.iter().map(Some),
     )?;
 
-    let checks = invocation.run_preflights(backend, &documents).await;
+    let checks = invocation
+        .run_preflights(backend, &arguments.bootstrap, &documents)
+        .await;
     let (mut is_ok, mut found) = (true, Vec::new());
     for (document, checked) in documents.iter().zip(checks) {
         let shown = checked
@@ -121,7 +131,10 @@ pub(crate) async fn run(
     let documents = arguments.files.read_documents()?;
     let backend = &arguments.backend;
     inapplicable_options::reject_inapplicable_options(
-        &[backend.first_given_backend_flag()],
+        &[
+            backend.first_given_backend_flag(),
+            arguments.bootstrap.flag(),
+        ],
         documents.iter().map(Some),
     )?;
 
@@ -129,6 +142,7 @@ pub(crate) async fn run(
         driver
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
+            .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig())
     };
     let members = invocation
         .create_set_members(backend, documents, limited)

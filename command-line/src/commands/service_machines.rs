@@ -98,6 +98,13 @@ pub(crate) fn parse_seconds(text: &str) -> Result<u32, String> {
     seconds.ok_or_else(|| "expected a duration such as `90s`, `10m`, `2h` or `30d`".to_owned())
 }
 
+pub(crate) fn parse_timeout(text: &str) -> Result<std::time::Duration, String> {
+    match parse_seconds(text)? {
+        0 => Err("the timeout must be at least 1s".to_owned()),
+        seconds => Ok(std::time::Duration::from_secs(seconds.into())),
+    }
+}
+
 impl ServiceArguments {
     /// Adds the `--shut-down` hook, if it was given.
     fn with_shutdown_hook(&self, servers: Servers) -> Servers {

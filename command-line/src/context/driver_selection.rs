@@ -1,6 +1,6 @@
 //! Selects and creates the driver for a document: Palette, Cluster API, or machine pools directly on MAAS.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, ValueEnum};
@@ -112,6 +112,33 @@ impl BackendArgs {
             }
             _ => Ok(()),
         }
+    }
+}
+
+/// The option that selects the temporary cluster for a new gateway.
+#[derive(Args, Debug, Default)]
+pub(crate) struct BootstrapArgs {
+    /// Kubeconfig, with one context, of the temporary cluster to which `apply` sends a new gateway's manifest
+    #[arg(
+        long,
+        value_name = "FILE",
+        help_heading = "Cluster and gateway options"
+    )]
+    bootstrap_kubeconfig: Option<PathBuf>,
+}
+
+impl BootstrapArgs {
+    pub(crate) fn kubeconfig(&self) -> Option<&Path> {
+        self.bootstrap_kubeconfig.as_deref()
+    }
+
+    /// Returns the option in the form that `reject_inapplicable_options` takes.
+    pub(crate) fn flag(&self) -> (&'static str, bool, OptionScope) {
+        (
+            "--bootstrap-kubeconfig",
+            self.bootstrap_kubeconfig.is_some(),
+            OptionScope::Gateways,
+        )
     }
 }
 
@@ -242,6 +269,7 @@ impl Invocation {
     pub(crate) async fn run_preflights(
         &self,
         backend: &BackendArgs,
+        bootstrap: &BootstrapArgs,
         documents: &[AnyDocument],
     ) -> Vec<Result<Preflight, Error>> {
         let (mut members, mut without_driver) = (Vec::new(), Vec::new());
@@ -249,7 +277,7 @@ impl Invocation {
             match self.create_driver_for_apply(backend, document).await {
                 Ok(driver) => members.push(SetMember {
                     document: document.clone(),
-                    driver,
+                    driver: driver.with_bootstrap_kubeconfig(bootstrap.kubeconfig()),
                 }),
                 Err(error) => without_driver.push((index, error)),
             }

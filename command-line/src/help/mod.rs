@@ -166,6 +166,7 @@ fn adapt_global_option(option: Arg, path: &str) -> Arg {
                 _ => option,
             }
         }
+        ("request_timeout", "simulate" | "completion" | "profiles" | "logout") => option.hide(true),
         ("project", _) => option
             .help_heading(GLOBAL_OPTIONS)
             .hide(!uses_palette_project(path)),

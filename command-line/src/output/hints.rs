@@ -26,6 +26,7 @@ pub(crate) fn render_suggestion(
     Some(match suggestion {
         Suggestion::Retry => "the same command".to_owned(),
         Suggestion::TrustCa => "set SSL_CERT_FILE to a PEM file with the server's CA certificate, or use the hostname in the server's certificate".to_owned(),
+        Suggestion::RaiseRequestTimeout => "if the server is only slow, raise `--request-timeout` or PALETTE_MAAS_REQUEST_TIMEOUT".to_owned(),
         Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
         Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
         Suggestion::Option(name) => flag(name),

@@ -128,10 +128,20 @@ impl Error {
     ///
     /// Line breaks and control characters are escaped, because messages quote names and server responses.
     pub fn new(kind: ErrorKind, message: impl Into<Message>) -> Self {
+        const MAX_QUOTING_BYTES: usize = 2000;
+
+        // These kinds quote what the user has typed, which can be of any length.
+        let message = match kind {
+            ErrorKind::InvalidInput | ErrorKind::NotFound => {
+                message.into().shortened(MAX_QUOTING_BYTES)
+            }
+            _ => message.into(),
+        };
+
         Self(Box::new(Inner {
             kind,
             code: None,
-            message: message.into().into_one_line(),
+            message: message.into_one_line(),
             evidence: Vec::new(),
             hint: None,
             problems: None,

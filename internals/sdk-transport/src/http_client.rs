@@ -7,6 +7,7 @@ mod response_log;
 mod sending;
 mod server_time;
 mod service;
+mod tls_hints;
 
 use std::{
     borrow::Cow,
@@ -26,7 +27,10 @@ pub use options::{ClientOptions, Limits};
 pub use response_log::{ResponseLog, ResponseMeta};
 pub use service::{Call, Failure, Retryability, Service};
 
-use crate::{Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient};
+use crate::{
+    Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient,
+    route::ProxyServer,
+};
 use classify::outcome_unknown_error;
 use options::{CALL_TIMEOUT, LIST_IDLE_TIMEOUT};
 use sending::{BufferedBody, ElementReceiver, ListEvent, ListListener};
@@ -46,6 +50,9 @@ struct SharedState {
     service: Arc<dyn Service>,
     transport: Arc<dyn Transport>,
     origin: Url,
+    proxy: Option<ProxyServer>,
+    /// Whether the user has named CA certificates, in the options or in the environment.
+    has_own_ca: bool,
     permits: Semaphore,
     /// The number of permits granted so far, which shows whether the queue is moving.
     permits_granted: AtomicU64,
@@ -66,6 +73,7 @@ impl HttpClient {
         mut options: ClientOptions,
     ) -> Result<Self, Error> {
         crate::in_process::apply(base, &mut options);
+        options.timeout = crate::request_timeout::current().or(options.timeout);
 
         let mut user_agent = format!(
             "palette-maas/{} ({})",
@@ -95,9 +103,15 @@ impl HttpClient {
             }
         }
 
-        let transport: Arc<dyn Transport> = match &options.transport {
-            Some(transport) => Arc::clone(transport),
-            None => network_transport(base, &options, &user_agent)?,
+        let (transport, proxy) = match &options.transport {
+            Some(transport) => (Arc::clone(transport), None),
+            None => {
+                let proxy = ProxyServer::select(&options.proxy, base)?;
+                (
+                    network_transport(base, proxy.as_ref(), &options, &user_agent)?,
+                    proxy,
+                )
+            }
         };
         Ok(Self {
             redactor,
@@ -105,6 +119,8 @@ impl HttpClient {
                 service,
                 transport,
                 origin: base.clone(),
+                proxy,
+                has_own_ca: options.tls.has_own_ca(),
                 permits: Semaphore::new(options.max_in_flight.min(Semaphore::MAX_PERMITS)),
                 permits_granted: AtomicU64::new(0),
                 server_time: ServerTime::default(),
@@ -150,6 +166,12 @@ impl HttpClient {
         let mut client = self.clone();
         client.changes.clear();
         client
+    }
+
+    /// Returns the proxy that the requests go through.
+    #[doc(hidden)]
+    pub fn proxy(&self) -> Option<&ProxyServer> {
+        self.shared.proxy.as_ref()
     }
 
     /// The size limits for responses.
@@ -378,6 +400,7 @@ impl fmt::Debug for HttpClient {
 #[cfg(feature = "reqwest")]
 fn network_transport(
     origin: &Url,
+    proxy: Option<&ProxyServer>,
     options: &ClientOptions,
     user_agent: &str,
 ) -> Result<Arc<dyn Transport>, Error> {
@@ -386,14 +409,19 @@ fn network_transport(
     Ok(Arc::new(ReqwestTransport::new(&ReqwestOptions {
         origin,
         tls: &options.tls,
-        proxy: &options.proxy,
+        proxy,
         connect_timeout: options.connect_timeout,
         user_agent,
     })?))
 }
 
 #[cfg(not(feature = "reqwest"))]
-fn network_transport(_: &Url, _: &ClientOptions, _: &str) -> Result<Arc<dyn Transport>, Error> {
+fn network_transport(
+    _: &Url,
+    _: Option<&ProxyServer>,
+    _: &ClientOptions,
+    _: &str,
+) -> Result<Arc<dyn Transport>, Error> {
     Err(
         Error::invalid_input("this build has no HTTP transport").with_hint(
             "enable the Cargo feature `ring` or `aws-lc-rs`, or pass a `transport` to the client",

@@ -183,15 +183,20 @@ fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
         .map(|known| {
             let same = name.chars().zip(known.chars());
             let same = same.take_while(|(given, known)| given == known).count();
-            (
-                strsim::damerau_levenshtein(name, known),
-                std::cmp::Reverse(same),
-                *known,
-            )
+            (edit_distance(name, known), std::cmp::Reverse(same), *known)
         })
         .filter(|(distance, _, known)| *distance <= known.len().div_ceil(3))
         .min()
         .map(|(_, _, nearest)| nearest)
+}
+
+/// Compares only the start of a long name, because the cost is the product of both lengths.
+fn edit_distance(name: &str, known: &str) -> usize {
+    const MAX_COMPARED_CHARS: usize = 256;
+    strsim::damerau_levenshtein(
+        &String::from_iter(name.chars().take(MAX_COMPARED_CHARS)),
+        known,
+    )
 }
 
 /// The known names, the most similar first.
@@ -200,7 +205,7 @@ pub(crate) fn sort_by_similarity<'a>(
     known: impl Iterator<Item = &'a str>,
 ) -> Vec<&'a str> {
     let mut known: Vec<&str> = known.collect();
-    known.sort_by_cached_key(|known| strsim::damerau_levenshtein(name, known));
+    known.sort_by_cached_key(|known| edit_distance(name, known));
     known
 }
 

@@ -25,6 +25,8 @@
 )]
 
 pub mod call;
+#[cfg(feature = "client")]
+mod client_certificate;
 pub mod clock;
 #[cfg(feature = "client")]
 pub mod definition;
@@ -61,9 +63,15 @@ pub mod record;
 pub mod recorded;
 pub mod redact;
 mod report;
+#[cfg(feature = "client")]
+#[doc(hidden)]
+pub mod request_timeout;
 #[cfg(feature = "reqwest")]
 pub mod reqwest_transport;
 pub mod retry;
+#[cfg(feature = "client")]
+#[doc(hidden)]
+pub mod route;
 #[cfg(feature = "client")]
 mod settings;
 #[cfg(feature = "client")]

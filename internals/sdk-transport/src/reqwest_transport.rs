@@ -1,4 +1,4 @@
-//! The network transport, built on reqwest and rustls. It follows no redirects and bypasses the proxy for loopback.
+//! The network transport, built on reqwest and rustls. It follows no redirects.
 
 use std::{error::Error as StdError, net::ToSocketAddrs, sync::Arc, time::Duration};
 
@@ -6,13 +6,13 @@ use ::url::Url;
 use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::{StreamExt, TryStreamExt};
-use hyper_util::client::proxy::matcher::Matcher;
+
 use reqwest::{dns, redirect};
 
 pub use crate::Proxy;
 use crate::{
     BodyStream, Error, ErrorKind, TlsOptions, Transport, TransportError, TransportErrorKind,
-    environment, url::is_loopback,
+    route::ProxyServer,
 };
 
 /// The settings of a [`ReqwestTransport`].
@@ -20,7 +20,7 @@ use crate::{
 pub(crate) struct ReqwestOptions<'a> {
     pub(crate) origin: &'a Url,
     pub(crate) tls: &'a TlsOptions,
-    pub(crate) proxy: &'a Proxy,
+    pub(crate) proxy: Option<&'a ProxyServer>,
     pub(crate) connect_timeout: Duration,
     pub(crate) user_agent: &'a str,
 }
@@ -41,13 +41,10 @@ impl ReqwestTransport {
             .tcp_keepalive(Duration::from_secs(30))
             .user_agent(options.user_agent);
 
-        let is_local = is_loopback(options.origin);
-        let proxy = match options.proxy {
-            Proxy::Always(url) => Some(parse_proxy(url)?),
-            Proxy::Url(url) if !is_local => Some(parse_proxy(url)?),
-            Proxy::System if !is_local => proxy_from_environment(options.origin)?,
-            _ => None,
-        };
+        let proxy = options
+            .proxy
+            .map(|it| parse_proxy(it.expose_url().as_str()))
+            .transpose()?;
 
         let tls = options.tls;
         // Do not override the URL's host behind a proxy, because the proxy must connect to the real host.
@@ -85,51 +82,6 @@ fn parse_proxy(url: &str) -> Result<reqwest::Proxy, Error> {
         Error::invalid_input("invalid proxy URL")
             .with_hint("use a URL such as `http://proxy.example.com:3128`")
     })
-}
-
-/// Returns the proxy for `origin` from the environment. System settings apply too, unless the call overrides a proxy
-/// variable.
-fn proxy_from_environment(origin: &Url) -> Result<Option<reqwest::Proxy>, Error> {
-    const ALL_PROXY_VARS: [&str; 2] = ["ALL_PROXY", "all_proxy"];
-    const HTTP_PROXY_VARS: [&str; 2] = ["HTTP_PROXY", "http_proxy"];
-    const HTTPS_PROXY_VARS: [&str; 2] = ["HTTPS_PROXY", "https_proxy"];
-    const NO_PROXY_VARS: [&str; 2] = ["NO_PROXY", "no_proxy"];
-
-    let matcher = if environment::is_of_process(
-        &[
-            ALL_PROXY_VARS,
-            HTTP_PROXY_VARS,
-            HTTPS_PROXY_VARS,
-            NO_PROXY_VARS,
-        ]
-        .concat(),
-    ) {
-        Matcher::from_system()
-    } else {
-        let first = |names: [&str; 2]| names.into_iter().find_map(environment::text);
-        let [all, http, https, no] = [
-            ALL_PROXY_VARS,
-            HTTP_PROXY_VARS,
-            HTTPS_PROXY_VARS,
-            NO_PROXY_VARS,
-        ]
-        .map(|it| first(it).unwrap_or_default());
-        let builder = Matcher::builder().all(all).http(http).https(https);
-        builder.no(no).build()
-    };
-
-    let origin = origin.as_str().parse().ok();
-    let Some(found) = origin.and_then(|origin| matcher.intercept(&origin)) else {
-        return Ok(None);
-    };
-
-    let mut proxy = parse_proxy(&found.uri().to_string())?;
-    if let Some(credentials) = found.basic_auth() {
-        proxy = proxy.custom_http_auth(credentials.clone());
-    } else if let Some((user, password)) = found.raw_auth() {
-        proxy = proxy.basic_auth(user, password);
-    }
-    Ok(Some(proxy))
 }
 
 /// Resolves the expected server name to the host that was configured.

@@ -92,6 +92,8 @@ pub enum Suggestion {
         /// The name or ID of the object.
         object: String,
     },
+    /// Allow a request more time. The text is a complete hint.
+    RaiseRequestTimeout,
 }
 
 impl Suggestion {
@@ -151,6 +153,7 @@ impl Suggestion {
             Self::Retry => "the same call".to_owned(),
             Self::LogIn => format!("`{}()`", rename("log_in")),
             Self::TrustCa => "pass the server's CA certificate to the client, or use the hostname in the server's certificate".to_owned(),
+            Self::RaiseRequestTimeout => "if the server is only slow, raise the client's timeout".to_owned(),
             Self::Apply => "`apply`".to_owned(),
             Self::Update => "`update`".to_owned(),
             Self::InstallGateway => format!("`{}`", rename("install_gateway")),
@@ -265,6 +268,20 @@ impl Message {
     /// Returns the suggestions in the order in which they appear.
     pub fn suggestions(&self) -> impl Iterator<Item = &Suggestion> {
         self.suggestions.iter().map(|(_, suggestion)| suggestion)
+    }
+
+    /// Omits the middle of each long run of plain text.
+    pub(crate) fn shortened(self, max_bytes: usize) -> Self {
+        if self.text.len() <= max_bytes {
+            return self;
+        }
+        self.segments()
+            .fold(Self::default(), |short, (text, suggestion)| {
+                let suggestion = suggestion.cloned().map(Self::from).unwrap_or_default();
+                short
+                    .append(crate::text::shorten(text.to_owned(), max_bytes))
+                    .append(suggestion)
+            })
     }
 
     /// Escapes line breaks and control characters.

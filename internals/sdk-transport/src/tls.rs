@@ -21,7 +21,7 @@ use rustls::{
     crypto::{
         CryptoProvider, WebPkiSupportedAlgorithms, verify_tls12_signature, verify_tls13_signature,
     },
-    pki_types::{CertificateDer, PrivateKeyDer, ServerName, UnixTime, pem::PemObject},
+    pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
     server::ParsedCertificate,
     sign::CertifiedKey,
 };
@@ -95,6 +95,16 @@ impl TlsOptions {
         // Offer only HTTP/1.1, because the client is built without HTTP/2.
         config.alpn_protocols = vec![b"http/1.1".to_vec()];
         Ok(config)
+    }
+
+    pub(crate) fn has_own_ca(&self) -> bool {
+        let is_set = |name: &&str| environment::variable(name).is_some_and(|it| !it.is_empty());
+        !self.ca_pem.is_empty()
+            || self
+                .ca_variables
+                .iter()
+                .chain(&["SSL_CERT_FILE"])
+                .any(is_set)
     }
 
     fn configured_certificates(&self) -> Result<Vec<CertificateDer<'static>>, Error> {
@@ -180,13 +190,10 @@ impl ClientIdentity {
     /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if the text is not such a PEM, or
     /// [`Tls`](crate::ErrorKind::Tls) if the key does not match the certificate.
     pub fn renew(&self, pem: &Secret) -> Result<(), Error> {
-        let (certificates, key) = parse_client_identity(pem.expose().as_bytes()).ok_or_else(|| {
-            Error::invalid_input(
-                "the client certificate must be PEM text with a certificate and its private key",
-            )
-        })?;
-        let renewed =
-            CertifiedKey::from_der(certificates, key, &*crypto_provider()?).map_err(setup_error)?;
+        let renewed = crate::client_certificate::load(
+            strip_bom(pem.expose().as_bytes()),
+            &*crypto_provider()?,
+        )?;
         let mut current = self.0.write().unwrap_or_else(PoisonError::into_inner);
         *current = Some(Arc::new(renewed));
         Ok(())
@@ -315,17 +322,9 @@ fn bundled_provider() -> Option<CryptoProvider> {
     None
 }
 
-fn parse_client_identity(
-    pem: &[u8],
-) -> Option<(Vec<CertificateDer<'static>>, PrivateKeyDer<'static>)> {
-    let certificates: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(pem).collect();
-    let certificates = certificates.ok().filter(|found| !found.is_empty())?;
-    Some((certificates, PrivateKeyDer::from_pem_slice(pem).ok()?))
-}
-
 fn setup_error(error: rustls::Error) -> Error {
     Error::new(ErrorKind::Tls, format!("cannot set up TLS: {error}"))
-        .with_hint("check the CA and client certificates")
+        .with_hint("check that each CA certificate is a complete X.509 certificate")
         .with_source(error)
 }
 

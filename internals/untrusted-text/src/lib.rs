@@ -36,6 +36,25 @@ pub fn into_one_line(text: String) -> String {
     }
 }
 
+/// Omits the middle of a text that is longer than `max_bytes`, such as a message that quotes a huge value.
+#[must_use]
+pub fn shorten(text: String, max_bytes: usize) -> String {
+    if text.len() <= max_bytes {
+        return text;
+    }
+
+    let boundary = |offset: usize| {
+        (0..=offset)
+            .rfind(|it| text.is_char_boundary(*it))
+            .unwrap_or(0)
+    };
+    format!(
+        "{}…{}",
+        &text[..boundary(max_bytes / 4)],
+        &text[boundary(text.len() - max_bytes / 4)..]
+    )
+}
+
 /// Returns the part of a rejected name that an error can repeat.
 ///
 /// A mistyped pair such as `power_pass:hunter2` is read as one name, so everything after `:` or `=` is masked.

@@ -112,6 +112,7 @@ codes! {
     TooManyLost "TOO_MANY_LOST" "The change releases or redeploys more in-use machines than `max_lost` allows."
     LocalVolumes "W_LOCAL_VOLUMES" "A machine that is released or redeployed holds local PersistentVolumes."
     ManualPower "W_MANUAL_POWER" "A step needs a person, because MAAS cannot control the machine's power."
+    EmptyValue "W_EMPTY_VALUE" "A key without a value is ignored, which allows more disruption than a value would."
     NotMentioned "E_NOT_MENTIONED" "A pool that has machines is missing from the document."
 }
 
@@ -195,8 +196,8 @@ impl Finding {
         Self {
             code,
             severity,
-            path: path.into(),
-            message: message.into(),
+            path: limit_length(path),
+            message: limit_length(message),
             hint: String::new(),
             args: Args::new(),
         }
@@ -218,6 +219,11 @@ impl Finding {
         self.severity = Severity::Warning;
         self
     }
+}
+
+/// The texts of a finding quote the input, which can be of any length.
+fn limit_length(text: impl Into<String>) -> String {
+    untrusted_text::shorten(text.into(), 1000)
 }
 
 /// A collection that accepts findings.
@@ -243,7 +249,7 @@ macro_rules! with_hint_and_arguments {
             /// Sets the suggested fix for the problem.
             #[must_use]
             pub fn hint(mut self, hint: impl Into<String>) -> Self {
-                self.hint = hint.into();
+                self.hint = limit_length(hint);
                 self
             }
 

@@ -124,9 +124,18 @@ impl GatewayDocument {
         })
     }
 
+    /// Returns the constraints, with Palette's minimum disk size if the document sets none.
+    pub(super) fn effective_machines(&self) -> MachineRequirements {
+        let mut machines = self.machines.clone();
+        if self.managed_by == ManagedBy::Palette && machines.min_disk_gb == 0 {
+            machines.min_disk_gb = 65;
+        }
+        machines
+    }
+
     /// Reports machine constraints that are below Palette's minimum for a gateway.
     fn check_minimum_hardware(&self) -> impl Iterator<Item = Finding> {
-        let machines = &self.machines;
+        let machines = self.effective_machines();
         let least = [
             ("min_cpu", machines.min_cpu, 4, 4),
             ("min_memory_mib", machines.min_memory_mib, 8192, 8192),

@@ -1,6 +1,7 @@
 //! Weekly maintenance windows, as a machine pools document describes them.
 
-use super::reader::{New, Read};
+use super::reader::{New, Read, Reader};
+use super::tree::{Node, Value};
 use crate::prelude::*;
 use crate::{Code, Finding, sanitize_for_display};
 
@@ -21,6 +22,8 @@ const WEEK_S: u32 = 7 * 86_400;
 #[non_exhaustive]
 pub struct MaintenanceWindow {
     /// Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day.
+    #[read(with = read_days)]
+    #[cfg_attr(feature = "schema", schemars(extend("type" = ["array", "string", "null"])))]
     pub days: Option<Vec<String>>,
     /// Local time at which the window opens, such as `22:00` or `10pm`.
     pub start: String,
@@ -63,6 +66,14 @@ impl MaintenanceWindow {
             _ => return None,
         };
         Some(time)
+    }
+}
+
+/// Also accepts the list without its brackets, such as `mon-fri` or `sat, sun`.
+fn read_days(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>> {
+    match &node.value {
+        Value::String(text) => Some(text.split(',').map(|it| it.trim().to_owned()).collect()),
+        _ => Vec::read(node, path, reader),
     }
 }
 

@@ -26,7 +26,7 @@ pub(super) fn to_cluster_spec(document: &ClusterDocument) -> ClusterSpec {
 pub(super) fn to_gateway_spec(document: &GatewayDocument) -> PcgSpec {
     let template = Template::from_gateway_document(document);
     let pool = PoolSpec::control_plane("gateway", document.size);
-    let pool = with_revision_and_requirements(&template, pool, &document.machines);
+    let pool = with_revision_and_requirements(&template, pool, &document.effective_machines());
     let pool = pool.on_no_spare(document.on_no_spare);
     PcgSpec {
         managed_by: document.managed_by,

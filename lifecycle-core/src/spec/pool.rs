@@ -27,7 +27,7 @@ pub struct MachineRequirements {
     /// Minimum memory that a machine must have, in MiB.
     pub min_memory_mib: u32,
     /// Minimum size of a machine's boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also
-    /// select them with a MAAS tag or resource pool. Default: no minimum.
+    /// select them with a MAAS tag or resource pool. Default: no minimum, or 65 for a gateway.
     #[or_default]
     pub min_disk_gb: u32,
     /// CPU architecture of the machines: `amd64` or `arm64`. Palette does not select machines by architecture, so also
@@ -192,7 +192,8 @@ pub struct ControlPlaneDocument {
     #[or_default]
     pub allow_large_control_plane: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
-    /// disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
+    /// disables the replacement of unhealthy nodes. Only Cluster API uses this field.
+    /// In a pool of one or two, `40%` allows one node. Default: `40%`.
     // Omitted if it has the default value, so that stored documents and saved plans do not change.
     #[serde(
         default = "default_max_unhealthy",
@@ -259,7 +260,8 @@ pub struct WorkerPoolDocument {
     #[or_default]
     pub skip_update: bool,
     /// Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-    /// API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
+    /// API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field.
+    /// In a pool of one or two, `40%` allows one node. Default: `40%`.
     #[serde(default = "default_max_unhealthy")]
     pub max_unhealthy: Pct,
     /// Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900.

@@ -84,6 +84,18 @@ macro_rules! with_cluster_driver {
 }
 
 impl AnyDriver {
+    /// Sets the bootstrap cluster for new gateways, if there is one. Only the Palette driver installs gateways.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_bootstrap_kubeconfig(self, path: Option<&Path>) -> Self {
+        match (self, path) {
+            (Self::Clusters(driver), Some(path)) => {
+                Self::Clusters(Box::new(driver.bootstrap_kubeconfig(path)))
+            }
+            (driver, _) => driver,
+        }
+    }
+
     /// Sets the maximum duration of an operation.
     #[must_use]
     pub fn timeout(mut self, timeout: Duration) -> Self {

@@ -80,7 +80,7 @@ fn check_manifest_conversion(document: &ClusterDocument) -> Check {
 }
 
 fn check_maas_key_is_admin(inventory: &MaasInventory) -> Check {
-    if !inventory.user.is_no_administrator() {
+    if !inventory.lacks_admin_rights {
         return Check::passed(CheckName::MaasKey, inventory.describe_user());
     }
     let message = format!(

@@ -9,6 +9,7 @@
 //! assert!(error.to_string().contains("cluster.yaml:2:1 /size: E_UNKNOWN_FIELD: unknown field `size`"));
 //! ```
 
+mod empty_values;
 mod error_hints;
 mod file;
 mod from_text;
@@ -296,6 +297,7 @@ fn parse_and_validate<D>(
     let (document, mut findings) = read_and_check(&root, read, check);
     match document {
         Some(document) if !findings.iter().any(|f| f.item.severity == Severity::Error) => {
+            findings.extend(empty_values::empty_value_warnings(&root, "", ""));
             Ok((document, positions, findings))
         }
         _ => {

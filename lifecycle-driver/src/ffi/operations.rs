@@ -54,6 +54,8 @@ pub struct Limits {
     max_lost: Option<Pct>,
     #[serde(alias = "ignoreWindows")]
     ignore_windows: bool,
+    #[serde(alias = "bootstrapKubeconfig")]
+    bootstrap_kubeconfig: Option<PathBuf>,
 }
 
 /// An omitted field means no limit. `null` comes from an unset variable and must not silently mean the same.
@@ -95,7 +97,8 @@ pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<An
     };
     let driver = driver
         .with_limits(plan.as_ref(), limits.max_lost)
-        .ignore_windows(limits.ignore_windows);
+        .ignore_windows(limits.ignore_windows)
+        .with_bootstrap_kubeconfig(limits.bootstrap_kubeconfig.as_deref());
     Ok(match limits.timeout_ms {
         Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
         None => driver,

@@ -31,6 +31,7 @@ use crate::reconcile::is_transient;
 #[derive(Debug)]
 pub(crate) struct MaasInventory {
     pub(crate) user: maas_client::User,
+    pub(crate) lacks_admin_rights: bool,
     pub(crate) version: String,
     pub(crate) zones: Result<Vec<String>, Error>,
     pub(crate) pools: Result<Vec<String>, Error>,
@@ -155,6 +156,7 @@ impl MaasInventory {
         }
 
         Ok(Self {
+            lacks_admin_rights: maas.refuses_admin_actions(&user).await,
             user,
             version,
             zones,

@@ -110,6 +110,12 @@ fn no_credentials_error(user: Entry<'_>, name: &str) -> Error {
         .find(|field| has(field));
     let message = match unknown {
         Some(field) => format!("user \"{name}\" in {file} uses `{field}`, which is not supported"),
+        None if has("client-certificate") || has("client-certificate-data") => {
+            let message =
+                format!("user \"{name}\" in {file} has a client certificate without a key");
+            return Error::invalid_input(message)
+                .with_hint("set `client-key` or `client-key-data`");
+        }
         None => {
             format!("user \"{name}\" in {file} has no credentials")
         }

@@ -103,6 +103,25 @@ impl KubeconfigFiles {
         format!("{}{} version", self.kubectl, context.unwrap_or_default())
     }
 
+    /// Returns the name of the only context. The current one of several may be a cluster that the user does not mean.
+    pub(super) fn only_context(&self) -> Result<String, Error> {
+        let names = Vec::from_iter(
+            self.entries_of_kind("context")
+                .filter_map(|(_, it)| non_empty_string(it, "name")),
+        );
+        if let [name] = &*names {
+            return Ok(name.clone());
+        }
+
+        let message = format!(
+            "{} must have exactly one context, but has {}",
+            self.format_file_paths(),
+            names.len()
+        );
+        Err(Error::invalid_input(message).with_evidence("contexts", names.join(", "))
+        .with_hint("export the temporary cluster alone, with `kind get kubeconfig` or `kubectl config view --minify --flatten --context NAME`"))
+    }
+
     pub(super) fn current_context(&self) -> Result<String, Error> {
         let mut files = self.files.iter();
         let named = files.find_map(|file| non_empty_string(&file.config, "current-context"));

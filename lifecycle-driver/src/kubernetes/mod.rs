@@ -5,6 +5,7 @@ pub(crate) mod core_v1;
 pub(crate) mod drain;
 mod kubeconfig;
 mod kubeconfig_files;
+pub(crate) mod manifest;
 mod proxy;
 
 use std::collections::BTreeMap;
@@ -65,6 +66,21 @@ impl ApiServer {
     /// Connects with a kubeconfig file. `context` defaults to the current context.
     pub(crate) fn from_kubeconfig(kubeconfig: &Path, context: Option<&str>) -> Result<Self, Error> {
         Self::from_files(&KubeconfigFiles::from_path(kubeconfig)?, context)
+    }
+
+    /// Connects with a kubeconfig that has one context, and returns the name of that context too.
+    pub(crate) fn from_only_context(kubeconfig: &Path) -> Result<(Self, String), Error> {
+        let files = KubeconfigFiles::from_path(kubeconfig)?;
+        let context = files.only_context()?;
+        Ok((Self::from_files(&files, Some(&context))?, context))
+    }
+
+    pub(crate) fn proxy(&self) -> Option<&sdk_transport::route::ProxyServer> {
+        self.client.proxy()
+    }
+
+    pub(crate) fn redactor(&self) -> &Redactor {
+        self.client.redactor()
     }
 
     pub(crate) fn discover(context: Option<&str>) -> Result<Self, Error> {

@@ -3,6 +3,7 @@
 use std::net::IpAddr;
 
 use ipnet::IpNet;
+use sdk_transport::route::{ProxyServer, bypasses_proxy};
 use sdk_transport::url::is_loopback;
 use sdk_transport::{Error, Proxy};
 use url::Url;
@@ -20,7 +21,7 @@ pub(super) fn select_proxy(
 
     // Upper-case names take precedence.
     let variable = |names: [&'static str; 2]| {
-        let set = names.map(|name| Some((name, environment(name)?.into_string().ok()?)));
+        let set = names.map(|name| Some((name, environment(name)?.to_string_lossy().into_owned())));
         set.into_iter()
             .flatten()
             .find(|(_, value)| !value.is_empty())
@@ -30,32 +31,27 @@ pub(super) fn select_proxy(
     let Some((name, url)) = variable(["HTTPS_PROXY", "https_proxy"]) else {
         return Ok(Proxy::None);
     };
-    if is_loopback(server) || matches_no_proxy(server, &no_proxy) {
+    if is_loopback(server)
+        || bypasses_proxy(server, &no_proxy)
+        || matches_no_proxy(server, &no_proxy)
+    {
         return Ok(Proxy::None);
     }
 
-    match url.contains("://") {
-        true => parse_proxy_url(&url, name),
-        false => parse_proxy_url(&format!("http://{url}"), name),
-    }
+    parse_proxy_url(&url, name)
 }
 
-/// The error does not quote the URL, which may contain a password.
 fn parse_proxy_url(url: &str, source: &str) -> Result<Proxy, Error> {
-    let parsed = Url::parse(url).ok().filter(Url::has_host);
-    match parsed.as_ref().map(Url::scheme) {
-        Some("http" | "https" | "socks5h") => Ok(Proxy::Always(url.to_owned())),
-        // `kubectl` lets the proxy resolve hostnames.
-        Some("socks5") => Ok(Proxy::Always(url.replacen("socks5", "socks5h", 1))),
-        _ => Err(
-            Error::invalid_input(format!("{source} is not a valid proxy URL")).with_hint(
-                "use a URL such as `http://proxy.example.com:3128`, `https://…` or `socks5://…`",
-            ),
-        ),
-    }
+    let proxy = ProxyServer::parse(url, source)?;
+    // `kubectl` lets the proxy resolve hostnames.
+    let url = proxy
+        .expose_url()
+        .as_str()
+        .replacen("socks5://", "socks5h://", 1);
+    Ok(Proxy::Always(url.trim_end_matches('/').to_owned()))
 }
 
-/// Returns whether an entry of `NO_PROXY` matches the server.
+/// Returns whether an entry of `NO_PROXY` matches the server in `kubectl`, which knows more forms than curl.
 ///
 /// An entry is `*`, an address, a CIDR, a domain with its subdomains, or (with a leading dot) only the subdomains.
 /// Addresses and domains can have a port.
@@ -121,7 +117,7 @@ mod tests {
     }
 
     #[test]
-    fn no_proxy_variable_matches_hosts_like_kubectl() {
+    fn no_proxy_variable_matches_hosts_like_curl_or_kubectl() {
         let server = "https://api.lab.example:6443";
         for (server, no_proxy, is_exempt) in [
             (server, "", false),
@@ -131,7 +127,7 @@ mod tests {
             (server, ".lab.example", true),
             (server, "*.lab.example", true),
             (server, "api.lab.example", true),
-            (server, ".api.lab.example", false),
+            (server, ".api.lab.example", true),
             (server, "b.example", false),
             (server, "lab.example:6443", true),
             (server, "lab.example:443", false),

@@ -66,6 +66,8 @@ pub(crate) struct Context {
     pub(crate) project: Project,
     pub(crate) clock: Clock,
     pub(crate) account: Option<(String, Secret)>,
+    /// The kubeconfig of the temporary cluster that registers a new gateway.
+    pub(crate) bootstrap_kubeconfig: Option<std::path::PathBuf>,
     pub(crate) policy: Policy,
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
@@ -84,6 +86,7 @@ impl Context {
             palette,
             project: Project::default(),
             account: None,
+            bootstrap_kubeconfig: None,
             policy: Policy::default(),
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),

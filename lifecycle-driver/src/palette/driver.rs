@@ -100,6 +100,16 @@ impl Driver {
         self.account_credentials(endpoint, api_key)
     }
 
+    /// Makes the driver apply a new gateway's manifest itself, to the temporary cluster in this kubeconfig.
+    ///
+    /// The file must have exactly one context. Checks and previews test the connection and the permissions, and no
+    /// manifest file is written.
+    #[must_use]
+    pub fn bootstrap_kubeconfig(mut self, path: impl Into<PathBuf>) -> Self {
+        self.context.bootstrap_kubeconfig = Some(path.into());
+        self
+    }
+
     /// The former name of [`maas_api_key`](Self::maas_api_key).
     #[doc(hidden)]
     #[must_use]

@@ -126,6 +126,13 @@ impl ClusterPreview {
         }
         view.project.clone_from(&self.project);
         view.needs_approval = self.needs_approval;
+        let bootstrap = self
+            .agreement
+            .as_ref()
+            .and_then(|it| it.settings()?.get(super::settings::BOOTSTRAP_CLUSTER));
+        view.notes.extend(bootstrap.map(|it| {
+            format!("The registration manifest is applied to the bootstrap cluster {it}.")
+        }));
 
         let mut pools = self.turnover();
         pools.retain(|_, pool| self.feasible && self.has_work() && pool.leaving + pool.joining > 0);

@@ -16,6 +16,8 @@ pub(crate) const REMOVED: &str = "removed";
 pub(crate) const CHANGED: &str = "changed";
 /// Stands for a value that an earlier document of the same set creates. That document's plan fixes it.
 pub(crate) const KNOWN_AFTER_APPLY: &str = "(known after apply)";
+/// The path of the temporary cluster that gets a new gateway's manifest.
+pub(crate) const BOOTSTRAP_CLUSTER: &str = "bootstrap_cluster";
 
 /// New values, by the path of the setting.
 ///

@@ -53,6 +53,8 @@ pub enum CheckName {
     Network,
     /// Whether the plan for the document is feasible.
     Plan,
+    /// The temporary cluster that registers a new gateway is reachable, and allows applying the manifest.
+    BootstrapCluster,
 }
 
 impl CheckName {
@@ -73,6 +75,7 @@ impl CheckName {
             Self::Dns => "DNS",
             Self::Clocks => "Clocks",
             Self::Backups => "Backups",
+            Self::BootstrapCluster => "Bootstrap cluster",
             Self::Domain => "Domain",
             Self::Image => "Image",
             Self::Placement => "Zones and pools",

@@ -6,6 +6,8 @@
 
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
+#[path = "../it/support/bootstrap_cluster.rs"]
+mod bootstrap_cluster;
 mod checks;
 mod clusters;
 mod counts;

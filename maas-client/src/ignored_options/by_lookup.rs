@@ -8,8 +8,14 @@ use crate::{Client, DeployOptions, MachineHandle};
 /// Rejects an option that MAAS reads only for admins, if the user is known not to be one.
 pub(crate) async fn require_admin(client: &Client, option: &str) -> Result<(), Error> {
     match client.whoami().await {
-        Ok(user) if user.is_no_administrator() => {
+        Ok(user) if client.refuses_admin_actions(&user).await => {
             Err(ignored_option_error(option, "unless you are an admin"))
+        }
+        Ok(user) if user.is_no_administrator() => {
+            sdk_transport::warning::warn(&format!(
+                "MAAS ignores `{option}` unless one of your groups has the entitlement `can_edit_machines`"
+            ));
+            Ok(())
         }
         _ => Ok(()),
     }

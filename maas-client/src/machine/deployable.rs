@@ -50,6 +50,7 @@ pub struct DeployCheck {
 #[derive(Clone, Debug)]
 pub struct DeployFacts {
     user: User,
+    lacks_admin_rights: bool,
     images: Vec<BootResource>,
     /// The release that is deployed if none is named.
     default_series: String,
@@ -305,7 +306,7 @@ pub(super) fn check_deployable(
     let disks = machine.physicalblockdevice_set.iter();
     let wiped = disks.filter(|_| !from_memory).map(|disk| disk.name.clone());
     let as_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
-    if as_host && facts.user.is_no_administrator() {
+    if as_host && facts.lacks_admin_rights {
         problems.add(
             true,
             "right",
@@ -347,6 +348,7 @@ impl DeployFacts {
             free.insert(subnet, statistics.num_available);
         }
         Ok(Self {
+            lacks_admin_rights: client.refuses_admin_actions(&user).await,
             user,
             images: images.into_items(),
             default_series: series.as_str().unwrap_or_default().to_owned(),

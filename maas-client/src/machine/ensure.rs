@@ -125,9 +125,11 @@ impl Machines {
         wait: &WaitOptions,
     ) -> Result<Machine, Error> {
         let user = self.client.whoami().await?;
-        // The permissions of an identity provider's user depend on the resource pool.
         if user.is_no_administrator() {
-            return self.require_up_to_date(machine, &user.username).await;
+            let unchanged = self.require_up_to_date(machine, &user.username).await;
+            if unchanged.is_ok() || self.client.refuses_admin_actions(&user).await {
+                return unchanged;
+            }
         }
         // Each step's future holds several machines, so box it to keep the caller's stack small.
         let found = match Box::pin(self.find_existing(machine)).await? {

@@ -379,6 +379,20 @@ async fn admin_option_is_rejected_for_other_users() {
 }
 
 #[tokio::test]
+async fn maas_with_entitlements_decides_on_an_admin_option_itself() {
+    let user = json!({"is_local": true, "is_superuser": false});
+    let region = Region::with(&[
+        ("users/", user),
+        ("version/", json!({"version": "3.8.0"})),
+        ("machines/", json!({"system_id": "aaaaaa"})),
+    ])
+    .await;
+    let arguments =
+        json!({"architecture": "amd64", "mac_addresses": ["52:54:00:00:00:01"], "deployed": true});
+    region.call("Machines.create", &arguments).await.unwrap();
+}
+
+#[tokio::test]
 async fn option_of_a_newer_maas_is_rejected() {
     let region = Region::with(&[("version/", json!({"version": "2.9.2"}))]).await;
     for (name, arguments) in [

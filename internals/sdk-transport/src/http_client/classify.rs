@@ -5,9 +5,10 @@ use std::{borrow::Cow, time::Duration};
 use bytes::Bytes;
 use http::{HeaderMap, Response, StatusCode, header};
 
-use super::{Call, HttpClient, Retryability, sending::FailedAttempt};
+use super::{Call, HttpClient, Retryability, sending::FailedAttempt, tls_hints::tls_hint};
 use crate::{
-    Clock, Error, ErrorKind, Message, Outcome, Suggestion, TransportError, TransportErrorKind,
+    Clock, Error, ErrorKind, Outcome, TransportError, TransportErrorKind, message,
+    route::ProxyServer, web_page,
 };
 
 impl HttpClient {
@@ -46,6 +47,12 @@ impl HttpClient {
         let origin = self.shared.origin.origin().ascii_serialization();
         let error = self.without_secrets(error);
         let text = error.to_string();
+        if let Some(proxy) = self.proxy()
+            && error.kind() == TransportErrorKind::Connect
+        {
+            return self.classify_proxy_error(proxy, error);
+        }
+
         let unknown = Outcome::Unknown { retry_after: None };
 
         let (kind, message, hint, outcome) = match error.kind() {
@@ -58,7 +65,11 @@ impl HttpClient {
             TransportErrorKind::Tls => (
                 ErrorKind::Tls,
                 format!("the TLS handshake with {origin} failed: {text}"),
-                Some(tls_hint(&text)),
+                Some(tls_hint(
+                    &text,
+                    &self.shared.options.tls,
+                    self.shared.has_own_ca,
+                )),
                 Outcome::Final,
             ),
             TransportErrorKind::Broken => (
@@ -83,6 +94,49 @@ impl HttpClient {
         }
     }
 
+    /// Behind a proxy, the client never connects to the server itself.
+    fn classify_proxy_error(&self, proxy: &ProxyServer, error: TransportError) -> FailedAttempt {
+        let (origin, text) = (&self.shared.origin, error.to_string());
+        let server = origin.origin().ascii_serialization();
+        let message = match &*text {
+            "tunnel error: proxy authorization required" => return proxy_login_failure(proxy),
+            "tunnel error: unsuccessful" => {
+                format!("the proxy {proxy} refused or failed to open a tunnel to {server}")
+            }
+            _ => format!("cannot connect through the proxy {proxy}: {text}"),
+        };
+
+        let error = Error::new(ErrorKind::Connect, message)
+            .with_source(error)
+            .with_hint(proxy.bypass_hint(origin));
+        FailedAttempt {
+            outcome: Outcome::NotCarriedOut { retry_after: None },
+            ..FailedAttempt::non_retryable(error)
+        }
+    }
+
+    /// Names the proxy in an error that the proxy may have caused.
+    pub(super) fn with_proxy_evidence(&self, error: Error) -> Error {
+        let Some(proxy) = self.proxy() else {
+            return error;
+        };
+        let may_be_cause = match error.status() {
+            Some(status) => {
+                matches!(status, 300..=399 | 403 | 500..)
+                    && proxy.can_respond_for(&self.shared.origin)
+            }
+            None => matches!(
+                error.kind(),
+                ErrorKind::Timeout | ErrorKind::Tls | ErrorKind::Transport
+            ),
+        };
+        if may_be_cause {
+            error.with_evidence("proxy", proxy.to_string())
+        } else {
+            error
+        }
+    }
+
     pub(super) fn classify_response(
         &self,
         call: &Call,
@@ -91,6 +145,13 @@ impl HttpClient {
         let shared = &*self.shared;
         let status = response.status();
         let clean = |text: &str| self.redactor.clean(text).into_owned();
+
+        let proxy = self.proxy().filter(|it| it.can_respond_for(&shared.origin));
+        if let Some(proxy) = proxy
+            && status == StatusCode::PROXY_AUTHENTICATION_REQUIRED
+        {
+            return proxy_login_failure(proxy);
+        }
 
         if status.is_redirection() {
             let target = response
@@ -119,6 +180,17 @@ impl HttpClient {
         let mut failure = shared.service.failure(call, &redacted);
         if status == StatusCode::BAD_REQUEST && requires_tls(redacted.body()) {
             failure.hint = Some(TLS_HINT.to_owned());
+        }
+        if let Some(proxy) = proxy
+            && is_proxy_page(&redacted)
+        {
+            let title = web_page::title(&String::from_utf8_lossy(redacted.body()))
+                .map(|it| format!(": {it}"));
+            failure.message = format!(
+                "the proxy returned {status} instead of a response from the API{}",
+                title.unwrap_or_default()
+            );
+            failure.hint = Some(proxy.bypass_hint(&shared.origin));
         }
 
         let retry_after = parse_retry_after(response.headers(), &shared.options.wall_clock);
@@ -166,6 +238,27 @@ impl HttpClient {
     }
 }
 
+fn proxy_login_failure(proxy: &ProxyServer) -> FailedAttempt {
+    let (fault, hint) = match proxy.expose_url().username() {
+        "" => (
+            "requires a login",
+            "add `USER:PASSWORD@` before the host in the proxy's URL",
+        ),
+        _ => (
+            "rejected the login",
+            "check the user and the password in the proxy's URL; the proxy must allow basic authentication",
+        ),
+    };
+    let error = Error::new(ErrorKind::Connect, format!("the proxy {proxy} {fault}"));
+    FailedAttempt::non_retryable(error.with_retryable(false).with_hint(hint))
+}
+
+/// Returns whether a response is one with which a proxy refuses a request, or reports that it cannot deliver it.
+fn is_proxy_page(response: &Response<Bytes>) -> bool {
+    let is_page = response.body().is_empty() || web_page::is_web_page(response.body());
+    is_page && matches!(response.status().as_u16(), 403 | 502..=504)
+}
+
 /// Builds the error for a request that the server may or may not have executed.
 pub(super) fn outcome_unknown_error(error: Error, attempts: u32) -> Error {
     let mut unknown = Error::new(
@@ -176,10 +269,13 @@ pub(super) fn outcome_unknown_error(error: Error, attempts: u32) -> Error {
         ),
     )
     .with_attempts(attempts)
-    .with_hint(match error.hint() {
-        Some(hint) => format!("{hint}; check the current state before you retry"),
-        None => "check the current state before you retry".to_owned(),
+    .with_hint(match error.hint_message() {
+        Some(hint) => message![hint.clone(), "; check the current state before you retry"],
+        None => "check the current state before you retry".into(),
     });
+    for (label, value) in error.evidence() {
+        unknown = unknown.with_evidence(label, value.clone());
+    }
     if let Some(operation) = error.operation() {
         unknown = unknown.with_operation(operation);
     }
@@ -201,19 +297,6 @@ fn unavailable_hint(retry: Retryability) -> &'static str {
 }
 
 const TLS_HINT: &str = "use `https://` in the URL, because this port expects TLS";
-
-/// Returns the hint for a failed handshake, based on the error text of rustls.
-fn tls_hint(error: &str) -> Message {
-    if error.contains("InvalidContentType") {
-        "try `http://` in the URL, because this port does not use TLS".into()
-    } else if error.contains("certificate expired") || error.contains("certificate not valid yet") {
-        "renew the server's certificate, or correct this host's clock".into()
-    } else if error.contains("not valid for any names") {
-        "reissue the certificate with the server's hostname as a subjectAltName; the common name is ignored".into()
-    } else {
-        Suggestion::TrustCa.into()
-    }
-}
 
 /// Returns whether a plain HTTP request failed because the response was not HTTP, such as a TLS alert.
 fn is_non_http_response(error: &str) -> bool {

@@ -236,8 +236,8 @@ impl HttpClient {
                 return Ok(done);
             }
 
-            let error = failed
-                .error
+            let error = self
+                .with_proxy_evidence(failed.error)
                 .with_operation(call.operation.clone())
                 .with_attempts(attempt);
             if failed.corrected && !corrected {
@@ -438,7 +438,9 @@ impl Timeouts {
 
 fn timeout_failure(message: String) -> FailedAttempt {
     FailedAttempt {
-        error: Error::new(ErrorKind::Timeout, message).with_retryable(true),
+        error: Error::new(ErrorKind::Timeout, message)
+            .with_retryable(true)
+            .with_hint(crate::Suggestion::RaiseRequestTimeout),
         outcome: Outcome::Unknown { retry_after: None },
         corrected: false,
         status: None,

@@ -326,3 +326,68 @@ async fn invalid_or_missing_ca_certificate_is_rejected_before_connecting() {
         .unwrap_err();
     assert!(error.to_string().contains("/nonexistent/ca.pem"));
 }
+
+#[test]
+fn version_1_client_certificate_is_accepted_only_with_its_key() {
+    use base64::Engine;
+
+    // A certificate with the version number of X.509 version 1. Only the server would check its signature.
+    let key = KeyPair::generate().unwrap();
+    let mut der = CertificateParams::default()
+        .self_signed(&key)
+        .unwrap()
+        .der()
+        .to_vec();
+    let version = der
+        .windows(5)
+        .position(|it| it == [0xa0, 3, 2, 1, 2])
+        .unwrap()
+        + 4;
+    der[version] = 0;
+    let block = |name: &str, der: &[u8]| {
+        format!(
+            "-----BEGIN {name}-----\n{}\n-----END {name}-----\n",
+            base64::prelude::BASE64_STANDARD.encode(der)
+        )
+    };
+    let load = |key: &str| {
+        sdk_transport::ClientIdentity::default().renew(&(block("CERTIFICATE", &der) + key).into())
+    };
+
+    load(&key.serialize_pem()).unwrap();
+    for (key, cause) in [
+        (
+            KeyPair::generate().unwrap().serialize_pem(),
+            "does not match",
+        ),
+        (block("ENCRYPTED PRIVATE KEY", b"x"), "is encrypted"),
+        (block("PRIVATE KEY", b"x"), "unsupported type"),
+        (String::new(), "BEGIN PRIVATE KEY"),
+    ] {
+        let error = load(&key).unwrap_err().to_string();
+        assert!(error.contains(cause), "{error}");
+    }
+}
+
+#[tokio::test]
+async fn hint_does_not_ask_for_a_ca_that_is_configured() {
+    let ((port, own), (_, other)) = (
+        serve_ca_signed("localhost").await,
+        serve_ca_signed("localhost").await,
+    );
+    for (host, ca, cause) in [
+        ("127.0.0.1", own, "hostname"),
+        ("localhost", other, "the configured CA"),
+    ] {
+        let error = get_without_proxy(
+            &format!("https://{host}:{port}/"),
+            TlsOptions::new().ca_pem(ca),
+        )
+        .await
+        .unwrap_err();
+        assert!(
+            error.hint().unwrap().contains(cause) && error.suggestions().count() == 0,
+            "{error}"
+        );
+    }
+}

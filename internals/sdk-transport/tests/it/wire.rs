@@ -677,3 +677,126 @@ async fn change_log_reports_completed_and_pending_requests_of_a_dropped_call() {
     client.execute(&named("GET", "done")).await.unwrap();
     assert_eq!(log.carried_out().len(), 1);
 }
+
+fn client_behind(proxy: &str, base: &str) -> Result<HttpClient, Error> {
+    let variables = [("all_proxy".to_owned(), proxy.to_owned())];
+    let mut options = ClientOptions::default();
+    options.retry = RetryPolicy::never();
+    options.tls = options.tls.danger_accept_any_certificate();
+    sdk_transport::environment::Environment::new(variables.into()).within(|| {
+        HttpClient::new(
+            Arc::new(NonceService::default()),
+            &parse_base(base)?,
+            Redactor::new(),
+            options,
+        )
+    })
+}
+
+#[tokio::test]
+async fn proxy_gets_its_credentials_as_typed() {
+    use base64::Engine;
+
+    let (proxy, url) = (MockServer::start().await, "http://maas.invalid/");
+    Mock::given(any())
+        .respond_with(ResponseTemplate::new(200))
+        .mount(&proxy)
+        .await;
+    let punctuation = (' '..='~').filter(|it| !it.is_alphanumeric());
+    for typed in punctuation
+        .map(|it| format!("OFFICE\\pat:plum{it}tree"))
+        .chain(["pat:a%40b".to_owned()])
+    {
+        let client = client_behind(&format!("http://{typed}@{}", proxy.address()), url).unwrap();
+        client.execute(&test_call("GET", url)).await.unwrap();
+
+        let request = proxy.received_requests().await.unwrap().pop().unwrap();
+        let expected = base64::prelude::BASE64_STANDARD.encode(typed.replace("%40", "@"));
+        assert_eq!(
+            request.headers["proxy-authorization"],
+            format!("Basic {expected}"),
+            "{typed}"
+        );
+    }
+}
+
+#[test]
+fn invalid_proxy_variable_is_an_error_where_it_applies() {
+    for proxy in [
+        "ftp://pat:plum@proxy",
+        "http://pat:plum",
+        "http://proxy:99999",
+        "http:/proxy",
+        "\"proxy\"",
+        "a b",
+    ] {
+        let error = client_behind(proxy, "http://maas.invalid/")
+            .unwrap_err()
+            .to_string();
+        assert!(
+            error.contains("all_proxy") && !error.contains("plum"),
+            "{error}"
+        );
+        assert!(
+            client_behind(proxy, "http://localhost/")
+                .unwrap()
+                .proxy()
+                .is_none()
+        );
+    }
+}
+
+#[tokio::test]
+async fn failure_of_a_proxy_names_it_without_its_password() {
+    let responses: [(&[u8], &str); 4] = [
+        (b"HTTP/1.1 403 -\r\ncontent-length: 0\r\n\r\n", "NO_PROXY"),
+        (
+            b"HTTP/1.1 407 -\r\ncontent-length: 0\r\n\r\n",
+            "rejected the login",
+        ),
+        (b"HTTP/1.1 503 -\r\ncontent-length: 0\r\n\r\n", "NO_PROXY"),
+        (b"", "all_proxy"),
+    ];
+    for (method, url) in [
+        ("GET", "http://maas.invalid/"),
+        ("POST", "http://maas.invalid/"),
+        ("GET", "https://maas.invalid/"),
+    ] {
+        for (response, expected) in responses {
+            let proxy = scripted_server(vec![response]).await;
+            let client = client_behind(&proxy.replace("//", "//pat:plum@"), url).unwrap();
+
+            // The second request finds the proxy down.
+            for expected in [expected, "all_proxy"] {
+                let error = client
+                    .execute(&test_call(method, url))
+                    .await
+                    .unwrap_err()
+                    .to_string();
+                assert!(
+                    error.contains(proxy.trim_end_matches('/')) && error.contains(expected),
+                    "{error}"
+                );
+                assert!(!error.contains("plum"), "{error}");
+            }
+        }
+    }
+}
+
+#[tokio::test]
+async fn timeout_of_a_command_replaces_that_of_the_client() {
+    let url = endless_server(b"", b"").await;
+    let client = sdk_transport::request_timeout::scope(Some(Duration::from_millis(20)), async {
+        default_client(&url)
+    })
+    .await;
+    for method in ["GET", "POST"] {
+        let error = client.execute(&test_call(method, &url)).await.unwrap_err();
+        assert!(error.message().contains("after 20"), "{error}");
+        assert!(
+            error
+                .suggestions()
+                .any(|it| *it == sdk_transport::Suggestion::RaiseRequestTimeout)
+        );
+    }
+}

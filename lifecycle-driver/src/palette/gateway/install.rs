@@ -1,22 +1,21 @@
-//! Gateway registration and installation. Each step checks the current state first, so an interrupted run can resume.
+//! Gateway installation. Each step checks the current state first, so an interrupted run can resume.
 
 use std::fmt;
-use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use call_definitions::data;
+use lifecycle_core::duration_text;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::spec::{GatewayDocument, fingerprint};
-use lifecycle_core::{Code, duration_text};
 use palette_client::{
     Gateway, GatewayAccountOptions, GatewayConfigOptions, GatewayHandle, ProfileOptions,
 };
-use sdk_transport::{
-    Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, message, write_escaped,
-};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message, write_escaped};
 
+use super::bootstrap::BootstrapCluster;
 use super::network::{check_installed_proxy, check_profile_supports, network_pack_overrides};
 use super::preflight::{gateway_node_count, preflight_gateway};
+use super::registration::Registration;
 use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
     installed_gateway_to_cluster_document, to_cluster_document,
@@ -29,13 +28,12 @@ use crate::palette::repave::UpdateOptions;
 use crate::palette::sections::node_pool_spec::gb_to_gib;
 use crate::palette::sections::packs::published_packs;
 use crate::palette::sections::schedules::to_os_patch_policy;
-use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
+use crate::palette::stored_cluster::{fetch_cluster, find_gateway};
 use crate::palette::update::{authorize_update, update_when_created};
 use crate::plan::render::append_lines;
 use crate::problem::problems_to_error;
-use crate::reconcile::{Reporter, poll_until, without_timeout};
-use crate::stored_file::Readers;
-use crate::{Change, Created, EventKind, Operation, Problem, Resource, SavedPlan, stored_file};
+use crate::reconcile::Reporter;
+use crate::{Change, Created, Operation, Problem, Resource, SavedPlan};
 
 /// The result of installing or updating a gateway.
 #[data(Eq)]
@@ -84,13 +82,14 @@ pub(crate) fn start_gateway_install(
     )
 }
 
-/// Makes the checks that precede a registration. Returns the existing gateway, and the plan for a new one.
+/// Makes the checks that precede a registration. Returns the existing gateway, and the plan and the bootstrap cluster
+/// for a new one.
 async fn check_installation(
     context: &Context,
     document: &GatewayDocument,
     positions: &Positions,
     warn: impl Fn(Problem),
-) -> Result<(Option<Gateway>, SavedPlan), Error> {
+) -> Result<(Option<Gateway>, SavedPlan, Option<BootstrapCluster>), Error> {
     let found = find_gateway(&context.palette, &document.name).await?;
     let size = match &found {
         Some(found) => gateway_node_count(context, found).await?,
@@ -115,7 +114,17 @@ async fn check_installation(
         // A saved plan for an update does not allow a registration.
         context.limits.authorize_request(&required, None)?;
     }
-    Ok((found, required))
+
+    let bootstrap = match found {
+        Some(_) => None,
+        None => BootstrapCluster::from_context(context)?,
+    };
+    if let Some(bootstrap) = &bootstrap {
+        context
+            .limits
+            .check_settings(&bootstrap.planned_settings())?;
+    }
+    Ok((found, required, bootstrap))
 }
 
 /// Fails if [`start_gateway_install`] would refuse to start. Makes no writes.
@@ -126,7 +135,7 @@ pub(crate) async fn authorize_gateway_install(
     options: &UpdateOptions,
 ) -> Result<(), Error> {
     let context = gateway_context_or_error(context, document)?.for_tenant();
-    let (found, _) = check_installation(&context, document, positions, drop).await?;
+    let (found, ..) = check_installation(&context, document, positions, drop).await?;
     let cluster_uid = found.map(|it| it.spec.spectro_cluster_uid);
     let Some(cluster_uid) = cluster_uid.filter(|it| !it.is_empty()) else {
         return Ok(());
@@ -150,7 +159,8 @@ async fn run_gateway_install(
     let name = &document.name;
     report.report_step(format!("{name} (gateway): reading current state"));
     let warn = |problem| report.warn(problem);
-    let (found, required) = check_installation(context, document, positions, warn).await?;
+    let (found, required, bootstrap) =
+        check_installation(context, document, positions, warn).await?;
 
     let mut gateway = match found {
         Some(gateway) => {
@@ -159,7 +169,14 @@ async fn run_gateway_install(
             gateway
         }
         None => {
-            let gateway = register_gateway(context, document, manifest, report).await?;
+            let registration = Registration {
+                context,
+                name,
+                file: manifest,
+                bootstrap: bootstrap.as_ref(),
+                report,
+            };
+            let gateway = Box::pin(registration.run()).await?;
             let uid = Some(gateway.metadata.uid.clone());
             report.add_created_resource(Resource::gateway(&gateway.metadata.name, uid));
             gateway
@@ -181,10 +198,12 @@ async fn run_gateway_install(
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 let other = find_gateway(&context.palette, &document.name).await?;
                 gateway = other.ok_or(error)?;
-                let permit = context.limits.authorize_request(&required, None)?;
-                // A concurrent installation created the account first, so this registration is redundant.
-                permit.delete_gateway(&handle).await?;
-                report.mark_resource_removed(&Resource::gateway(&own, Some(own_uid)));
+                // A concurrent installation created the account first, so a second registration is redundant.
+                if gateway.metadata.uid != own_uid {
+                    let permit = context.limits.authorize_request(&required, None)?;
+                    permit.delete_gateway(&handle).await?;
+                    report.mark_resource_removed(&Resource::gateway(&own, Some(own_uid)));
+                }
                 let uid = Some(gateway.metadata.uid.clone());
                 report.report_reused_resource(Resource::gateway(&document.name, uid));
                 handle = context.palette.gateway(&gateway.metadata.uid);
@@ -298,13 +317,6 @@ async fn wait_until_gateway_running(
     context.palette.gateway(uid).wait_running(&wait).await
 }
 
-/// Replaces the manifest file with one that only its owner can read.
-fn write_gateway_manifest(path: &Path, text: &Secret) -> Result<(), Error> {
-    let result = stored_file::replace(path, text.expose().as_bytes(), Readers::Owner);
-    let message = format!("cannot write the gateway manifest to {}", path.display());
-    result.map_err(|error| Error::invalid_input(message).with_evidence("cause", error.to_string()))
-}
-
 fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigOptions {
     let machines = &document.machines;
     let mut options = GatewayConfigOptions::new()
@@ -324,170 +336,4 @@ fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> Gatewa
             Some(palette_client::ClusterSettings::default().os_patch_policy(patching));
     }
     options
-}
-
-const MANIFEST_HEADER: &str = "# Manifest of the gateway ";
-
-/// Returns the gateway that registered with this installation's manifest, in this run or an earlier one.
-async fn register_gateway(
-    context: &Context,
-    document: &GatewayDocument,
-    manifest: &Path,
-    report: &Reporter,
-) -> Result<Gateway, Error> {
-    let (gateways, name) = (context.palette.gateways(), &document.name);
-    let mut waiting = gateways_without_cloud_account(gateways.list().await?.complete()?);
-    let earlier = sdk_transport::file::read_to_string(manifest).unwrap_or_default();
-    let earlier = Some(earlier).filter(|text| is_manifest_for_gateway(name, text));
-    let mut own = Vec::from_iter(earlier.as_deref().and_then(parse_gateway_uid));
-
-    if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
-        return Ok(waiting.remove(at));
-    }
-    if earlier.is_some() && own.is_empty() && !waiting.is_empty() {
-        return Err(ambiguous_gateway_error(name, &waiting));
-    }
-    for other in &waiting {
-        report.warn(other_unconfigured_gateway_warning(name, other));
-    }
-
-    report
-        .announce_step(format!("{name} (gateway): requesting a pairing code"))
-        .await;
-    let code = gateways.pairing_code().await?;
-    let text = gateways.manifest(&code).await?;
-    let new = parse_gateway_uid(text.expose());
-    own.extend(new.clone());
-
-    let text = format!("{MANIFEST_HEADER}{name}\n{}", text.expose());
-    write_gateway_manifest(manifest, &text.into())?;
-    report.emit(EventKind::ApplyManifest {
-        file: manifest.display().to_string(),
-    });
-    report.set_resume_hint(format!(
-        "the gateway manifest is still valid; apply it, then repeat {Retry} to resume"
-    ));
-
-    let before: Vec<String> = waiting.into_iter().map(|it| it.metadata.uid).collect();
-    let check = async || {
-        let all = gateways.list().await?.complete()?;
-        let is_new = |it: &&Gateway| Some(&it.metadata.uid) == new.as_ref();
-        let taken = all.iter().find(is_new);
-        if let Some(taken) = taken.filter(|it| !it.spec.cloud_account_uid.is_empty()) {
-            return Err(gateway_taken_by_other_install_error(name, taken));
-        }
-
-        let mut waiting = gateways_without_cloud_account(all);
-        if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
-            return Ok(ControlFlow::Break(Ok(waiting.remove(at))));
-        }
-        waiting.retain(|it| !before.contains(&it.metadata.uid));
-        if new.is_none() && !waiting.is_empty() {
-            return Err(ambiguous_gateway_error(name, &waiting));
-        }
-
-        if report.is_timed_out(&context.watch) {
-            let message =
-                format!("timed out waiting for gateway \"{name}\" to register with Palette");
-            let error = Error::new(ErrorKind::Timeout, message).with_hint(message![
-                format!(
-                    "run `kubectl apply -f {}` on a cluster that can reach Palette, then repeat ",
-                    sdk_transport::suggestion::shell_words(&[manifest.to_string_lossy()])
-                ),
-                Retry
-            ]);
-            return Ok(ControlFlow::Break(Err(error)));
-        }
-        Ok(ControlFlow::Continue(String::new()))
-    };
-
-    let options = without_timeout(&context.watch);
-    poll_until(&context.clock, &options, report, check).await?
-}
-
-fn is_manifest_for_gateway(name: &str, manifest: &str) -> bool {
-    let first = manifest.lines().next().unwrap_or_default();
-    let named = first.strip_prefix(MANIFEST_HEADER);
-    !manifest.is_empty() && named.is_none_or(|named| named == name)
-}
-
-fn parse_gateway_uid(manifest: &str) -> Option<String> {
-    let (_, rest) = manifest.split_once("overlordUid")?;
-    let rest = rest.trim_start_matches(['\\', '"', '\'', ':', ' ']);
-    let uid = rest.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-');
-    let uid = uid.into_iter().next()?;
-    (!uid.is_empty()).then(|| uid.to_owned())
-}
-
-fn gateways_without_cloud_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
-    gateways.retain(|gateway| {
-        let spec = &gateway.spec;
-        spec.cloud_account_uid.is_empty() && !spec.is_system && !spec.is_self_hosted
-    });
-    gateways
-}
-
-fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
-    let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
-    let message = format!(
-        "cannot tell which registered gateway is \"{name}\": the manifest has no gateway UID"
-    );
-    Error::new(ErrorKind::StateConflict, message)
-        .with_evidence("unconfigured gateways", uids.join(", "))
-        .with_hint(message![
-            format!("rename the correct gateway to \"{name}\" with "),
-            Suggestion::call_on("gateway", "rename"),
-            ", then repeat ",
-            Retry
-        ])
-}
-
-fn gateway_taken_by_other_install_error(name: &str, gateway: &Gateway) -> Error {
-    let (uid, other) = (&gateway.metadata.uid, &gateway.metadata.name);
-    let message = format!(
-        "another user or process configured the new gateway as \"{other}\" instead of \"{name}\""
-    );
-    Error::new(ErrorKind::StateConflict, message)
-        .with_evidence("gateway UID", uid)
-        .with_hint(message!["repeat ", Retry, " to install a new gateway"])
-}
-
-fn other_unconfigured_gateway_warning(name: &str, gateway: &Gateway) -> Problem {
-    let uid = &gateway.metadata.uid;
-    let message =
-        format!("ignoring unconfigured gateway {uid}, which registered with a different manifest");
-    let hint = message![
-        format!("to reuse it, stop this installation and rename that gateway to \"{name}\" with "),
-        Suggestion::call_on("gateway", "rename")
-    ];
-    build_warning(Code::NameTaken, "/name", message, hint)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn gateway_uid_and_name_are_parsed_from_the_manifest() {
-        let uid = Some("6942a1b2c3d4e5f6a7b8c9d0".to_owned());
-        for yaml in [
-            "data:\n  overlordUid: 6942a1b2c3d4e5f6a7b8c9d0\n  pairingCode: x\n",
-            "{\"overlordUid\": \"6942a1b2c3d4e5f6a7b8c9d0\"}",
-            "config: '{\\\"overlordUid\\\":\\\"6942a1b2c3d4e5f6a7b8c9d0\\\"}'",
-        ] {
-            assert_eq!(parse_gateway_uid(yaml), uid, "{yaml}");
-            assert!(is_manifest_for_gateway("edge", yaml));
-            assert!(is_manifest_for_gateway(
-                "edge",
-                &format!("{MANIFEST_HEADER}edge\n{yaml}")
-            ));
-            assert!(!is_manifest_for_gateway(
-                "edge",
-                &format!("{MANIFEST_HEADER}other\n{yaml}")
-            ));
-        }
-        assert_eq!(parse_gateway_uid("data: {}"), None);
-        assert_eq!(parse_gateway_uid("data:\n  overlordUid:\n"), None);
-        assert!(!is_manifest_for_gateway("edge", ""));
-    }
 }

@@ -1,9 +1,11 @@
 //! Private cloud gateways: installer instructions, the setup wizard, credentials and installation results.
 
+mod bootstrap;
 pub(super) mod delete;
 pub(super) mod install;
 mod network;
 pub(super) mod preflight;
+mod registration;
 mod vendor_installer;
 pub(super) mod wizard;
 

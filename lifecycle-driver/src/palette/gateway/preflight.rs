@@ -12,6 +12,7 @@ use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
 use url::Url;
 
+use super::bootstrap::{BootstrapCluster, check_bootstrap_cluster};
 use super::network::{check_installed_proxy, check_proxy};
 use super::{
     MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials,
@@ -101,6 +102,9 @@ pub(crate) async fn preflight_gateway(
         }
     }
 
+    if existing.is_none() {
+        checks.extend(Box::pin(check_bootstrap_cluster(&scoped, &gateway.name)).await);
+    }
     checks.push(dns);
     let logs = [("MAAS", &maas_log), ("Palette", &palette_log)];
     checks.push(check_clock_skew(&logs, started, ended));
@@ -234,7 +238,10 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
     ];
 
     let (mut resolved, mut problems) = (Vec::new(), Vec::new());
-    for url in urls {
+    for (url, proxy) in urls
+        .iter()
+        .zip([context.palette.proxy(), context.maas.proxy()])
+    {
         let Some(url::Host::Domain(host)) = url.host() else {
             continue;
         };
@@ -247,7 +254,12 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
                 let problem = Problem::new(Code::NotFound, "", message)
                     .with_evidence("cause", error.to_string())
                     .hint(hint);
-                problems.push(problem);
+                // Behind a proxy, this host need not resolve the name.
+                problems.push(if proxy.is_some() {
+                    problem.into_warning()
+                } else {
+                    problem
+                });
             }
         }
     }
@@ -438,7 +450,13 @@ pub(crate) async fn preview_gateway(
     }
 
     preview.feasible = preview.blockers.is_empty();
-    let required = required.filter(|_| preview.feasible);
+    let mut required = required.filter(|_| preview.feasible);
+    if preview.is_new
+        && let Some(required) = &mut required
+        && let Some(bootstrap) = BootstrapCluster::from_context(context)?
+    {
+        required.add_settings(bootstrap.planned_settings());
+    }
     preview.agreement = required.map(|required| required.with_document_hash(fingerprint(gateway)));
     Ok(preview)
 }

@@ -188,7 +188,7 @@ async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(
     let Some((pool, field)) = document.pools.iter().find_map(needs) else {
         return Ok(());
     };
-    if !ctx.maas.whoami().await?.is_no_administrator() {
+    if !ctx.lacks_admin_rights().await? {
         return Ok(());
     }
     let message = format!("`{field}` in pool \"{pool}\" requires a MAAS administrator");

@@ -52,6 +52,13 @@ pub(crate) struct Context {
 }
 
 impl Context {
+    pub(crate) async fn lacks_admin_rights(&self) -> Result<bool, sdk_transport::Error> {
+        Ok(self
+            .maas
+            .refuses_admin_actions(&self.maas.whoami().await?)
+            .await)
+    }
+
     pub(crate) fn new(maas: Client) -> Self {
         Self {
             clock: maas.server_clock(),

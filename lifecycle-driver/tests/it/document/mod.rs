@@ -2,3 +2,4 @@
 
 mod equivalence;
 mod loading;
+mod typed_input;

@@ -6,6 +6,7 @@ mod delete;
 mod deletion_states;
 mod field_updates;
 mod gateway;
+mod gateway_bootstrap;
 mod hints;
 mod lifecycle;
 mod node_pools;

@@ -1,5 +1,6 @@
 //! Fixtures, fake API servers and helpers that the tests share.
 
+pub(crate) mod bootstrap_cluster;
 pub(crate) mod case_runners;
 pub(crate) mod event_collection;
 pub(crate) mod fake_kubernetes;

@@ -124,6 +124,14 @@ impl Session {
                     .interval(2 * MINUTE)
                     .timeout(COMMAND_TIMEOUT),
             );
+        if !lab.testbed.palette().rules().applies_manifests {
+            let kubeconfig = crate::bootstrap_cluster::write_kubeconfig(
+                lab.folder.path(),
+                Lab::BOOTSTRAP_URL,
+                &["kind"],
+            );
+            driver = driver.bootstrap_kubeconfig(kubeconfig);
+        }
         if let Some(plan) = &plan {
             driver = driver.plan(&plan.agreement);
         }

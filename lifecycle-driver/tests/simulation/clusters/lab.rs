@@ -18,6 +18,7 @@ use super::checker::Checker;
 use super::documents::{ACCOUNT, Subject, WORKERS, edited, first_cluster, first_gateway};
 use super::other_people::OWN_PROFILE;
 use super::steps::{Command, Start, TwinScope};
+use crate::bootstrap_cluster::BootstrapCluster;
 use crate::checks::Check;
 use crate::differences::entries;
 use crate::edits::Edit;
@@ -47,10 +48,13 @@ pub(super) struct Lab {
     pub(super) aim: Mutex<Option<String>>,
     documents: Mutex<BTreeMap<Subject, Value>>,
     checker: Mutex<Checker>,
+    bootstrap: Mutex<BootstrapCluster>,
     server: InProcessServer,
 }
 
 impl Lab {
+    pub(super) const BOOTSTRAP_URL: &str = "https://bootstrap.test";
+
     pub(super) async fn start(seed: u64, start: &Start, trace: Arc<Trace>) -> Arc<Self> {
         let mut timings = Timings::default();
         timings.deploy = Duration::from_secs(150);
@@ -78,6 +82,7 @@ impl Lab {
             folder: trace.create_folder(),
             profile: Mutex::new(super::profiles::first_profile()),
             other_region: OtherRegion::default(),
+            bootstrap: Mutex::default(),
             forgery: Mutex::default(),
             aim: Mutex::default(),
             documents: Mutex::new(documents.into()),
@@ -278,6 +283,18 @@ impl Lab {
 impl Servers for Lab {
     fn serve(&self, call: Call) -> Response<Bytes> {
         let (process, url) = (call.process, call.request.uri().to_string());
+        if url.starts_with(Self::BOOTSTRAP_URL) {
+            let (palette, path) = (self.testbed.palette(), call.request.uri().path());
+            let body = self
+                .bootstrap
+                .lock()
+                .unwrap()
+                .respond(&palette, path, call.request.body());
+            let response = Response::builder().status(if body.is_some() { 200 } else { 404 });
+            return response
+                .body(body.unwrap_or_default().to_string().into())
+                .unwrap();
+        }
         if OtherRegion::is_target_of(&call.request) {
             if call.is_write() {
                 self.trace.record(Check::OtherRegion.fails(&url));

@@ -205,6 +205,8 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
     let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
     rules.extend([
         ("validation_status".to_owned(), 1, json!([403, 404])),
+        // The driver then applies the manifest to a bootstrap cluster.
+        ("applies_manifests".to_owned(), 3, json!([false])),
         ("annotations".to_owned(), 2, json!(["merge", "drop"])),
         ("gateways_have_proxy_values".to_owned(), 1, json!([false])),
     ]);

@@ -413,12 +413,10 @@ pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult
     if is_applied {
         gateway.registers_ms = gateway.registers_ms.min(now_ms + REGISTRATION_MS);
     }
-    let manifest = format!(
-        "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: jet-system\n---\n\
-         apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: hubble-info\n  namespace: jet-system\n\
-         data:\n  apiEndpoint: {origin}\n  overlordUid: {}\n  pairingCode: {code}\n",
-        gateway.uid
-    );
+    let manifest = include_str!("gateway-manifest.yaml")
+        .replace("@origin", &origin)
+        .replace("@uid", &gateway.uid)
+        .replace("@code", code);
     Ok(Reply::ok(json!({"manifest": manifest})))
 }
 

@@ -129,7 +129,7 @@ async fn plan_disown(
     if machines
         .iter()
         .any(|it| !tags_to_remove(it, name).is_empty())
-        && ctx.maas.whoami().await?.is_no_administrator()
+        && ctx.lacks_admin_rights().await?
     {
         errors.push(
             Error::new(

@@ -163,7 +163,7 @@ async fn check_selection_and_rights(ctx: &Context, options: &AdoptOptions) -> Re
         return Err(Error::invalid_input("no machines were selected")
             .with_hint("name the machines, or select them by tag, zone or resource pool"));
     }
-    if ctx.maas.whoami().await?.is_no_administrator() {
+    if ctx.lacks_admin_rights().await? {
         return Err(Error::new(
             ErrorKind::Forbidden,
             "adoption requires a MAAS administrator, because it tags the machines",

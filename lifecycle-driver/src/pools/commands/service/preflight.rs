@@ -154,7 +154,7 @@ impl ServicePlanner<'_> {
                 "restart the machines without tests",
             ));
         }
-        if has_tests && ctx.maas.whoami().await?.is_no_administrator() {
+        if has_tests && ctx.lacks_admin_rights().await? {
             let message = "hardware tests require a MAAS administrator";
             let error = Error::new(ErrorKind::Forbidden, message);
             blockers.push(Problem::from_error(
