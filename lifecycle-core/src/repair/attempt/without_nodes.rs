@@ -3,7 +3,7 @@
 use super::Transition::{End, Enter, Stay};
 use super::{AttemptRunner, Transition, cancel_transition};
 use crate::Power;
-use crate::repair::decision::{Action, Step};
+use crate::repair::decision::Action;
 use crate::repair::incident::Phase;
 use crate::repair::input::{Outcome, Tests};
 use crate::repair::service;
@@ -13,6 +13,14 @@ const REASON_NODES_UNKNOWN: &str = "Kubernetes cannot be read";
 
 impl AttemptRunner<'_, '_> {
     pub(super) fn evaluate_phase_without_nodes(&mut self) -> Transition {
+        match self.restoring_transition() {
+            // A replacement reaches this phase after its fence, and also after any failure before it.
+            Enter(Phase::Leaving) => cancel_transition(REASON_NODES_UNKNOWN),
+            transition => transition,
+        }
+    }
+
+    fn restoring_transition(&mut self) -> Transition {
         let is_off = self.machine.power == Power::Off;
         match self.attempt.phase {
             Phase::Claimed => End(None),
@@ -71,10 +79,7 @@ impl AttemptRunner<'_, '_> {
             return Stay(None);
         }
 
-        match self.attempt.step {
-            Step::Redeploy | Step::Replace => cancel_transition(REASON_NODES_UNKNOWN),
-            _ => self.continue_after_fence(),
-        }
+        self.continue_after_fence()
     }
 
     /// Restarts the boot timeout, because the machine may be ready without anyone seeing it.
