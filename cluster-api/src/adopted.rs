@@ -27,8 +27,11 @@ pub(crate) struct AdoptedObject {
 /// Returns an object's matching key: the owning pool for a template, and the name for any other object.
 pub(crate) fn matching_key(object: &Value, all: &[Value]) -> String {
     let name = name_of(object);
-    let is_template = kind_of(object).ends_with("Template");
-    let mut owners = all.iter().filter(|_| is_template).filter(|owner| {
+    if !kind_of(object).ends_with("Template") {
+        return format!("{} {name}", kind_of(object));
+    }
+
+    let mut owners = all.iter().filter(|owner| {
         let is_owner = ["KubeadmControlPlane", "MachineDeployment"].contains(&kind_of(owner));
         is_owner && has_reference(&owner["spec"], kind_of(object), name)
     });

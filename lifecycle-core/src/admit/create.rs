@@ -217,9 +217,13 @@ impl<'a> AdmissionContext<'a> {
         let arg = |name: &str| short.args.get(name).and_then(serde_json::Value::as_i64);
         let count = |name| arg(name).unwrap_or(0);
         let coming = count("available") + count("returning") + count("quarantined");
-        let first = arg("first_eta_ms").filter(|_| coming >= count("need"));
+        let retry_after_ms = match arg("first_eta_ms") {
+            Some(at) if coming >= count("need") => Some(self.ms_until(at)),
+            _ => None,
+        };
+
         let mut refusal = finding_to_refusal(short);
-        refusal.retry_after_ms = first.map(|at| self.ms_until(at));
+        refusal.retry_after_ms = retry_after_ms;
         refusal
     }
 }

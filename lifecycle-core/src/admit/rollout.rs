@@ -19,8 +19,10 @@ impl AdmissionContext<'_> {
         supply: &mut FreeMachineSupply<'_>,
     ) -> Result<Vec<Finding>, Refusal> {
         let mut warnings = Vec::new();
-        let cluster = self.fleet.find_cluster(&spec.id);
-        let Some(cluster) = cluster.filter(|_| spec.repave == Repave::Approved) else {
+        if spec.repave != Repave::Approved {
+            return Ok(warnings);
+        }
+        let Some(cluster) = self.fleet.find_cluster(&spec.id) else {
             return Ok(warnings);
         };
 

@@ -77,7 +77,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
         let etcd = if cp_id.is_some() {
             let cp_joined = cp.is_some_and(|nodes| nodes.iter().any(NodeView::is_joined));
             let is_believed = doubts.iter().all(|d| d.source != ObservationSource::Etcd);
-            let etcd_view = etcd_view.filter(|_| is_believed);
+            let etcd_view = if is_believed { etcd_view } else { None };
             let has = |nodes: &Vec<NodeView<'_>>, id: &str| {
                 nodes.binary_search_by(|view| view.id.cmp(id)).is_ok()
             };

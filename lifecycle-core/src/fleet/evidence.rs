@@ -106,12 +106,11 @@ pub(crate) fn find_untrusted_sources(
                 ObservationSource::Nodes => unread.contains(&format!("nodes/{}", spec.id)),
                 ObservationSource::Etcd => unread.contains(&format!("etcd/{}", spec.id)),
             };
-        let (all, missing) = (Some(k.all).filter(|_| !is_unread), k.missing);
         let is_doubted = is_unread || (k.is_implausible() && !is_confirmed);
         is_doubted.then_some(UntrustedSource {
             source,
-            known: all,
-            missing,
+            known: (!is_unread).then_some(k.all),
+            missing: k.missing,
         })
     };
 

@@ -194,16 +194,18 @@ impl<'a> NodeView<'a> {
 
     /// Returns the caller's reason why a new node has failed.
     pub(crate) fn failure_reason(&self) -> Option<&'a str> {
-        self.observed
-            .filter(|_| !self.is_joined())?
-            .failed
-            .as_deref()
+        if self.is_joined() {
+            return None;
+        }
+        self.observed?.failed.as_deref()
     }
 
     /// Returns the caller's reason to replace the node. It applies only after the node has joined.
     pub(crate) fn replacement_reason(&self) -> Option<&'a str> {
-        let node = self.observed.filter(|_| self.is_joined())?;
-        node.must_go.as_deref()
+        if !self.is_joined() {
+            return None;
+        }
+        self.observed?.must_go.as_deref()
     }
 
     /// Returns the node's revision, if known.

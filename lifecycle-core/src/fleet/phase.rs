@@ -51,7 +51,7 @@ pub(crate) fn derive_phase_and_health(
     if (!is_ready || member_down) && view.is_joined() {
         mem = snapshot.node_memory(c.cluster, view.id);
         let remembered = mem.and_then(|m| m.suspect_since_ms).unwrap_or(now);
-        let reported = node.ready_since_ms.filter(|_| !is_ready);
+        let reported = if is_ready { None } else { node.ready_since_ms };
         view.suspect_ms = Some(remembered.min(reported.unwrap_or(now)));
     }
     let suspect = view.suspect_ms.is_some();

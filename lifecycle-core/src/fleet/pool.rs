@@ -256,9 +256,12 @@ impl<'a> Pool<'a> {
     /// Returns the erase time of the pool's machine with the most storage.
     pub(crate) fn erase_time(&self, t: &Timings) -> StepTime {
         // Disk size affects only the time of a secure erase.
-        let is_slow = self.spec.erase == Erase::Secure;
+        if self.spec.erase != Erase::Secure {
+            return t.erase(self.spec.erase, 0);
+        }
+
         let machines = self.nodes.iter().filter_map(|node| node.machine);
-        let total_gb = machines.filter(|_| is_slow).map(total_disk_gb).max();
+        let total_gb = machines.map(total_disk_gb).max();
         t.erase(self.spec.erase, total_gb.unwrap_or(0))
     }
 

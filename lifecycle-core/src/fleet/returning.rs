@@ -6,10 +6,11 @@ use crate::fleet::WorldIndex;
 
 /// Returns the time at which the machine's release began, or the current time if it has not begun.
 pub(crate) fn release_start_ms(index: &WorldIndex<'_>, m: &Machine) -> Millis {
+    if !m.status.is_returning() {
+        return index.now;
+    }
     let remembered = || index.machine_memory(m)?.returning_since_ms;
-    let since_ms = m.status_since_ms.or_else(remembered);
-    let since_ms = since_ms.filter(|_| m.status.is_returning());
-    since_ms.unwrap_or(index.now)
+    m.status_since_ms.or_else(remembered).unwrap_or(index.now)
 }
 
 pub(crate) fn total_disk_gb(m: &Machine) -> u32 {

@@ -35,7 +35,9 @@ impl SupplyCache {
         for cluster in clusters {
             for pool in &cluster.pools {
                 let n = count_nodes(&pool.nodes, |x| x.phase == Phase::Planned);
-                if let Some(subnet) = cluster.subnet_for_pool(pool.spec).filter(|_| n > 0) {
+                if n > 0
+                    && let Some(subnet) = cluster.subnet_for_pool(pool.spec)
+                {
                     *planned.entry(subnet.to_owned()).or_insert(0) += n;
                 }
             }

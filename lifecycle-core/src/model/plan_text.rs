@@ -239,12 +239,11 @@ impl Plan {
         };
 
         // With many pools, a cycle may continue in the next pool.
+        let has_many_pools = self.pools.len() > MAX_LISTED_ITEMS;
         let shapes = Vec::from_iter(self.steps.iter().map(|step| {
             let actions = step.actions.iter().map(|it| {
-                (
-                    it.verb.name(),
-                    it.pool().filter(|_| self.pools.len() <= MAX_LISTED_ITEMS),
-                )
+                let pool = if has_many_pools { None } else { it.pool() };
+                (it.verb.name(), pool)
             });
             BTreeSet::from_iter(actions)
         }));

@@ -205,11 +205,11 @@ impl AddressConsumer<'_> {
         let met = match self.network.pod_cidr {
             None => own.iter().copied().find(|s| meets(s.cidr)),
             // An overlap with the cluster's own subnets is already reported as an error.
-            Some(pods) => {
-                let met = every.find_overlap(pods.into()).filter(|_| meets(pods));
-                let met = met.map(|(_, subnet)| *subnet);
+            Some(pods) if meets(pods) => {
+                let met = every.find_overlap(pods.into()).map(|(_, subnet)| *subnet);
                 met.filter(|subnet| !own.is_empty() && own.iter().all(|o| o.id != subnet.id))
             }
+            Some(_) => None,
         };
 
         if let Some(subnet) = met {
@@ -420,7 +420,11 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
         let meets = |other: Option<PodCidrEntry>| {
             other.filter(|(i, ..)| i.intersection(interval).is_some())
         };
-        let routed = meets(routable).or(meets(any).filter(|_| is_routable));
+        let routed = if is_routable {
+            meets(routable).or(meets(any))
+        } else {
+            meets(routable)
+        };
         let code = match routed {
             Some(_) => Code::CidrOverlap,
             None => Code::PodsShared,

@@ -211,8 +211,8 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
     let new = at.with_rule(Rule::MdScaleNewMachineSet);
     let grow = targets.new.saturating_sub(deployment.new.wanted);
     if grow > 0 {
-        if let Some(why) = control_plane_busy_reason(cluster, out.names)
-            .filter(|_| cluster.provisioned_ms.is_some())
+        if cluster.provisioned_ms.is_some()
+            && let Some(why) = control_plane_busy_reason(cluster, out.names)
         {
             let text = "new workers are waiting for the control plane: {why}";
             return wait(text, facts! {"why": why}, out);

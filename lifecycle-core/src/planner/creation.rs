@@ -102,14 +102,15 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             let revision = suspension::refill_revision(fleet, out, cluster, pool)
                 .map_err(CreationBlocker::BackOff)?;
             let is_new = !pool.is_cp && revision == target.revision;
-            return match version_skew_reason(cluster, target.version).filter(|_| is_new) {
-                Some(why) => Err(CreationBlocker::Skew(why)),
-                None => Ok(revision),
-            };
+            if is_new && let Some(why) = version_skew_reason(cluster, target.version) {
+                return Err(CreationBlocker::Skew(why));
+            }
+            return Ok(revision);
         }
 
         if cluster.provisioned_ms.is_none() {
-            if let Some(why) = version_skew_reason(cluster, target.version).filter(|_| !pool.is_cp)
+            if !pool.is_cp
+                && let Some(why) = version_skew_reason(cluster, target.version)
             {
                 return Err(CreationBlocker::Skew(why));
             }
@@ -219,8 +220,10 @@ impl<'r, 'a> RuleContext<'r, 'a> {
                 |m| returning::estimate_release_end_ms(index, m, pool.spec.erase) <= in_time;
             let serves =
                 || self.can_reuse_own_machine(node, out) && node.machine.is_some_and(is_back);
-            let lacks = new.get(&pool.failure_domain_of(node)).copied();
-            lacks.filter(|_| serves()).unwrap_or(u32::MAX)
+            match new.get(&pool.failure_domain_of(node)) {
+                Some(&count) if serves() => count,
+                _ => u32::MAX,
+            }
         }
     }
 

@@ -365,7 +365,9 @@ fn record_lifecycle_timestamps(
             .iter()
             .filter_map(|p| suspension::current_rollout_memory(out, p));
         let began = rollouts.map(|r| r.started_ms).min();
-        if let Some(began) = began.filter(|_| began > cluster.record.update_started_ms) {
+        if began > cluster.record.update_started_ms
+            && let Some(began) = began
+        {
             out.add_timestamp_action(cluster.id, RecordField::UpdateStartedMs, began);
         }
     }

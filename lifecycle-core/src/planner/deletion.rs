@@ -162,10 +162,13 @@ fn explain_blocked_by_gateway(
 
 /// Explains why a force delete request is ignored.
 fn explain_ignored_force_delete(cluster: &Cluster<'_>, since: Millis, out: &mut DecisionDraft<'_>) {
-    let force = cluster.spec.force_delete.as_ref();
-    let Some(force) = force.filter(|_| !is_force_delete_valid(cluster, since)) else {
+    let Some(force) = &cluster.spec.force_delete else {
         return;
     };
+    if is_force_delete_valid(cluster, since) {
+        return;
+    }
+
     let early = force_delete_wait_left_ms(since, force.requested_ms);
     let (code, text) = if early > 0 {
         let text = "ignoring the force delete request: it was made {early_ms} too early and must be repeated";

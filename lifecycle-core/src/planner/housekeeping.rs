@@ -24,7 +24,9 @@ pub(crate) fn run_housekeeping(
         for view in &at.pool.nodes {
             if !view.pending {
                 run_node_housekeeping(&at, view, out);
-            } else if let Some(m) = view.machine.filter(|_| view.stuck) {
+            } else if view.stuck
+                && let Some(m) = view.machine
+            {
                 explain_stuck_release(&fleet.index, cluster.id, m, at.node_path(view.id), out);
             }
         }
@@ -106,7 +108,9 @@ fn delete_stale_node_object(
     if node.observed.is_some_and(|n| n.object) {
         if is_certainly_off(at, node) {
             out.add_action(actions::delete_node_object(at, node));
-            if let Some(m) = node.machine.filter(|_| node.stuck) {
+            if node.stuck
+                && let Some(m) = node.machine
+            {
                 explain_stuck_release(index, at.cluster.id, m, subject, out);
             }
             return;
@@ -127,7 +131,9 @@ fn delete_stale_node_object(
         }
     }
 
-    if let Some(m) = node.machine.filter(|_| node.phase == Phase::Returning) {
+    if node.phase == Phase::Returning
+        && let Some(m) = node.machine
+    {
         let (erase, id) = (at.pool.spec.erase, at.pool.spec.id.as_str());
         let again = || actions::release(at.cluster.id, id, node.id, m, erase);
         monitor_release(index, at.cluster.id, m, erase, subject, again, out);
@@ -169,7 +175,10 @@ pub(crate) fn release_unless_locked(
     node: &NodeView<'_>,
     out: &mut DecisionDraft<'_>,
 ) {
-    let Some(machine) = node.machine.filter(|_| !node.pending) else {
+    if node.pending {
+        return;
+    }
+    let Some(machine) = node.machine else {
         return;
     };
     if machine.locked {

@@ -17,9 +17,12 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
             // A cluster that reuses a name starts without the earlier cluster's timers.
-            mem.terminating_since_ms = mem.terminating_since_ms.filter(|_| is_removal_requested(c));
-            let is_odd = !c.doubts.is_empty() || c.is_confirmed;
-            mem.doubted_since_ms = mem.doubted_since_ms.filter(|_| is_odd);
+            if !is_removal_requested(c) {
+                mem.terminating_since_ms = None;
+            }
+            if c.doubts.is_empty() && !c.is_confirmed {
+                mem.doubted_since_ms = None;
+            }
             out.memory.clusters.insert(c.id.to_owned(), mem);
         }
 
@@ -115,10 +118,15 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>)
     let mem = machine_memory_mut(&fleet.index, &m.system_id, out);
     mem.failures.retain(|t| now.saturating_sub(*t) < DAY_MS);
     mem.quarantined_until_ms = mem.quarantined_until_ms.filter(|t| now < *t);
-    mem.excluded = (mem.excluded.take()).filter(|_| mem.quarantined_until_ms.is_some());
-    mem.orphan_since_ms = mem
-        .orphan_since_ms
-        .filter(|_| ours() && is_allocated_without_node(fleet, m));
+    if mem.quarantined_until_ms.is_none() {
+        mem.excluded = None;
+    }
+
+    let is_still_orphaned =
+        mem.orphan_since_ms.is_some() && ours() && is_allocated_without_node(fleet, m);
+    if !is_still_orphaned {
+        mem.orphan_since_ms = None;
+    }
 
     if m.status.is_returning() {
         let since = m.status_since_ms.unwrap_or(now);
@@ -172,8 +180,12 @@ fn remember_pool(
     let index = &fleet.index;
     let old = index.memory.pools.get(&pool.key);
     // If the memory was lost, take the start of a running update from the observed record.
-    let began_ms = cluster.record.update_started_ms;
-    let began_ms = began_ms.filter(|_| old.is_none() && pool.outdated > 0);
+    let began_ms = if old.is_none() && pool.outdated > 0 {
+        cluster.record.update_started_ms
+    } else {
+        None
+    };
+
     let mut mem = old.cloned().unwrap_or_default();
     mem.last_k = mem.last_k.max(highest_node_number(cluster, pool));
     if pool.is_full_and_active() {
@@ -212,9 +224,9 @@ fn highest_node_number(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
     for id in nodes.chain(named).chain(members.flatten()) {
         // Skip numbers with fewer digits, which cannot be larger.
         let number = id
-            .get(name.len() + 1..)
-            .filter(|number| number.len() >= digits && id.starts_with(name))
-            .filter(|_| id.as_bytes()[name.len()] == b'-')
+            .strip_prefix(name)
+            .and_then(|suffix| suffix.strip_prefix('-'))
+            .filter(|number| number.len() >= digits)
             .and_then(|number| number.parse::<u32>().ok());
         if let Some(k) = number.filter(|k| *k > most) {
             most = k;

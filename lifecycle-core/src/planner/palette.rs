@@ -29,10 +29,9 @@ pub(crate) fn report_palette_state(
     state: State,
     out: &mut DecisionDraft<'_>,
 ) {
-    let gateway = index.observed.pcgs.get(cluster.id);
-    let gateway = gateway.filter(|_| cluster.is_pcg);
-    let told = gateway.map_or(&cluster.record.state, |g| &g.state);
-    let word = told.as_deref().unwrap_or("").to_ascii_lowercase();
+    let gateway = match cluster.is_pcg { true => index.observed.pcgs.get(cluster.id), false => None };
+let reported = gateway.map_or(&cluster.record.state, |it| &it.state);
+    let word = reported.as_deref().unwrap_or("").to_ascii_lowercase();
     let (about, at) = ((cluster.id, Rule::FollowLifeCycle), index.next_poll_ms());
 
     match word.as_str() {
@@ -43,7 +42,7 @@ pub(crate) fn report_palette_state(
             out.explain_needs_operator(about, text, facts, (at, "check the events in Palette"));
         }
         word if !is_known_palette_state(word) => {
-            let facts = facts! {"state": told.clone().unwrap_or_default()};
+            let facts = facts! {"state": reported.clone().unwrap_or_default()};
             out.add_condition(cluster.id, ConditionCode::ObservationStale, facts.clone());
             let text = "Palette reports an unknown state, \"{state}\"; using the last known state";
             out.explain_waiting(about, text, facts, at);

@@ -102,11 +102,15 @@ pub(super) fn lift_quarantines(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
                 continue;
             }
 
-            let is_its_fault = !pool.nodes.iter().any(succeeded);
-            for id in failed.iter().filter(|_| is_its_fault) {
+            if pool.nodes.iter().any(succeeded) {
+                continue;
+            }
+
+            for id in &failed {
                 if let Some(m) = out.memory.machines.get_mut(id) {
-                    m.quarantined_until_ms =
-                        m.quarantined_until_ms.filter(|_| m.excluded.is_some());
+                    if m.excluded.is_none() {
+                        m.quarantined_until_ms = None;
+                    }
                     // Forget the machine's failures once the node is gone.
                     let mut discarded = pool.nodes_in_phase(Phase::Discarded);
                     let is_failing = discarded.any(|node| node.system_id() == Some(id));

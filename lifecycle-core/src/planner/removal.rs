@@ -72,10 +72,10 @@ impl RuleContext<'_, '_> {
             actions::unguarded_node_action(self, node, |node| Verb::Drain { node, deadline_ms });
 
         // Show the caller's reason, unless the node is removed for a reason other than being outdated.
-        let its_own = node
-            .replacement_reason()
-            .filter(|_| why.is_outdated_reason());
-        let why = its_own.unwrap_or(why.text());
+        let why = match node.replacement_reason() {
+            Some(reason) if why.is_outdated_reason() => reason,
+            _ => why.text(),
+        };
         let facts = facts! {"node": node.id, "why": why, "deadline_ms": deadline_ms};
         let text = if self.has_control_plane() {
             "draining {node}: {why}"
@@ -146,16 +146,18 @@ impl RuleContext<'_, '_> {
         if node.is_attached_to_endpoint() == Some(true) {
             return Some(actions::detach_endpoint(self, node));
         }
-        let is_member = self.pool.is_cp && self.cluster.etcd.is_stacked();
-        let Some(member) = node.member.filter(|_| is_member) else {
-            return actions::release_node(self, node);
+
+        let runs_etcd = self.pool.is_cp && self.cluster.etcd.is_stacked();
+        let member = match node.member {
+            Some(member) if runs_etcd => member,
+            _ => return actions::release_node(self, node),
         };
-        let leads = member.leader && !member.learner;
-        let heir = next_etcd_leader(self.pool, node).filter(|_| leads);
-        Some(match heir {
-            Some(heir) => actions::move_etcd_leader(self, node, heir),
-            None => actions::remove_etcd_member(self, node.id, member),
-        })
+
+        let is_leader = member.leader && !member.learner;
+        if is_leader && let Some(successor) = next_etcd_leader(self.pool, node) {
+            return Some(actions::move_etcd_leader(self, node, successor));
+        }
+        Some(actions::remove_etcd_member(self, node.id, member))
     }
 }
 

@@ -68,8 +68,9 @@ pub(crate) fn explain_cannot_start(
         text += &explain_near_misses(fleet, pool, &mut facts);
     }
 
-    if let Some(keeper) =
-        keeper.filter(|_| lack.short == ShortageReason::Machine && fitting >= need)
+    if let Some(keeper) = keeper
+        && lack.short == ShortageReason::Machine
+        && fitting >= need
     {
         facts.insert("keeper", keeper.into());
         text +=

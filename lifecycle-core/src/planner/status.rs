@@ -262,9 +262,11 @@ impl StatusContext<'_, '_> {
                     && (moves || !stands || acts)
             }
         };
-        let eta_ms = pool
-            .estimate_completion_ms(&self.fleet.index)
-            .filter(|_| is_open);
+        let eta_ms = if is_open {
+            pool.estimate_completion_ms(&self.fleet.index)
+        } else {
+            None
+        };
 
         PoolStatus {
             size: pool.size,

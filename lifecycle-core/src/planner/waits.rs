@@ -17,11 +17,13 @@ impl RuleContext<'_, '_> {
         let fitting = node.machine.filter(|m| m.fits(pool.spec));
         let quarantine = fitting.and_then(|m| unavailable_until(&out.memory, m, index.now));
         let excluded = fitting.and_then(|m| active_exclusion_reason(&out.memory, m, index.now));
-        let lack = node
-            .machine
-            .and_then(|m| Some((m, m.unmet_constraints(pool.spec).next()?)));
         let unusable_reason = node.machine.and_then(|m| m.unusable_reason(pool.spec));
-        let lack = lack.filter(|_| unusable_reason.is_none());
+        let lack = match node.machine {
+            Some(m) if unusable_reason.is_none() => {
+                m.unmet_constraints(pool.spec).next().map(|lack| (m, lack))
+            }
+            _ => None,
+        };
 
         let why = match lack.map(|(m, lack)| lack.actual_and_required(m, pool.spec)) {
             Some((has, _, needs, _)) => format!("has {has}, but the pool now requires {needs}"),

@@ -45,7 +45,9 @@ fn schedule_node_wakeup(
             [view.drain_ms.map(|t| t.saturating_add(ms_of(s))), None]
         }
         Phase::Returning => {
-            if let Some(m) = view.machine.filter(|_| !view.stuck) {
+            if !view.stuck
+                && let Some(m) = view.machine
+            {
                 out.schedule_wakeup(returning::release_deadline_ms(index, m, pool.spec.erase));
             }
             return;

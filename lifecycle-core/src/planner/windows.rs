@@ -9,18 +9,20 @@ use crate::{ConditionCode, ms_of};
 impl RuleContext<'_, '_> {
     /// Returns the state of the windows for a node. A requested replacement or maintenance needs no window.
     pub(crate) fn window_state(&self, node: &NodeView<'_>) -> WindowState {
+        if node.replacement_reason().is_some() || node.is_maintenance_requested {
+            return WindowState::Open;
+        }
+
         let openings = self.cluster.spec.maintenance_windows.as_deref();
-        let openings = openings
-            .filter(|_| node.replacement_reason().is_none() && !node.is_maintenance_requested);
         let now_ms = self.fleet.index.now;
-        match node.drain_ms.filter(|_| node.phase.is_draining()) {
-            Some(since_ms) => WindowState::during_drain(
+        match node.drain_ms {
+            Some(since_ms) if node.phase.is_draining() => WindowState::during_drain(
                 openings,
                 now_ms,
                 since_ms,
                 ms_of(self.pool.spec.drain_deadline_s),
             ),
-            None => WindowState::before_drain(openings, now_ms),
+            _ => WindowState::before_drain(openings, now_ms),
         }
     }
 

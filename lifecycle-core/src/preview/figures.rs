@@ -82,12 +82,12 @@ impl PoolAvailability {
     fn record_sample(&mut self, now: Millis, serving: bool, pool: &PoolStatus) {
         self.had = self.had.max(pool.available).min(pool.size);
         let value = (pool.available.into(), self.had.into());
-        let value = Some(value).filter(|_| serving && pool.available < self.had);
+        let is_degraded = serving && pool.available < self.had;
         let is_below = pool.available < pool.size.saturating_sub(self.allowed);
         self.below_floor
-            .record_sample(now, value.filter(|_| is_below));
+            .record_sample(now, (is_degraded && is_below).then_some(value));
         self.below_size
-            .record_sample(now, value.filter(|_| !is_below));
+            .record_sample(now, (is_degraded && !is_below).then_some(value));
     }
 
     const fn availability_hint(&self) -> &'static str {
@@ -216,7 +216,11 @@ impl PreviewStatistics {
                 }
             }
 
-            let view = w.observed.etcd.get(id).filter(|_| serving);
+            let view = if serving {
+                w.observed.etcd.get(id)
+            } else {
+                None
+            };
             let seen = view.map(|view| {
                 let voters = view.members.iter().filter(|m| !m.learner);
                 (
@@ -271,7 +275,7 @@ impl PreviewStatistics {
             (&mut self.lost, is_lost),
         ] {
             let known = of.entry(id.to_owned()).or_default();
-            known.record_sample(now, value.filter(|_| is_thin));
+            known.record_sample(now, if is_thin { value } else { None });
         }
     }
 

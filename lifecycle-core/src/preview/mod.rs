@@ -388,17 +388,19 @@ impl PreviewInputs {
             looks += 1;
             let next = [effect, decision.next_wakeup_ms].into_iter().flatten();
             let idle = sim.world.now_ms.saturating_sub(last_move) > HALT_AFTER_IDLE_MS;
-            let Some(next) = next.min().filter(|_| !idle) else {
-                halted = true;
-                // Repeat the last decision with full explanations, to find out what it is waiting for.
-                sim.world.memory = before;
-                working_set.restore_full_world(&mut sim.world);
-                let decision = working_set.decide(&mut sim.world, ExplainLevel::Everything);
-                plan.blockers
-                    .extend(collect_blockers(&decision, self.subject.as_deref()));
-                break;
-            };
-            sim.advance(next);
+            match next.min() {
+                Some(next) if !idle => sim.advance(next),
+                _ => {
+                    halted = true;
+                    // Repeat the last decision with full explanations, to find out what it is waiting for.
+                    sim.world.memory = before;
+                    working_set.restore_full_world(&mut sim.world);
+                    let decision = working_set.decide(&mut sim.world, ExplainLevel::Everything);
+                    plan.blockers
+                        .extend(collect_blockers(&decision, self.subject.as_deref()));
+                    break;
+                }
+            }
         }
 
         let end = if plan.feasible {

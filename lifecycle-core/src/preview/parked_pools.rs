@@ -155,12 +155,10 @@ impl ParkedPools {
     }
 
     pub(super) fn unpark(&mut self, world: &mut World, names: &[String]) {
-        let Some(cluster) = world
-            .desired
-            .clusters
-            .first_mut()
-            .filter(|_| !names.is_empty())
-        else {
+        if names.is_empty() {
+            return;
+        }
+        let Some(cluster) = world.desired.clusters.first_mut() else {
             return;
         };
 

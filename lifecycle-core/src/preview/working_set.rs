@@ -375,7 +375,11 @@ impl WorkingSet {
                     observed.machines.push(entry.1);
                 }
 
-                let last = observed.nodes.last().filter(|_| !group.by_age.is_empty());
+                let last = if group.by_age.is_empty() {
+                    None
+                } else {
+                    observed.nodes.last()
+                };
                 group.representative = last.map(|it| it.id.clone());
                 self.omitted.extend(
                     last.and_then(|it| Some((it.system_id.clone()?, to_u32(group.by_age.len())))),

@@ -637,11 +637,9 @@ impl AttemptRunner<'_, '_> {
         if self.is_replacement() {
             return self.continue_after_fence();
         }
-        match service::phase_after_failure(&self.attempt.phase)
-            .filter(|_| self.is_rolling_service_step())
-        {
-            Some(phase) => Halt(phase, reason),
-            None => Enter(Phase::Finishing(Ending::Failed(reason))),
+        match service::phase_after_failure(&self.attempt.phase) {
+            Some(phase) if self.is_rolling_service_step() => Halt(phase, reason),
+            _ => Enter(Phase::Finishing(Ending::Failed(reason))),
         }
     }
 

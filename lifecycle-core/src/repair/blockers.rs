@@ -8,11 +8,12 @@ use crate::Opening;
 impl Pool {
     /// Returns the maintenance windows that apply to a step. Repairs and replacements need none.
     pub(super) fn windows_for(&self, step: Step, trigger: Trigger) -> Option<&[Opening]> {
-        let is_planned = matches!(
-            (trigger, step),
-            (Trigger::Service, _) | (Trigger::Label, Step::Restart)
-        );
-        self.maintenance_windows.as_deref().filter(|_| is_planned)
+        match (trigger, step) {
+            (Trigger::Service, _) | (Trigger::Label, Step::Restart) => {
+                self.maintenance_windows.as_deref()
+            }
+            _ => None,
+        }
     }
 }
 

@@ -9,7 +9,11 @@ use crate::{Millis, ms_of};
 /// Returns the configured steps in order, each with the counted time after which it is due.
 fn configured_steps(policy: &Policy) -> impl Iterator<Item = (Step, Millis)> {
     let steps = policy.repair.iter().flat_map(|repair| {
-        let redeploy_after_s = policy.replace_after_s.filter(|_| policy.redeploys_first);
+        let redeploy_after_s = if policy.redeploys_first {
+            policy.replace_after_s
+        } else {
+            None
+        };
         [
             (Step::Restart, repair.restart_after_s),
             (Step::PowerCycle, repair.power_cycle_after_s),

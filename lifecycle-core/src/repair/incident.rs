@@ -254,14 +254,15 @@ impl Incident {
     pub(super) fn last_tried_ms(&self, step: Step) -> Option<Millis> {
         match step.to_policy_step() {
             Some(step) => self.tried.get(&step).copied(),
-            None => self.redeployed_ms.filter(|_| step == Step::Redeploy),
+            None if step == Step::Redeploy => self.redeployed_ms,
+            None => None,
         }
     }
 
     /// Records a step for the once-a-day rule. Rolling restarts, and restarts that a label requested, are exempt.
     pub(super) fn record_tried(&mut self, step: Step, trigger: Trigger, now_ms: Millis) {
         let is_exempt = matches!(trigger, Trigger::Label | Trigger::Service);
-        if let Some(step) = step.to_policy_step().filter(|_| !is_exempt) {
+        if !is_exempt && let Some(step) = step.to_policy_step() {
             self.tried.insert(step, now_ms);
         }
     }
@@ -281,7 +282,11 @@ impl Incident {
     /// Ties an open incident or unfinished work to the current installation.
     pub(super) fn bind_to_installation(&mut self, installation: Option<i64>) {
         let is_active = self.is_open() || self.attempt.is_some() || self.shutdown.is_some();
-        self.installation = installation.or(self.installation).filter(|_| is_active);
+        self.installation = if is_active {
+            installation.or(self.installation)
+        } else {
+            None
+        };
     }
 
     pub(super) fn open(&mut self, reason: &str, now_ms: Millis) {

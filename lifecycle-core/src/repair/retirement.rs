@@ -69,11 +69,14 @@ pub(super) fn decide_retirement_step(
         Action::Forget => None,
         _ => Some(Step::MarkBroken),
     });
-    let next = step.filter(|_| blocker.is_none()).map(|step| NextStep {
-        step,
-        trigger: Trigger::Policy,
-        due_ms: Some(due_ms),
-    });
+    let next = match step {
+        Some(step) if blocker.is_none() => Some(NextStep {
+            step,
+            trigger: Trigger::Policy,
+            due_ms: Some(due_ms),
+        }),
+        _ => None,
+    };
 
     // A one-shot run tries a stuck machine once.
     let is_pending = match action {
@@ -89,7 +92,7 @@ pub(super) fn decide_retirement_step(
             State::InRepair
         },
         incident: machine.incident.clone(),
-        action: action.filter(|_| is_due),
+        action: if is_due { action } else { None },
         next,
         blocker,
         is_pending: is_pending || machine.has_running_action(),

@@ -120,7 +120,7 @@ fn canonical_yaml(
                 let is_absent = text.is_empty() && is_plain && anchor == 0 && tag.is_none();
                 // Stored revisions use `~` for a missing value.
                 let text = if is_absent { "~" } else { &*text };
-                let value = value_of(text).filter(|_| is_plain);
+                let value = if is_plain { value_of(text) } else { None };
                 value.unwrap_or_else(|| format!("{text:?}"))
             }
             Event::Alias(anchor) => format!("*{anchor}"),
@@ -148,8 +148,10 @@ fn canonical_scalar(word: &str) -> Option<String> {
     };
     let number = |digits: &str, radix| {
         let is_bare = digits.starts_with(|first: char| first.is_ascii_alphanumeric());
-        let number = i128::from_str_radix(digits, radix).ok();
-        number.filter(|_| is_bare).map(|number| sign * number)
+        match i128::from_str_radix(digits, radix) {
+            Ok(number) if is_bare => Some(sign * number),
+            _ => None,
+        }
     };
 
     let whole = match (digits.strip_prefix("0x"), digits.strip_prefix("0o")) {

@@ -48,9 +48,12 @@ fn parse_cron_value(text: &str, (least, greatest, names): (u32, u32, &[&str])) -
     {
         return Some(value);
     }
-    let digits = !text.is_empty() && text.len() <= 2 && text.bytes().all(|b| b.is_ascii_digit());
-    let value = text.parse().ok().filter(|_| digits);
-    value.filter(|n| (least..=greatest).contains(n))
+
+    let is_number = !text.is_empty() && text.len() <= 2 && text.bytes().all(|b| b.is_ascii_digit());
+    if !is_number {
+        return None;
+    }
+    text.parse().ok().filter(|n| (least..=greatest).contains(n))
 }
 
 fn is_valid_cron_field(text: &str, bounds: (u32, u32, &[&str])) -> bool {

@@ -66,9 +66,11 @@ impl Template {
         Self {
             image: document.image.clone(),
             kubernetes_version: document.kubernetes_version,
-            cluster_profile: (document.cluster_profile.as_ref())
-                .filter(|_| document.managed_by != ManagedBy::ClusterApi)
-                .map(normalize_profile),
+            cluster_profile: if document.managed_by == ManagedBy::ClusterApi {
+                None
+            } else {
+                document.cluster_profile.as_ref().map(normalize_profile)
+            },
             ssh_keys: document.ssh_keys.iter().map(|key| ssh_key(key)).collect(),
             ntp_servers: document.ntp_servers.iter().cloned().collect(),
             machines: normalize_requirements(document.managed_by, machines),

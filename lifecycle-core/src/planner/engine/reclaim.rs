@@ -152,10 +152,8 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
                         || (surplus && node.phase.is_draining());
                     let given_up = released.contains(&(c.id, node.id))
                         || (surplus && drained.contains(&(c.id, node.id)));
-                    if let Some(m) = node
-                        .machine
-                        .filter(|_| (leaving || given_up) && !node.stuck)
-                    {
+                    let is_becoming_free = (leaving || given_up) && !node.stuck;
+                    if is_becoming_free && let Some(m) = node.machine {
                         let at = self.estimated_free_ms(pool, node, m, out);
                         self.coming.push((at, c.id, node.id, m));
                     }

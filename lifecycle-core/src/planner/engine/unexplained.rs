@@ -158,7 +158,7 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
             "repair the node",
         ))
     };
-    if let Some((why, todo)) = hands_off.filter(|_| is_suspect) {
+    if is_suspect && let Some((why, todo)) = hands_off {
         facts.insert("why", why.into());
         let text = "{node} is unhealthy and cannot be repaired automatically: {why}";
         let about = at
@@ -484,9 +484,10 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
         );
     }
 
-    let left_alone = first(&|node| !node.up_to_date && node.left_alone.is_some());
-    let left_alone = left_alone.filter(|_| pool.outdated == 0);
-    if let Some((node, left_alone)) = left_alone.and_then(|node| Some((node, node.left_alone?))) {
+    if pool.outdated == 0
+        && let Some(node) = first(&|node| !node.up_to_date && node.left_alone.is_some())
+        && let Some(left_alone) = node.left_alone
+    {
         let facts = facts! {"node": node.id, "why": left_alone.why};
         let text = "skipping {node}: it is {why}";
         return build_explanation(

@@ -34,7 +34,7 @@ impl Simulation {
                 if self.broken.contains(&(cluster.clone(), node.clone())) => {}
             Effect::Ready { cluster, node } => {
                 let waits = self.waiting.contains(&(cluster.clone(), node.clone()));
-                if let Some(n) = self.running_node(&cluster, &node).filter(|_| !waits) {
+                if !waits && let Some(n) = self.running_node(&cluster, &node) {
                     n.ready = Tri::True;
                     n.ready_since_ms = Some(now);
                 }
@@ -113,9 +113,10 @@ impl Simulation {
 
     /// Returns the node if its machine is still Deployed.
     pub(super) fn running_node(&mut self, cluster: &str, node: &str) -> Option<&mut Node> {
-        let status = self.node_machine_mut(cluster, node)?.status;
-        let node = self.node_mut(cluster, node);
-        node.filter(|_| status == MachineStatus::Deployed)
+        if self.node_machine_mut(cluster, node)?.status != MachineStatus::Deployed {
+            return None;
+        }
+        self.node_mut(cluster, node)
     }
 
     pub(super) fn register_node(&mut self, cluster: &str, node: &str, mode: DeployMode) {

@@ -191,12 +191,13 @@ impl Simulation {
 
     /// Takes an address from the pool's subnet, or returns one if `back` is true.
     pub(super) fn adjust_free_ips(&mut self, cluster: &str, pool: &str, back: bool) {
-        let Some(cluster) = self
-            .cluster(cluster)
-            .filter(|_| !self.world.observed.subnets.is_empty())
-        else {
+        if self.world.observed.subnets.is_empty() {
+            return;
+        }
+        let Some(cluster) = self.cluster(cluster) else {
             return;
         };
+
         let own = cluster.pool(pool).and_then(|p| p.subnet.as_ref());
         let name = own.or(cluster.network.subnet.as_ref()).cloned();
         let mut subnets = self.world.observed.subnets.iter_mut();
@@ -309,7 +310,7 @@ impl Simulation {
             }),
             Verb::FinishDeleted { orphans, .. } => {
                 let held = self.world.observed.etcd.contains_key(cluster);
-                if let Some(pool) = self.endpoint_pool(cluster).filter(|_| held) {
+                if held && let Some(pool) = self.endpoint_pool(cluster) {
                     self.adjust_free_ips(cluster, &pool, true);
                 }
                 let obs = self.cluster_record_mut(cluster);
