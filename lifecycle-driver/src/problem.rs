@@ -181,13 +181,12 @@ impl Problem {
     /// Returns whether both describe the same fault, with any severity.
     pub(crate) fn is_same_fault(&self, other: &Self) -> bool {
         // The preflight check and the engine each count the machines of a pool.
-        let pool = self
-            .args
-            .get("pool")
-            .filter(|_| self.code == Code::Capacity.as_str());
-        let is_same_pool = pool.is_some() && pool == other.args.get("pool");
-        self.code == other.code
-            && (is_same_pool || self.path == other.path && self.message == other.message)
+        let pool = self.args.get("pool");
+        let is_same_shortage = self.code == Code::Capacity.as_str()
+            && pool.is_some()
+            && pool == other.args.get("pool");
+        let has_same_text = self.path == other.path && self.message == other.message;
+        self.code == other.code && (is_same_shortage || has_same_text)
     }
 
     /// Returns the problem on separate lines, for a person to read. `Display` gives one line, for logs.

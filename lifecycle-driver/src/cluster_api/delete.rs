@@ -52,10 +52,14 @@ pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<Deleti
         check_not_in_maintenance(ctx, observed, &held, &consequence).await,
         check_no_guest_vms(&ctx.maas, &held, &consequence, &ctx.forecast).await,
     ];
-    // Cluster API continues a deletion regardless, and `delete` only waits for it.
-    let outcomes = outcomes.into_iter().filter(|_| !cluster.is_deleting());
-    let blockers = outcomes.filter_map(Result::err);
-    let blockers = blockers.map(|error| Problem::from_error(&error)).collect();
+
+    let blockers = if cluster.is_deleting() {
+        // Cluster API continues a deletion regardless, and `delete` only waits for it.
+        Vec::new()
+    } else {
+        let errors = outcomes.into_iter().filter_map(Result::err);
+        errors.map(|error| Problem::from_error(&error)).collect()
+    };
     let required =
         build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
     Ok(DeletionPreview::new(required, blockers))

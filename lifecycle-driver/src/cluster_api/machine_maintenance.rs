@@ -267,10 +267,13 @@ pub(super) async fn check_release_spares_protected_machines(
         let is_named = staged.leaving.iter().any(|it| it.machine == machine.name());
         let leaves = is_named || shrinking.contains(pool_name(machine));
         let is_released = leaves || staged.replaces_node(&observed.to_node(machine));
-        let id = observed.maas_machine(machine).filter(|_| is_released);
-        let id = id.map(|maas_machine| maas_machine.str_at("/spec/systemID"));
-        released.extend(id);
-        leaving.extend(id.filter(|_| leaves || !document.vm_hosts));
+        if is_released && let Some(maas_machine) = observed.maas_machine(machine) {
+            let id = maas_machine.str_at("/spec/systemID");
+            released.insert(id);
+            if leaves || !document.vm_hosts {
+                leaving.insert(id);
+            }
+        }
     }
 
     let consequence = "this change may release machines that are in maintenance";

@@ -145,9 +145,10 @@ pub(super) async fn plan_changes(
         // The API server rejects an upgrade by more than one minor version.
         let first = step_objects.first().map_or(&[][..], |(_, objects)| objects);
         let first = first.iter().find(|it| is_control_plane(it));
-        let candidates = objects
-            .iter()
-            .map(|it| first.filter(|_| is_control_plane(it)).unwrap_or(it));
+        let candidates = objects.iter().map(|it| match first {
+            Some(first) if is_control_plane(it) => first,
+            _ => it,
+        });
         let pairs = dry_run_objects(ctx, name, candidates, &mut staged, report).await?;
         let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
         let templates = fetch_templates(ctx, &pairs, &known).await?;

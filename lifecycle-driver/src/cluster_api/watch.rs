@@ -97,7 +97,9 @@ impl<'a> ClusterWatcher<'a> {
         }
         let fatal = stalls.iter().find(|stall| stall.is_fatal);
         self.fatal_polls = fatal.map_or(0, |_| self.fatal_polls + 1);
-        if let Some(stall) = fatal.filter(|_| self.fatal_polls >= FATAL_STALL_POLLS) {
+        if let Some(stall) = fatal
+            && self.fatal_polls >= FATAL_STALL_POLLS
+        {
             let message = format!("the rollout of cluster \"{}\" cannot continue", self.name);
             return Err(stall.explain(Error::new(ErrorKind::FailedState, message)));
         }

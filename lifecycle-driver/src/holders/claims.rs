@@ -136,19 +136,17 @@ impl Claims {
     }
 
     pub(crate) fn of(&self, machine: &Machine) -> Option<Claim> {
-        let member = machine
-            .workload_annotations
-            .get(NODE_ANNOTATION)
-            // A Broken machine can keep the annotations of its former pool.
-            .filter(|_| machine.status != NodeStatus::Broken)
-            .and_then(|value| {
-                let mut parts = value.split('/');
-                Some(Claim::new(
-                    HolderKind::MachinePool,
-                    parts.next()?,
-                    parts.next(),
-                ))
-            });
-        member.or_else(|| self.by_system_id.get(&machine.system_id).cloned())
+        // A Broken machine can keep the annotations of its former pool.
+        if machine.status != NodeStatus::Broken
+            && let Some(value) = machine.workload_annotations.get(NODE_ANNOTATION)
+        {
+            let mut parts = value.split('/');
+            return Some(Claim::new(
+                HolderKind::MachinePool,
+                parts.next()?,
+                parts.next(),
+            ));
+        }
+        self.by_system_id.get(&machine.system_id).cloned()
     }
 }

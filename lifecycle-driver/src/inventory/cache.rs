@@ -132,8 +132,11 @@ impl MachineListCache {
         };
         let mut cache = cache.lock().await;
         let is_same_list = cache.filter.take().as_ref() == Some(&filter);
-        let changed = cache.events.poll(maas).await.ok();
-        let changed = changed.filter(|_| is_same_list && !cache.events.is_behind());
+        let changed = match cache.events.poll(maas).await {
+            Ok(changed) if is_same_list && !cache.events.is_behind() => Some(changed),
+            _ => None,
+        };
+
         let mut response = Vec::new();
         for request in restrict_filter(filter.clone(), changed.as_ref()) {
             response.extend(maas.machines().list(&request).await?.into_items());

@@ -70,12 +70,10 @@ fn matches_no_proxy(server: &Url, no_proxy: &str) -> bool {
             return address.is_some_and(|address| range.contains(&address));
         }
 
-        let with_port = entry
-            .rsplit_once(':')
-            .filter(|_| entry.parse::<IpAddr>().is_err());
-        let (name, has_port) = match with_port {
-            Some((name, given)) => (name, given.parse().ok() == port),
-            None => (&*entry, true),
+        let is_bare_address = entry.parse::<IpAddr>().is_ok();
+        let (name, has_port) = match entry.rsplit_once(':') {
+            Some((name, given)) if !is_bare_address => (name, given.parse().ok() == port),
+            _ => (&*entry, true),
         };
         let name = name.trim_matches(['[', ']']);
         if let Ok(exempt) = name.parse::<IpAddr>() {

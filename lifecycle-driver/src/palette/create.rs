@@ -75,7 +75,10 @@ pub(crate) struct CreationPlan {
 impl CreationPlan {
     /// Returns the gateway to wait for, unless the creation would fail anyway.
     fn upgrading_gateway(&self, document: &ClusterDocument) -> Option<&Gateway> {
-        let (.., palette) = self.planned.as_ref().ok().filter(|_| self.preflight.ok)?;
+        if !self.preflight.ok {
+            return None;
+        }
+        let (.., palette) = self.planned.as_ref().ok()?;
         palette
             .find_gateway(&document.cloud_account.as_ref()?.gateway)
             .filter(|it| it.is_upgrading())
@@ -119,7 +122,9 @@ impl CreationPlan {
 
         let problems = self.preflight.problems().cloned();
         let (mut blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-        if let Some(rejection) = rejection.filter(|_| blockers.is_empty()) {
+        if blockers.is_empty()
+            && let Some(rejection) = rejection
+        {
             blockers = problems_from_error(&rejection);
         }
         if blockers.is_empty() {

@@ -626,9 +626,10 @@ fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -
     }
 
     let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
-    let can_force = can_force_delete(resource, is_forced);
-    let started_ms = last.deletion_started_ms.or(last.abort_started_ms);
-    let Some(started_ms) = started_ms.filter(|_| can_force) else {
+    if !can_force_delete(resource, is_forced) {
+        return error.with_hint(keep_waiting);
+    }
+    let Some(started_ms) = last.deletion_started_ms.or(last.abort_started_ms) else {
         return error.with_hint(keep_waiting);
     };
 

@@ -39,7 +39,9 @@ pub(crate) fn preview_apply<'a>(
         };
         preview.project = scoped.project.name().map(str::to_owned);
         preview.feasible = preview.blockers.is_empty();
-        preview.agreement = preview.agreement.filter(|_| preview.feasible);
+        if !preview.feasible {
+            preview.agreement = None;
+        }
         Ok(preview)
     })
 }

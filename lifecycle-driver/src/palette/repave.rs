@@ -70,11 +70,10 @@ pub(crate) async fn palette_requires_approval(
         _ => false,
     });
     let is_valid = !changes.problems.iter().any(crate::Problem::is_error);
-    let Some(resolved) = diff
-        .profiles
-        .at(CLUSTER_PROFILE)
-        .filter(|_| may_repave && is_valid)
-    else {
+    if !may_repave || !is_valid {
+        return Ok(false);
+    }
+    let Some(resolved) = diff.profiles.at(CLUSTER_PROFILE) else {
         return Ok(false);
     };
 

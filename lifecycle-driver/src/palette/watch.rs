@@ -134,23 +134,10 @@ impl<'a> ClusterWatch<'a> {
         self.add_machines(&mut look).await?;
 
         let is_deleting = deleted || state == ClusterState::Deleting;
-        for machine in look.machines.iter_mut().filter(|_| !is_deleting) {
-            // A live cluster may allocate a machine again after releasing it.
-            if machine.back
-                && look
-                    .nodes
-                    .iter()
-                    .any(|node| node.runs_on(&machine.system_id, &machine.hostname))
-                && !is_free(machine.status)
-                && !self.foreign.contains(&machine.system_id)
-            {
-                machine.back = false;
-                if let Some(ownership) = self.ownership.get_mut(&machine.system_id) {
-                    ownership.is_releasing = false;
-                    ownership.holder.owner = None;
-                }
-            }
+        if !is_deleting {
+            self.track_reallocated_machines(&mut look);
         }
+
         if let Some(report) = report {
             self.emit_events(events, &look, report);
             let changes = self.failures.explain_failures(&self.last, &look).await;
@@ -211,7 +198,10 @@ impl<'a> ClusterWatch<'a> {
     }
 
     async fn fetch_nodes(&self, deleted: bool) -> Result<Vec<ObservedNode>, Error> {
-        let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
+        if deleted {
+            return Ok(Vec::new());
+        }
+        let Some(config_uid) = self.config_uid.as_deref() else {
             return Ok(Vec::new());
         };
         let config = self.context.palette.cloud_config(config_uid);
@@ -237,6 +227,24 @@ impl<'a> ClusterWatch<'a> {
             }
         }
         Ok(fresh)
+    }
+
+    /// Counts a released machine as in use if the cluster has allocated the machine again.
+    fn track_reallocated_machines(&mut self, look: &mut Status) {
+        for machine in look.machines.iter_mut().filter(|it| it.back) {
+            let has_node = look
+                .nodes
+                .iter()
+                .any(|node| node.runs_on(&machine.system_id, &machine.hostname));
+            let is_own = !is_free(machine.status) && !self.foreign.contains(&machine.system_id);
+            if has_node && is_own {
+                machine.back = false;
+                if let Some(ownership) = self.ownership.get_mut(&machine.system_id) {
+                    ownership.is_releasing = false;
+                    ownership.holder.owner = None;
+                }
+            }
+        }
     }
 
     /// Adds the MAAS machines and their repair states to a status that has its nodes.

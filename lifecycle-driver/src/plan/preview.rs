@@ -168,9 +168,11 @@ impl ClusterPreview {
                 "An earlier change is still in progress; `apply` waits for it.".to_owned()
             }
         }));
-        view.notes
-            .extend(self.plan.notes.iter().filter(|_| self.feasible).cloned());
-        if self.feasible && self.without_workers_s > 0 && !self.replaces.is_empty() {
+        if self.feasible {
+            view.notes.extend(self.plan.notes.iter().cloned());
+        }
+        let has_worker_outage = self.without_workers_s > 0 && !self.replaces.is_empty();
+        if self.feasible && has_worker_outage {
             let time = duration_text(self.without_workers_s);
             view.notes
                 .push(format!("No worker will be ready for up to {time}."));

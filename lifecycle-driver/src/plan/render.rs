@@ -211,12 +211,11 @@ impl PlanView {
             view.add_pool_row(kind, name, view.names(&pool.names));
         }
 
-        let machines = format_count(pools.values().map(|it| it.leaving).sum(), "machine");
-        view.counts[2] = pools
-            .values()
-            .filter(|_| kind == LineKind::Remove)
-            .map(|it| it.leaving)
-            .sum();
+        let leaving: usize = pools.values().map(|it| it.leaving).sum();
+        if kind == LineKind::Remove {
+            view.counts[2] = leaving;
+        }
+        let machines = format_count(leaving, "machine");
         view.summary = match saved
             .lost
             .iter()
@@ -312,7 +311,10 @@ impl PlanView {
 
     /// Describes how many of the `replaced` nodes of a pool are replaced at once, if the plan shows it.
     pub(crate) fn describe_pace(&mut self, pace: Option<&Pace>, replaced: usize) -> Option<String> {
-        let pace = pace.filter(|_| replaced > 1)?;
+        if replaced <= 1 {
+            return None;
+        }
+        let pace = pace?;
         match pace.replaced_at_once() {
             0 => None,
             1 => {
@@ -332,7 +334,9 @@ impl PlanView {
         self.counts = [added, replaced, removed];
         let added = format_count(added, noun);
         self.summary = format!("{added} to add, {replaced} to replace, {removed} to remove");
-        if let Some(schedule) = plan.schedule.as_ref().filter(|_| plan.feasible) {
+        if plan.feasible
+            && let Some(schedule) = &plan.schedule
+        {
             self.estimate = format!("The rollout {}.", schedule.summary);
         } else if plan.feasible && plan.duration_p90_s > 0 {
             let [median, slow] = [plan.duration_p50_s, plan.duration_p90_s].map(duration_text);
@@ -427,11 +431,12 @@ impl PlanView {
     #[must_use]
     pub fn describe_endpoints(&self) -> String {
         let mut endpoints = self.endpoints.clone();
-        let project = self.project.iter().filter(|_| self.kind != "Gateway");
-        let project = project.map(|name| match &**name {
-            "" => "tenant scope".to_owned(),
-            name => format!("project {name}"),
-        });
+        let project = match self.project.as_deref() {
+            _ if self.kind == "Gateway" => None,
+            Some("") => Some("tenant scope".to_owned()),
+            Some(name) => Some(format!("project {name}")),
+            None => None,
+        };
         let first = endpoints.drain(..endpoints.len().min(1)).chain(project);
         let first = first.collect::<Vec<_>>().join(", ");
         endpoints.insert(0, first);
@@ -536,8 +541,12 @@ impl PlanView {
     /// Returns the whole plan, with an empty line between paragraphs.
     #[must_use]
     pub fn lines(&self) -> Vec<Line> {
-        let mut steps = self.step_lines();
-        steps.retain(|_| self.shows_all || self.shows_steps || self.rows.is_empty());
+        let lists_steps = self.shows_all || self.shows_steps || self.rows.is_empty();
+        let mut steps = if lists_steps {
+            self.step_lines()
+        } else {
+            Vec::new()
+        };
         if !steps.is_empty() {
             steps.insert(0, Line::new(LineKind::Heading, "Steps:", "", ""));
         }

@@ -168,9 +168,11 @@ pub(crate) fn check_pool_capacity(
 
     let problem = Problem::from(finding).arg("pool", name);
     if !is_vm_pool(pool) {
-        let note = inventory
-            .vm_composition_note(pool)
-            .filter(|_| problem.is_error());
+        let note = if problem.is_error() {
+            inventory.vm_composition_note(pool)
+        } else {
+            None
+        };
         return Some(problem.with_evidence("note", note.unwrap_or_default()));
     }
 

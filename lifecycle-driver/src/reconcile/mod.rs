@@ -153,7 +153,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             report.mark_first_poll_done();
             // The state before the first step does not count as progress.
             has_started |= !matches!(next, Next::Execute(_));
-            if let Some((percent, done, total)) = reconciler.progress().filter(|_| has_started) {
+            if has_started && let Some((percent, done, total)) = reconciler.progress() {
                 let percent = match next {
                     Next::Done => 100,
                     Next::Execute(_) | Next::Wait => percent.min(99),

@@ -50,7 +50,11 @@ impl<'a> SetPlanner<'a> {
             members,
             forecast: Forecast::for_documents(members.len()),
             profiles: PlannedProfiles::default(),
-            limit: max_lost.filter(|_| members.len() > 1).map(SetLimit::new),
+            limit: if members.len() > 1 {
+                max_lost.map(SetLimit::new)
+            } else {
+                None
+            },
         }
     }
 

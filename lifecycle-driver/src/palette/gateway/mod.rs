@@ -160,10 +160,9 @@ pub(crate) fn gateway_maas_credentials(
     let Some(maas) = &gateway.maas else {
         return context.maas_credentials();
     };
-    let own = context.account.as_ref();
-    let key = match own.filter(|_| refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY")) {
-        Some((_, key)) => key.clone(),
-        None => read_secret("`maas.api_key`", &maas.api_key)?,
+    let key = match context.account.as_ref() {
+        Some((_, key)) if refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY") => key.clone(),
+        _ => read_secret("`maas.api_key`", &maas.api_key)?,
     };
     let subnets = maas.preferred_subnets.iter().map(ToString::to_string);
     Ok(MaasCredentials::new(&maas.url, key).preferred_subnets(subnets))

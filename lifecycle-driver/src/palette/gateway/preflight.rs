@@ -286,9 +286,12 @@ fn check_gateway_document(gateway: &GatewayDocument, is_new: bool) -> Check {
         .filter(|finding| !is_ip_address_error_code(finding.code))
         .map(Problem::from);
     // The document's own validation already rejects Cluster API.
-    let is_for_engine = gateway.managed_by == ManagedBy::Engine;
-    let problems =
-        problems.chain(check_managed_by_palette(gateway.managed_by).filter(|_| is_for_engine));
+    let wrong_manager = match gateway.managed_by {
+        ManagedBy::Engine => check_managed_by_palette(gateway.managed_by),
+        _ => None,
+    };
+    let problems = problems.chain(wrong_manager);
+
     let summary = format!(
         "{}: gateway with {}",
         gateway.name,
@@ -450,7 +453,7 @@ pub(crate) async fn preview_gateway(
     }
 
     preview.feasible = preview.blockers.is_empty();
-    let mut required = required.filter(|_| preview.feasible);
+    let mut required = if preview.feasible { required } else { None };
     if preview.is_new
         && let Some(required) = &mut required
         && let Some(bootstrap) = BootstrapCluster::from_context(context)?

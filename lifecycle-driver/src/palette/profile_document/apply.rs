@@ -76,7 +76,9 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
         context, preview, ..
     } = plan;
     authorize_profile(context, preview)?;
-    if let Some(stored) = plan.stored.as_ref().filter(|_| !preview.has_work()) {
+    if let Some(stored) = &plan.stored
+        && !preview.has_work()
+    {
         return Ok(stored.uid().to_owned());
     }
 

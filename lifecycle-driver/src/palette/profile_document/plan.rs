@@ -194,11 +194,10 @@ fn edited_settings(diff: &ContentDiff) -> PlannedSettings {
 impl ProfilePlan {
     /// Returns the version as clusters will find it, if applying the document changes that.
     pub(crate) fn into_planned_profile(self) -> Option<PlannedProfile> {
-        let agreement = self
-            .preview
-            .agreement
-            .as_ref()
-            .filter(|_| self.preview.has_work())?;
+        if !self.preview.has_work() {
+            return None;
+        }
+        let agreement = self.preview.agreement.as_ref()?;
 
         let mut published = ClusterProfileTemplate::default();
         published.cloud_type = self.desired.cloud_type;

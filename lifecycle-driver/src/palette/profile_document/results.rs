@@ -95,10 +95,13 @@ impl ProfilePreview {
         }
         view.add_pack_values(&self.pack_values);
 
-        let previous = self.compared_with.as_ref().filter(|_| self.is_new);
-        view.notes.extend(
-            previous.map(|it| format!("Compared with version {it}, which stays as it is.")),
-        );
+        if self.is_new
+            && let Some(previous) = &self.compared_with
+        {
+            view.notes.push(format!(
+                "Compared with version {previous}, which stays as it is."
+            ));
+        }
 
         let summary = match (self.is_new, self.has_work()) {
             (true, _) => "publish a new version",

@@ -120,12 +120,11 @@ pub(super) fn validate_edit(
         );
     }
 
-    for (index, variable) in desired
-        .definitions()
-        .iter()
-        .enumerate()
-        .filter(|_| diff.changes_variables())
-    {
+    if !diff.changes_variables() {
+        return problems;
+    }
+
+    for (index, variable) in desired.definitions().iter().enumerate() {
         if stored
             .content
             .definitions()

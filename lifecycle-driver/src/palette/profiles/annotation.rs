@@ -119,11 +119,11 @@ pub(crate) async fn store_applied_profile(
 
     let labels = stored.labels.clone();
     for (name, secret) in &profile.secrets {
-        match secret.version.filter(|_| is_dropped) {
-            Some(version) => stored
+        match secret.version {
+            Some(version) if is_dropped => stored
                 .labels
                 .insert(secret_label(key, name), version.to_string()),
-            None => stored.labels.remove(&secret_label(key, name)),
+            _ => stored.labels.remove(&secret_label(key, name)),
         };
     }
     if stored.labels != labels {

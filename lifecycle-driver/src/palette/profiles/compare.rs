@@ -150,11 +150,10 @@ impl<'a> ProfileComparison<'a> {
                 }
             }
 
-            let hidden = match self
-                .attached()
-                .and_then(|it| it.pack(name))
-                .filter(|_| resolved.is_attached())
-            {
+            if !resolved.is_attached() {
+                continue;
+            }
+            let hidden = match self.attached().and_then(|it| it.pack(name)) {
                 Some(current) if current.values.is_empty() => "values",
                 Some(current)
                     if has_masked_value(&current.values) && !has_masked_value(&own.values) =>

@@ -80,12 +80,13 @@ fn export_profile(
     for pack in &profile.copy.packs {
         if profile.overrides(pack) {
             // With a pending update, the profile no longer has the values that the cluster copied.
-            let source = profile
-                .source_pack(&pack.name)
-                .filter(|_| form == Overrides::Patches && !profile.has_pending_update);
-            let edits = source
-                .filter(|_| !has_masked_value(&pack.values))
-                .and_then(|it| derive_edits(&it.values, pack));
+            let exports_patches = form == Overrides::Patches && !profile.has_pending_update;
+            let edits = match profile.source_pack(&pack.name) {
+                Some(source) if exports_patches && !has_masked_value(&pack.values) => {
+                    derive_edits(&source.values, pack)
+                }
+                _ => None,
+            };
             let values = match edits {
                 None | Some([None, None]) => as_inline_values(pack.values.clone()),
                 Some([patch, append]) => {

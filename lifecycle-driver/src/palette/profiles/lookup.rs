@@ -297,12 +297,12 @@ impl Catalog<'_> {
         }
 
         // A cluster stays on a pre-release until a later version is published. Validation rejects a draft.
-        let unchanged = current
-            .filter(|_| desired.version.is_none())
-            .map(|it| it.source.clone());
-        Ok(unchanged
-            .or(draft)
-            .ok_or_else(|| missing_profile_problem(entry, scope, &versions, all)))
+        if desired.version.is_none()
+            && let Some(current) = current
+        {
+            return Ok(Ok(current.source.clone()));
+        }
+        Ok(draft.ok_or_else(|| missing_profile_problem(entry, scope, &versions, all)))
     }
 
     async fn list(&mut self) -> Result<&[ClusterProfileSummary], Error> {

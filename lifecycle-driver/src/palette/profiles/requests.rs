@@ -46,8 +46,13 @@ pub(crate) fn profile_options(
     resolved: &ResolvedProfile,
     update: &ProfileUpdate,
 ) -> ProfileOptions {
+    let packs = if update.names_packs {
+        update.packs.clone()
+    } else {
+        Vec::new()
+    };
     let mut options = ProfileOptions::new(resolved.uid())
-        .packs(update.packs.iter().filter(|_| update.names_packs).cloned())
+        .packs(packs)
         .variables(variable_values(resolved, update));
     options.replaces = resolved
         .attached

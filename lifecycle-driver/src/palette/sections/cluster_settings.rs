@@ -175,8 +175,10 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
     current.network = NetworkDocument {
         machine_subnet: current.network.machine_subnet.map(|subnet| {
             let is_in_use = addresses.iter().any(|address| subnet.contains(address));
-            let elsewhere = addresses.first().filter(|_| !is_in_use);
-            elsewhere.map_or(subnet, |address| (*address).into())
+            match addresses.first() {
+                Some(address) if !is_in_use => (*address).into(),
+                _ => subnet,
+            }
         }),
         // The profile controls any CIDR that the document omits.
         pod_cidr: current.network.pod_cidr.and(ranges.pod_cidr),

@@ -277,10 +277,10 @@ pub(crate) fn reject_kubernetes_downgrade(
 ) {
     // A pending upgrade is approved before any other change, unless the document only reverts it.
     let is_reverted = matches!(changes.pending_repave, PendingRepave::Reverted);
-    let running = changes
-        .approved_version
-        .filter(|_| is_reverted)
-        .or(stored.kubernetes_version());
+    let running = match changes.approved_version {
+        Some(approved) if is_reverted => Some(approved),
+        _ => stored.kubernetes_version(),
+    };
     let desired = profile.map(published_packs).and_then(kubernetes_version);
     let (Some(running), Some(desired)) = (running, desired) else {
         return;

@@ -116,8 +116,9 @@ fn check_limits(
     preview: &PoolsPreview,
     snapshot: &Snapshot,
 ) -> Result<SavedPlanDrift, Error> {
-    let Some(needed) = preview.agreement.clone().filter(|_| preview.feasible) else {
-        return Err(problems_to_error(&preview.blockers));
+    let needed = match &preview.agreement {
+        Some(needed) if preview.feasible => needed.clone(),
+        _ => return Err(problems_to_error(&preview.blockers)),
     };
     let needed = needed.with_operation_kind(match purpose {
         Purpose::Delete => PlanPurpose::Delete,
@@ -126,10 +127,11 @@ fn check_limits(
     ctx.limits.check_saved_plan(&needed)?;
 
     // A deletion releases all machines, so the document's limit does not apply.
-    let limit = file
-        .document
-        .max_lost
-        .filter(|_| purpose.applies_document());
+    let limit = if purpose.applies_document() {
+        file.document.max_lost
+    } else {
+        None
+    };
     let counted = plan_without_repairs(&needed, snapshot);
     ctx.limits.check_max_lost(&counted, preview.in_use, limit)?;
     Ok(SavedPlanDrift::compare(

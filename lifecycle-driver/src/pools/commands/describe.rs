@@ -30,7 +30,7 @@ pub(crate) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
     let mut pools: BTreeMap<&str, Vec<&Member>> = BTreeMap::new();
     for (machine, Owner { pool, .. }) in snapshot.members() {
         let is_staying = !machine.leaving.is_set() && !RELEASE_STATUSES.contains(&machine.status);
-        if let Some(pool) = pool.as_deref().filter(|_| is_staying) {
+        if is_staying && let Some(pool) = pool.as_deref() {
             pools.entry(pool).or_default().push(machine);
         }
     }

@@ -162,7 +162,10 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
 
     let version = ctx.maas.version().await?.major_minor();
     // Before MAAS 3.5, the options of a release request took precedence over these settings.
-    let Some(pool) = secure.filter(|_| version.is_none_or(|it| it >= (3, 5))) else {
+    if version.is_some_and(|it| it < (3, 5)) {
+        return Ok(());
+    }
+    let Some(pool) = secure else {
         return Ok(());
     };
 
@@ -205,8 +208,9 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
         if let Some(test) = unknown_test_names(&pool.tests, &scripts).next() {
             return Err(unknown_test_error(test).with_evidence("pool", &pool.name));
         }
-        let erases = scripts.iter().find(|script| script.destructive);
-        if let Some(script) = erases.filter(|_| !pool.keep_disks.is_empty()) {
+        if !pool.keep_disks.is_empty()
+            && let Some(script) = scripts.iter().find(|script| script.destructive)
+        {
             let message = format!(
                 "test script \"{}\" would erase the disks in `keep_disks` of pool \"{}\"",
                 script.name, pool.name

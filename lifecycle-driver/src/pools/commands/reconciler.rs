@@ -179,23 +179,23 @@ impl Reconciler for PoolsReconciler<'_> {
         // A repair would wait forever for a replacement that cannot be deployed.
         let is_blocked =
             plan.user_data_error.is_some() && !state.repairs.latest.is_step_in_progress();
-        let drift = state
-            .drift
-            .to_error(&desired.spec.id)
-            .filter(|_| !plan.is_paused);
+        let drift = if plan.is_paused {
+            None
+        } else {
+            state.drift.to_error(&desired.spec.id)
+        };
         let error = drift.or_else(|| state.take_blocking_error(&mut plan));
-        if let Some(error) = error.filter(|_| is_blocked || !plan.is_progressing) {
+        if let Some(error) = error
+            && (is_blocked || !plan.is_progressing)
+        {
             return Err(error);
         }
 
         let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
         let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
         self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
-        if let Some(window) = plan
-            .awaited_window
-            .as_ref()
-            .filter(|_| !is_waiting && plan.actions.is_empty())
-        {
+        let is_idle = !is_waiting && plan.actions.is_empty();
+        if is_idle && let Some(window) = &plan.awaited_window {
             return Err(window.to_error(&desired.spec.id));
         }
 

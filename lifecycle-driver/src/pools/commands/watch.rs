@@ -184,8 +184,9 @@ impl ContinuousReconciler<'_> {
         problems.extend(undeclared_pools_error(file, &snapshot));
         problems
             .extend(check_cluster_access(ctx, file, &desired, &mut observer, &mut snapshot).await?);
-        let has_had_members = self.state.progress.has_had_members();
-        problems.extend(snapshot.other_owner_error().filter(|_| !has_had_members));
+        if !self.state.progress.has_had_members() {
+            problems.extend(snapshot.other_owner_error());
+        }
         problems.extend(user_data_blockers(ctx, file).await?);
         if !problems.is_empty() {
             return Err(problems_to_error(&problems));

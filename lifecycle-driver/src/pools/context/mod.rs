@@ -96,7 +96,10 @@ impl Context {
 
     /// Returns the maintenance windows that apply to an operation with this document.
     pub(crate) fn calendar<'d>(&self, document: Option<&'d PoolsDocument>) -> Option<Calendar<'d>> {
-        Calendar::of(document.filter(|_| !self.ignores_windows)?)
+        if self.ignores_windows {
+            return None;
+        }
+        Calendar::of(document?)
     }
 
     pub(crate) fn now_ms(&self) -> Millis {

@@ -67,15 +67,16 @@ impl ForeignWrite {
         let created = machine.created.at_ms();
         let leaving = machine.leaving.at_ms();
         let template = desired.pool_template(owner);
+        let compared = template.zip(effective_revision(machine, desired));
         // A departing machine's revision says nothing about the controller that drains it.
-        let revision = effective_revision(machine, desired).filter(|_| leaving.is_none());
-        let compared = template.zip(revision);
+        let differs = leaving.is_none()
+            && compared.is_some_and(|(template, revision)| template.revision != revision);
         Some(Self {
             controller: ControllerId::parse(machine.controller.as_ref()?)?,
             hostname: machine.hostname.clone(),
             at_ms: created.max(leaving)?,
             fingerprint: machine.fingerprint.clone(),
-            differs: compared.is_some_and(|(template, revision)| template.revision != revision),
+            differs,
         })
     }
 }

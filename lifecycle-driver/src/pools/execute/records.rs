@@ -131,11 +131,10 @@ pub(crate) async fn save_size_overrides(
     desired: &DesiredState,
     snapshot: &Snapshot,
 ) -> Result<(), Error> {
-    let Some(document) = desired
-        .document
-        .as_ref()
-        .filter(|_| !desired.purpose.is_deletion())
-    else {
+    if desired.purpose.is_deletion() {
+        return Ok(());
+    }
+    let Some(document) = &desired.document else {
         return Ok(());
     };
 

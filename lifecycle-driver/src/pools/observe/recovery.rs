@@ -82,11 +82,14 @@ fn missing_annotations(
         // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
         let pools = &spec.workers;
         let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
-        let only = pools.first().filter(|_| is_clear).map(|pool| {
+        let node = if let Some(deployment) = deployment {
+            Some(deployment.node.clone())
+        } else if is_clear && let Some(pool) = pools.first() {
             let node = node_name(&pool.id, &machine.system_id);
-            format!("{name}/{}/{node}", pool.id)
-        });
-        let node = deployment.map(|it| it.node.clone()).or(only);
+            Some(format!("{name}/{}/{node}", pool.id))
+        } else {
+            None
+        };
         found.extend(node.map(|node| (NODE_ANNOTATION, node)));
     }
 

@@ -14,9 +14,13 @@ pub(crate) fn ready_deadline(
     let is_repaired = template.repair.is_some() || desired.has_policy_for(&template.name);
     let may_be_replaced = machine.joined.is_set() && !is_repaired;
 
-    match template.ready.replace_after_s.filter(|_| may_be_replaced) {
-        Some(after_s) if template.same_machine => (after_s, TimeoutAction::Redeploy),
-        Some(after_s) => (after_s, TimeoutAction::Replace),
-        None => (template.ready.within_s, TimeoutAction::Keep),
+    let action = if template.same_machine {
+        TimeoutAction::Redeploy
+    } else {
+        TimeoutAction::Replace
+    };
+    match template.ready.replace_after_s {
+        Some(after_s) if may_be_replaced => (after_s, action),
+        _ => (template.ready.within_s, TimeoutAction::Keep),
     }
 }

@@ -175,9 +175,13 @@ impl ReleaseLimiter {
             self.count_pool_releases(&of_pool, size, &mut pending);
         }
 
-        let max_lost = desired.document.as_ref().and_then(|it| it.max_lost);
-        let limit = limits.effective_max_lost(max_lost.filter(|_| !desired.purpose.is_deletion()));
-        self.error = limit.filter(|_| pending.count > 0).and_then(|limit| {
+        let max_lost = match &desired.document {
+            Some(document) if !desired.purpose.is_deletion() => document.max_lost,
+            _ => None,
+        };
+        self.error = if pending.count > 0
+            && let Some(limit) = limits.effective_max_lost(max_lost)
+        {
             let lost = count(self.admitted.values().filter(|counts| **counts)) + pending.count;
             // A change that created the pools began without any machine.
             let in_use = match count(self.baseline.iter()) {
@@ -187,7 +191,9 @@ impl ReleaseLimiter {
             let in_use = in_use.max(lost);
             let consequence = "no more machines are released for this change";
             limit.check(&snapshot.name, lost, in_use, consequence).err()
-        });
+        } else {
+            None
+        };
 
         if self.error.is_none() {
             let starting = pending.starting.into_iter();
@@ -285,7 +291,9 @@ impl ReleaseLimiter {
             it.needs_replacing || it.is_in_use && !it.is_ready && !it.is_outdated
         };
         let mut usable = count(members.iter().filter(|it| !is_failing(it)));
-        if let Some(first) = members.first().filter(|_| usable >= size) {
+        if usable >= size
+            && let Some(first) = members.first()
+        {
             pending.full_pools.insert(first.pool.to_owned());
         }
 

@@ -183,12 +183,11 @@ impl SavedPlanDrift {
             return;
         };
 
-        let guarded_target = |action: &Action| {
-            let is_guarded = matches!(
-                action.verb,
-                Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. }
-            );
-            snapshot.machine_for_action(action).filter(|_| is_guarded)
+        let guarded_target = |action: &Action| match action.verb {
+            Verb::Deploy { .. } | Verb::Release { .. } | Verb::Drain { .. } => {
+                snapshot.machine_for_action(action)
+            }
+            _ => None,
         };
 
         let mut leaving = ids_to_release(&*actions);

@@ -84,8 +84,8 @@ pub(crate) fn skip_bad_user_data_actions(
 
         let template = desired.templates.get(&pool.name);
         let text = template.and_then(|template| template.user_data.as_deref());
-        let text = text.filter(|_| pool.size > 0 && actions.iter().any(replaces));
-        if let Some(detail) = text.and_then(user_data_error) {
+        let needs_user_data = text.is_some() && pool.size > 0 && actions.iter().any(replaces);
+        if needs_user_data && let Some(detail) = text.and_then(user_data_error) {
             actions.retain(|action| !replaces(action));
             problems.push(user_data_problem(pool, index, &detail));
         }

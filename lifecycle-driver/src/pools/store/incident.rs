@@ -101,7 +101,9 @@ pub(crate) fn to_repair_annotation(incident: &Incident) -> (&'static str, String
             incident.installation = None;
         }
     }
-    let text = serde_json::to_string(&incident).ok();
-    let text = text.filter(|_| incident != Incident::default());
-    (REPAIR, text.unwrap_or_default())
+
+    if incident == Incident::default() {
+        return (REPAIR, String::new());
+    }
+    (REPAIR, serde_json::to_string(&incident).unwrap_or_default())
 }

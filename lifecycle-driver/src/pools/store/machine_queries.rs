@@ -15,8 +15,10 @@ pub fn owner_of(machine: &Machine) -> Option<Owner> {
 /// Returns the MAAS agent name of a machine pool member. MAAS never returns it, and clears it when a release starts.
 #[must_use]
 pub fn agent_name_of(machine: &Machine) -> Option<String> {
-    let has_agent_name = !RELEASE_STATUSES.contains(&machine.status);
-    let owner = owner_of(machine).filter(|_| has_agent_name)?;
+    if RELEASE_STATUSES.contains(&machine.status) {
+        return None;
+    }
+    let owner = owner_of(machine)?;
     Some(agent_name(&owner.cluster))
 }
 

@@ -199,18 +199,19 @@ fn has_active_controller(machine: &Member, now_ms: Millis) -> bool {
         let renewed_ms = machine.renewed.at_ms().unwrap_or(since);
         Some((machine.controller.as_ref()?.clone(), renewed_ms))
     });
-    let job = machine.job.as_ref().filter(|_| machine.is_being_serviced());
-    let incident = &machine.repair;
-    let step = incident
-        .attempt
-        .clone()
-        .filter(|_| incident.is_out_of_service());
-    let leases = [
-        drain,
-        job.map(|it| (it.holder.clone(), it.renewed_ms)),
-        step.map(|it| (it.holder, it.renewed_ms)),
-    ];
-    let mut leases = leases.into_iter().flatten();
+    let mut leases = Vec::from_iter(drain);
+    if let Some(job) = &machine.job
+        && machine.is_being_serviced()
+    {
+        leases.push((job.holder.clone(), job.renewed_ms));
+    }
+    if let Some(step) = &machine.repair.attempt
+        && machine.repair.is_out_of_service()
+    {
+        leases.push((step.holder.clone(), step.renewed_ms));
+    }
+
+    let mut leases = leases.into_iter();
     leases.any(|(holder, renewed_ms)| is_lease_alive(&holder, renewed_ms, now_ms))
 }
 

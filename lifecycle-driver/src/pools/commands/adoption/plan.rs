@@ -239,11 +239,10 @@ impl<'a> TargetPool<'a> {
             Some(name) => templates
                 .get(name)
                 .ok_or_else(|| format!("pool \"{name}\" is not in the document")),
-            None => templates
-                .values()
-                .next()
-                .filter(|_| templates.len() == 1)
-                .ok_or_else(|| "the document has several pools".to_owned()),
+            None => match templates.values().next() {
+                Some(only) if templates.len() == 1 => Ok(only),
+                _ => Err("the document has several pools".to_owned()),
+            },
         };
         template
             .map(|template| Self { desired, template })
@@ -407,14 +406,12 @@ impl<'a> TargetPool<'a> {
         let replaces_unready =
             self.template.ready.replace_after_s.is_some() || self.template.repair.is_some();
         let mut found = Vec::from_iter(machines.iter().filter_map(|machine| {
-            let failure = snapshot
-                .health_failure(machine)
-                .filter(|_| replaces_unready);
-            let (verb, reason, fix) = match (self.mismatch(machine), failure) {
-                (Some(reason), _) => ("replace", reason, "change the pool to match"),
-                (None, failure) => (
+            let (verb, reason, fix) = match self.mismatch(machine) {
+                Some(reason) => ("replace", reason, "change the pool to match"),
+                None if !replaces_unready => return None,
+                None => (
                     "repair or replace",
-                    format!("is unhealthy ({})", failure?),
+                    format!("is unhealthy ({})", snapshot.health_failure(machine)?),
                     "fix the machine first",
                 ),
             };

@@ -94,7 +94,10 @@ pub(crate) async fn drain_permission_warnings(
     snapshot: &Snapshot,
     hostnames: &[String],
 ) -> Result<Vec<Problem>, Error> {
-    let Some(workers) = snapshot.workers.as_ref().filter(|_| !hostnames.is_empty()) else {
+    if hostnames.is_empty() {
+        return Ok(Vec::new());
+    }
+    let Some(workers) = &snapshot.workers else {
         return Ok(Vec::new());
     };
 

@@ -52,7 +52,10 @@ pub(crate) async fn local_volume_warnings(
     document: &PoolsDocument,
     released: &[String],
 ) -> Result<Vec<Problem>, Error> {
-    let Some(workers) = snapshot.workers.as_ref().filter(|_| !released.is_empty()) else {
+    if released.is_empty() {
+        return Ok(Vec::new());
+    }
+    let Some(workers) = &snapshot.workers else {
         return Ok(Vec::new());
     };
 

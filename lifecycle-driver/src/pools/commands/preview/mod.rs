@@ -174,10 +174,15 @@ async fn count_machines_in_other_resource_pools(
     if shortages.is_empty() {
         return Ok(());
     }
+
     let ready = list_members(ctx, &MachineFilter::new().status([NodeStatus::Ready])).await?;
     let is_omitted = |id: &str| snapshot.machine(id).is_none() && !ctx.forecast.is_allocated(id);
     let omitted = count(ready.iter().filter(|it| is_omitted(&it.system_id)));
-    for shortage in shortages.into_iter().filter(|_| omitted > 0) {
+    if omitted == 0 {
+        return Ok(());
+    }
+
+    for shortage in shortages {
         let mut counts = shortage.args["excluded_by"].clone();
         let counted = counts["resource_pool"].as_u64().unwrap_or(0);
         counts["resource_pool"] = (counted + u64::from(omitted)).into();

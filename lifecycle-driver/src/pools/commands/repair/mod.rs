@@ -49,7 +49,9 @@ pub(crate) async fn run_repair(
     options: &RepairOptions,
     report: &Reporter,
 ) -> Result<RepairedMachines, Error> {
-    if let Some(file) = file.filter(|_| options.watch) {
+    if options.watch
+        && let Some(file) = file
+    {
         report.set_resume_hint(resume_hint(desired));
         let repairs = Repairs::with_requests(&options.machines);
         run_continuously(

@@ -327,9 +327,13 @@ impl ServicePlanner<'_> {
         let rounds = pending.len().div_ceil(slots);
         let tests_s: u32 = scripts.iter().map(script_timeout_s).sum();
         let drains = desired.spec.pools().map(|pool| pool.drain_deadline_s);
-        let drain_s = drains.max().filter(|_| snapshot.workers.is_some());
+        let drain_s = if snapshot.workers.is_some() {
+            drains.max().unwrap_or(0)
+        } else {
+            0
+        };
         let job_s = RESTART_ESTIMATE_S
-            .max(drain_s.unwrap_or(0))
+            .max(drain_s)
             .saturating_add(tests_s)
             .saturating_add(options.between_s);
 

@@ -196,12 +196,11 @@ impl<'a> ServiceRun<'a> {
                     .await?;
             }
 
-            let error = self
-                .repairs
-                .take_action_error(system_id)
-                .filter(|_| manager.is_none());
-            let replaced = || replaced_error(snapshot, hostname, manager.is_some());
-            return Ok(Some(Exit::Failed(error.unwrap_or_else(replaced))));
+            let error = match self.repairs.take_action_error(system_id) {
+                Some(error) if manager.is_none() => error,
+                _ => replaced_error(snapshot, hostname, manager.is_some()),
+            };
+            return Ok(Some(Exit::Failed(error)));
         };
 
         job.has_step = phase.is_some();
@@ -319,7 +318,9 @@ impl<'a> ServiceRun<'a> {
     async fn step_error(&mut self, plan: &MachinePlan, reason: &str, snapshot: &Snapshot) -> Error {
         let id = &plan.input.system_id;
         let mut error = self.repairs.take_action_error(id);
-        if let Some(machine) = snapshot.machine(id).filter(|_| has_failed_tests(plan)) {
+        if let Some(machine) = snapshot.machine(id)
+            && has_failed_tests(plan)
+        {
             self.failed_tests.push(id.clone());
             error = Box::pin(handle_failed_tests(self.ctx, machine)).await;
         }

@@ -95,6 +95,10 @@ impl ActionTarget {
         let retiring = tick.snapshot.retiring.get(&machine.system_id);
         let reason = retiring.map_or_else(|| plan.reason(), |it| it.reason.clone());
         let attempt = &plan.decision.incident.attempt;
+        let is_service = attempt
+            .as_ref()
+            .is_some_and(|it| it.trigger == Trigger::Service);
+
         Box::new(Self {
             ctx: tick.ctx.clone(),
             desired: tick.desired.clone(),
@@ -108,12 +112,12 @@ impl ActionTarget {
             stage: retiring.map(|it| it.stage),
             policy: input.policy.repair.clone().unwrap_or_default(),
             controller: input.controller.clone(),
-            attempt: attempt.clone().filter(|_| retiring.is_none()),
-            service: service.filter(|_| {
-                attempt
-                    .as_ref()
-                    .is_some_and(|it| it.trigger == Trigger::Service)
-            }),
+            attempt: if retiring.is_some() {
+                None
+            } else {
+                attempt.clone()
+            },
+            service: if is_service { service } else { None },
             is_healthy: plan.input.health_failure.is_none(),
             is_overrunning: plan.decision.is_overrunning,
             memory: ActionMemory::default(),
@@ -261,10 +265,10 @@ impl ActionTarget {
         }
 
         let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
-        let since_ms = phase_ms
-            .max(self.memory.hook_ended_ms)
-            .filter(|_| !self.is_overrunning)
-            .unwrap_or(snapshot.at_ms);
+        let since_ms = match phase_ms.max(self.memory.hook_ended_ms) {
+            Some(since_ms) if !self.is_overrunning => since_ms,
+            _ => snapshot.at_ms,
+        };
         self.drain(&snapshot, since_ms).await
     }
 
@@ -435,9 +439,7 @@ impl ActionTarget {
             let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
             if let Some(workers) = &snapshot.workers {
                 uncordon_after_restart(workers, machine, snapshot.at_ms).await?;
-                if let Some((key, _)) =
-                    label_of(&self.policy.restart_label).filter(|_| remove_label)
-                {
+                if remove_label && let Some((key, _)) = label_of(&self.policy.restart_label) {
                     remove_node_label(workers, &machine.system_id, key).await?;
                 }
             }

@@ -99,7 +99,7 @@ async fn store_decision(
     let begins_step = is_claimed(&plan.input.incident.attempt) == Some(true)
         && is_claimed(&plan.decision.incident.attempt) == Some(false);
     // Once the step has begun, an old marker would make a user's cordon look like the step's own.
-    if let Some(workers) = tick.snapshot.workers.as_ref().filter(|_| begins_step) {
+    if begins_step && let Some(workers) = &tick.snapshot.workers {
         let removed = remove_stale_markers(workers, id).await;
         if ignore_error_kinds(&[ErrorKind::StateConflict], removed)?.is_none() {
             return Ok(false);

@@ -47,11 +47,8 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
         );
     }
 
-    if let Some(cause) = after
-        .fence
-        .failure
-        .as_ref()
-        .filter(|_| after.fence.failure != before.fence.failure)
+    if let Some(cause) = &after.fence.failure
+        && after.fence.failure != before.fence.failure
     {
         let warning = Problem::warning(FENCE_INCOMPLETE, format!("cannot fence {name}: {cause}"));
         tick.report.warn(warning.hint("check the machine's BMC; a machine that ignores a shutdown needs `power_cycle_after_s`").arg("machine", &**name));

@@ -111,9 +111,10 @@ impl<'a> MemberObserver<'a> {
 
         let attempt = observed.incident.attempt.as_ref();
         let is_own_kind = is_in_service_step == policy.service_step.is_some();
-        let step = attempt
-            .filter(|_| is_own_kind)
-            .map(|it| (it.step, it.phase.clone()));
+        let step = match attempt {
+            Some(attempt) if is_own_kind => Some((attempt.step, attempt.phase.clone())),
+            _ => None,
+        };
         if !(is_due_for_repair || observed.requested_ms.is_some() || is_labelled || step.is_some())
         {
             return Ok(());
@@ -144,10 +145,8 @@ impl<'a> MemberObserver<'a> {
             return Ok(());
         };
 
-        if let Some(workers) = snapshot
-            .workers
-            .as_ref()
-            .filter(|_| phase == Phase::Fencing)
+        if phase == Phase::Fencing
+            && let Some(workers) = &snapshot.workers
         {
             observed.fenced_workloads = list_remaining_workloads(workers, id).await?;
             observed.is_confirmed_off = observed.fence == Fence::Absent
@@ -238,14 +237,21 @@ impl<'a> MemberObserver<'a> {
         let is_unknown = !has_readiness_check
             && machine.power_state != PowerState::On
             && has_power_control(machine);
-        let unrefuted_failure = machine.stored_health_failure().filter(|_| is_unknown);
+        let health_failure = match snapshot.health_failure(machine) {
+            None if is_unknown => machine.stored_health_failure(),
+            failure => failure,
+        };
 
         repair::Machine {
             system_id: id.to_owned(),
             membership: snapshot.pool_membership_state(machine),
-            awaiting_drain_ms: marked_ms.filter(|_| !machine.leaving.is_set()),
+            awaiting_drain_ms: if machine.leaving.is_set() {
+                None
+            } else {
+                marked_ms
+            },
             installation: machine.current_installation_result_id,
-            health_failure: snapshot.health_failure(machine).or(unrefuted_failure),
+            health_failure,
             is_health_unknown: snapshot
                 .unready
                 .get(id)
@@ -275,7 +281,8 @@ impl<'a> MemberObserver<'a> {
                 .workers
                 .as_ref()
                 .map_or(Fence::NoNode, |it| observe_fence(it, id)),
-            label: match policy.repair.as_ref().filter(|_| node.is_some()) {
+            label: match &policy.repair {
+                _ if node.is_none() => Label::Unknown,
                 Some(repair) if has_label(&repair.replace_label) => Label::Replace,
                 Some(repair) if has_label(&repair.restart_label) => Label::Restart,
                 Some(_) => Label::Absent,

@@ -154,12 +154,10 @@ impl RepairObserver {
         };
 
         let mut inputs = RepairInputs::new();
-        for retiring in snapshot
-            .retiring
-            .values()
-            .filter(|_| self.service.is_none())
-        {
-            inputs.insert(retiring.pool.clone(), new_input(&retiring.pool));
+        if self.service.is_none() {
+            for retiring in snapshot.retiring.values() {
+                inputs.insert(retiring.pool.clone(), new_input(&retiring.pool));
+            }
         }
 
         let observer = MemberObserver::new(ctx, desired, snapshot);

@@ -155,7 +155,9 @@ impl Retirements {
         }
         let progress = read_mark_broken_progress(ctx, system_id).await?;
         let is_free = matches!(progress, Some((_, Retirement::Free)));
-        self.tracked.extend(found.into_iter().filter(|_| is_free));
+        if is_free {
+            self.tracked.extend(found);
+        }
         Ok(is_free)
     }
 
@@ -211,7 +213,10 @@ async fn read_mark_broken_progress(
         .position(|it| it.username == caller && Intent::from_event(it).is_some());
     let is_reserved = intent == Some(0) && events[0].kind == ALLOCATION_EVENT;
     // Without a comment, the quarantine or this process's memory holds the intent.
-    let later = &events[..intent.filter(|_| !is_quarantined(&machine)).unwrap_or(0)];
+    let later: &[Event] = match intent {
+        Some(at) if !is_quarantined(&machine) => &events[..at],
+        _ => &[],
+    };
     let allocation = later.iter().rfind(|event| event.kind == ALLOCATION_EVENT);
     let is_recent = |event: &Event| {
         event

@@ -83,12 +83,16 @@ impl Protection {
         let copy = DiskList::from_annotation(machine, &tag);
         // While the tag exists, its comment decides: users delete an entry there to accept the current disks.
         let stored = lists.find(&tag, &machine.system_id).cloned();
-        let stored = stored.or_else(|| copy.clone().filter(|_| !is_tagged));
+        let stored = stored.or_else(|| if is_tagged { None } else { copy.clone() });
         let stored = stored.or_else(|| DiskList::from_description(machine, &tag));
         // Older versions removed the tag from a machine as soon as its removal was requested.
         let was_protected =
             is_tagged || copy.is_some() || machine.removed.is_set() && stored.is_some();
-        let recorded = stored.as_ref().or(copy.as_ref()).filter(|_| was_protected);
+        let recorded = if was_protected {
+            stored.as_ref().or(copy.as_ref())
+        } else {
+            None
+        };
         let recorded_names = recorded.map(DiskList::kept_names).unwrap_or_default();
 
         let written = settings.pools.get(pool);
