@@ -234,7 +234,8 @@ impl Reconciler for ApplyReconciler<'_> {
         let waits_for_control_plane = !is_control_plane_only
             && !staged.replaced_pools().is_empty()
             && observed.is_control_plane_outdated();
-        if waits_for_control_plane || (at > 0 && self.settled_polls == 0) {
+        let waits_for_earlier_stage = at > 0 && self.settled_polls == 0;
+        if waits_for_control_plane || waits_for_earlier_stage {
             (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
             return Ok(Next::Wait);
         }

@@ -234,9 +234,8 @@ impl<'a> UpdateReconciler<'a> {
         let changes_ms = look.machines.iter().map(|it| it.since_ms);
         let quiet_ms = look.at_ms
             - changes_ms.fold(self.goal.since_ms.max(self.machines_listed_ms), Millis::max);
-        if self.blocked_count > 0
-            || !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(look)
-        {
+        let is_stalled = !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(look);
+        if self.blocked_count > 0 || is_stalled {
             self.context.machine_cache.invalidate().await;
             self.machines_listed_ms = look.at_ms;
         }

@@ -100,7 +100,9 @@ pub(crate) async fn update_cluster(
     let was_approved = diff.stored.approved.is_some();
     let needs_annotation = approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
-    if nothing_differs && reconciler.is_complete(&diff.look) && diff.look.unready_packs.is_empty() {
+    let is_up_to_date =
+        nothing_differs && reconciler.is_complete(&diff.look) && diff.look.unready_packs.is_empty();
+    if is_up_to_date {
         if was_approved {
             clear_approval(context, uid, report).await;
         }
@@ -189,7 +191,8 @@ async fn authorize_changes(
     }
 
     // A replacement in progress may be using the spare machines, which is not a blocker.
-    if !preview.changes.is_empty() && !options.despite_blockers && !is_resumed {
+    let starts_change = !preview.changes.is_empty() && !is_resumed;
+    if starts_change && !options.despite_blockers {
         fail_if_plan_has_blockers(&preview.plan)?;
     }
     check_repave_approval(context, diff, &with_plan_approval(context, options)).await

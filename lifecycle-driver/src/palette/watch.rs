@@ -457,9 +457,10 @@ pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> 
 /// Returns whether every machine without a node is released or being erased.
 pub(crate) fn are_old_machines_released(look: &Status) -> bool {
     look.machines.iter().all(|machine| {
-        machine.back
+        let is_released = machine.back
             || machine.status.is_gone()
-            || machine.status == MachineStatus::DiskErasing
+            || machine.status == MachineStatus::DiskErasing;
+        is_released
             || look
                 .nodes
                 .iter()

@@ -135,7 +135,8 @@ impl ClusterPreview {
         }));
 
         let mut pools = self.turnover();
-        pools.retain(|_, pool| self.feasible && self.has_work() && pool.leaving + pool.joining > 0);
+        let will_apply = self.feasible && self.has_work();
+        pools.retain(|_, pool| will_apply && pool.leaving + pool.joining > 0);
         for change in &self.changes {
             match change {
                 Change::NewPool { pool, .. } | Change::RemovedPool { pool, .. }

@@ -33,8 +33,8 @@ pub(super) fn network_pack_overrides(
             replace_yaml_value_lines(&pack.values, &desired),
         );
         let differs = values != pack.values;
-        request.values = Some(values)
-            .filter(|it| differs || !it.is_empty() && !palette_client::has_masked_value(it));
+        let is_complete = !values.is_empty() && !palette_client::has_masked_value(&values);
+        request.values = (differs || is_complete).then_some(values);
         overrides.push(request);
         is_changed |= differs;
     }

@@ -41,7 +41,8 @@ impl Registration<'_> {
         if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
             return Ok(waiting.remove(at));
         }
-        if earlier.is_some() && own.is_empty() && !waiting.is_empty() {
+        let has_manifest_without_uid = earlier.is_some() && own.is_empty();
+        if has_manifest_without_uid && !waiting.is_empty() {
             return Err(ambiguous_gateway_error(name, &waiting));
         }
 

@@ -127,7 +127,9 @@ async fn find_pack(
     if let Some(current) = current.filter(|it| it.requested_tag() == version) {
         let mut pack = current.clone();
         pack.values = palette.default_pack_values(&pack.pack_uid).await?;
-        if !pack.values.is_empty() || entry.values.is_some() || current.values.is_empty() {
+        let would_lose_values =
+            pack.values.is_empty() && entry.values.is_none() && !current.values.is_empty();
+        if !would_lose_values {
             return Ok(pack);
         }
     }

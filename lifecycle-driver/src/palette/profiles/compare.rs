@@ -230,11 +230,12 @@ impl<'a> ProfileComparison<'a> {
             .is_some_and(|it| it.applied.packs.contains(name));
 
         // An override stays if no document made it, or if it differs from the profile only in a password.
+        let is_unmanaged = entry.is_addon() && !was_named;
         let kept = overridden.filter(|current| {
-            own.is_none()
-                && ((entry.is_addon() && !was_named)
-                    || (has_masked_value(&current.values)
-                        && same_pack_values(&current.values, &pack.values)))
+            let differs_only_in_password = || {
+                has_masked_value(&current.values) && same_pack_values(&current.values, &pack.values)
+            };
+            own.is_none() && (is_unmanaged || differs_only_in_password())
         });
         let values = own
             .map(|it| &it.values)
@@ -260,7 +261,8 @@ impl<'a> ProfileComparison<'a> {
                     format!("{} → {}", describe_pack(current), pack.resolved_version()),
                     by_version,
                 );
-                if overridden.is_some() && own.is_none() && kept.is_none() {
+                let drops_override = overridden.is_some() && own.is_none() && kept.is_none();
+                if drops_override {
                     self.details.push(format!("reset {name} values"));
                 }
             }

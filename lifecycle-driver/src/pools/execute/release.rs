@@ -162,11 +162,9 @@ pub(crate) async fn acquire_drain_lease(
             .as_ref()
             .map(|it| (it.step, it.phase.clone()))
     };
-    if now.locked
-        || is_releasing(&now)
-        || step(&now) != step(machine)
-        || other_lease_holder(&now, &own, now_ms).is_some()
-    {
+    let is_handled_by_other =
+        step(&now) != step(machine) || other_lease_holder(&now, &own, now_ms).is_some();
+    if now.locked || is_releasing(&now) || is_handled_by_other {
         return Ok(false);
     }
     if now.is_in_maintenance {

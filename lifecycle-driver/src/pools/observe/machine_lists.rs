@@ -180,9 +180,10 @@ impl MachineCache {
     ) -> Result<MachineLists, Error> {
         let activity = std::mem::take(&mut self.activity);
         let is_long = self.lists.claimed.len().max(self.lists.free.len()) > SHORT_LIST;
-        if (is_long || !self.events.is_started())
-            && (self.poll_events(&ctx.maas).await.is_err() || self.events.is_behind())
-        {
+        let needs_poll = is_long || !self.events.is_started();
+        let may_have_missed_events =
+            needs_poll && (self.poll_events(&ctx.maas).await.is_err() || self.events.is_behind());
+        if may_have_missed_events {
             self.invalidate();
         }
 

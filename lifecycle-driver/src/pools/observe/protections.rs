@@ -164,11 +164,12 @@ fn may_release_member(pool: &PoolSpec, desired: &DesiredState, snapshot: &Snapsh
     };
     let members = snapshot.pool_members(&pool.id);
     let mut members = members.filter(|it| it.joined.is_set());
-    snapshot.pool_members(&pool.id).count() > pool.size as usize
-        || members.any(|it| {
-            !has_desired_revision(it, desired)
-                || it.removed.is_set()
-                || snapshot.health_failure(it).is_some()
-                || !is_in_zone(it)
-        })
+    let has_surplus = snapshot.pool_members(&pool.id).count() > pool.size as usize;
+    let may_leave = |it: &Member| {
+        !has_desired_revision(it, desired)
+            || it.removed.is_set()
+            || snapshot.health_failure(it).is_some()
+            || !is_in_zone(it)
+    };
+    has_surplus || members.any(may_leave)
 }

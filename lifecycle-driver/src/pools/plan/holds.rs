@@ -128,8 +128,9 @@ fn hold_members(
         let powered_on_ms = memory.and_then(|it| it.power_on_ms);
         let may_power_on =
             powered_on_ms.is_none_or(|at| snapshot.at_ms - at >= POWER_ON_INTERVAL_MS);
-        if to_engine_machine(machine).power == Power::Off && may_power_on && !is_due && !has_surplus
-        {
+        let is_staying = !is_due && !has_surplus;
+        let will_power_on = to_engine_machine(machine).power == Power::Off && may_power_on;
+        if is_staying && will_power_on {
             continue;
         }
 

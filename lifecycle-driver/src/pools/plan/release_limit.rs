@@ -127,13 +127,14 @@ impl ReleaseLimiter {
         let stays = |node: &Node| {
             let system_id = node.system_id.as_deref();
             let machine = system_id.and_then(|id| snapshot.machine(id));
-            machine.is_some_and(|machine| {
-                snapshot.owners.contains_key(&machine.system_id)
-                    && !RELEASE_STATUSES.contains(&machine.status)
-                    && !machine.leaving.is_set()
-                    && !self.admitted.contains_key(&allocation_key(machine))
-            }) && node.must_go.is_none()
-                && node.failed.is_none()
+            let is_machine_staying = machine.is_some_and(|machine| {
+                let is_leaving = RELEASE_STATUSES.contains(&machine.status)
+                    || machine.leaving.is_set()
+                    || self.admitted.contains_key(&allocation_key(machine));
+                snapshot.owners.contains_key(&machine.system_id) && !is_leaving
+            });
+            let needs_replacing = node.must_go.is_some() || node.failed.is_some();
+            is_machine_staying && !needs_replacing
         };
 
         let clusters = world.desired.clusters.iter_mut();

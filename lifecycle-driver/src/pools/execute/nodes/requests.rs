@@ -121,10 +121,8 @@ pub(crate) async fn record_match(workers: &Workers, machine: &Member) -> Result<
         return Ok(());
     };
     let owner = machine.node_path.as_ref();
-    if !machine.joined.is_set()
-        || owner.is_none()
-        || owner == node.metadata.annotations.get(NODE_ANNOTATION)
-    {
+    let needs_copy = owner.is_some() && owner != node.metadata.annotations.get(NODE_ANNOTATION);
+    if !machine.joined.is_set() || !needs_copy {
         return Ok(());
     }
     let patch = json!({"metadata": {"annotations": {NODE_ANNOTATION: owner}}});

@@ -362,7 +362,8 @@ impl ActionTarget {
             let Some(machine) = snapshot.retiring.remove(id).map(|it| it.machine) else {
                 return Ok(Outcome::Incomplete);
             };
-            if is_paused(&self.desired, &snapshot) || machine.locked || machine.is_in_maintenance {
+            let is_protected = machine.locked || machine.is_in_maintenance;
+            if is_paused(&self.desired, &snapshot) || is_protected {
                 return Ok(Outcome::Incomplete);
             }
 
@@ -447,7 +448,8 @@ impl ActionTarget {
         self.set_remediation_pause(false).await?;
 
         let is_service = self.service.is_some();
-        if !self.is_healthy || is_service && self.memory.has_hook_failed {
+        let has_service_hook_failed = is_service && self.memory.has_hook_failed;
+        if !self.is_healthy || has_service_hook_failed {
             return Ok(Outcome::Done);
         }
         match self.call_hook(Hook::AfterService).await {

@@ -137,7 +137,8 @@ impl Actions {
         );
 
         report.outcome = result.unwrap_or_else(|error| {
-            if error.kind() == ErrorKind::Unauthorized || is_cleanup && !is_worth_retrying(&error) {
+            let cannot_clean_up = is_cleanup && !is_worth_retrying(&error);
+            if error.kind() == ErrorKind::Unauthorized || cannot_clean_up {
                 self.fatal_error = Some(error);
             } else if is_repeated || is_cleanup {
                 target.report.report_poll_failure(&error);

@@ -160,12 +160,12 @@ pub(crate) async fn read_worker_nodes(
         let is_expired = system_id.is_some() || !node.is_ready().is_true();
 
         let mut engine_node = lifecycle_core::Node::new(&owner.cluster, owner.pool?, owner.node?);
-        if system_id.is_none()
+        let is_from_earlier_deployment = system_id.is_none()
             && node.is_ready() == Tri::Unknown
             && snapshot
                 .machine_for_node(&engine_node.id)
-                .is_some_and(is_redeployed)
-        {
+                .is_some_and(is_redeployed);
+        if is_from_earlier_deployment {
             engine_node.id = format!("{}-{}", engine_node.id, node.metadata.name);
         }
         engine_node.system_id = system_id;
@@ -303,9 +303,10 @@ impl NodeMatches {
         let has_member_node = snapshot
             .member_machines()
             .any(|it| self.by_machine.contains_key(&it.system_id));
+        let are_all_missing = !joined.is_empty() && missing.len() == joined.len();
         let cause = match mismatch {
             Some(cause) => cause,
-            None if !joined.is_empty() && missing.len() == joined.len() && !has_member_node => {
+            None if are_all_missing && !has_member_node => {
                 let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
                 format!("the cluster has no node for {}", names.join(", "))
             }

@@ -101,11 +101,9 @@ impl<'a> MemberObserver<'a> {
         let is_due_for_repair = is_unhealthy && policy.repair.is_some();
         let is_in_service_step = observed.incident.service_attempt().is_some();
 
-        if is_due_for_repair
-            && !policy.is_managed
-            && !is_in_service_step
-            && !machine.has_repair_record
-        {
+        let may_have_lost_history =
+            !policy.is_managed && !is_in_service_step && !machine.has_repair_record;
+        if is_due_for_repair && may_have_lost_history {
             observed.incident = read_repair_history_from_release_event(ctx, machine).await?;
         }
 
@@ -115,8 +113,9 @@ impl<'a> MemberObserver<'a> {
             Some(attempt) if is_own_kind => Some((attempt.step, attempt.phase.clone())),
             _ => None,
         };
-        if !(is_due_for_repair || observed.requested_ms.is_some() || is_labelled || step.is_some())
-        {
+        let is_requested = observed.requested_ms.is_some() || is_labelled;
+        let has_work = is_due_for_repair || is_requested || step.is_some();
+        if !has_work {
             return Ok(());
         }
 
@@ -166,7 +165,8 @@ impl<'a> MemberObserver<'a> {
             phase,
             Phase::Draining | Phase::PoweringOff | Phase::StartingTests
         );
-        if precedes_power_off && observed.is_node_ready && !observed.is_schedulable {
+        let can_drain = observed.is_node_ready && !observed.is_schedulable;
+        if precedes_power_off && can_drain {
             let drain = RestartDrain::read(snapshot, desired, id, &mut initial_pods).await?;
             observed.has_pods_to_evict = drain.is_some_and(|it| it.has_pods_to_evict());
         }

@@ -35,7 +35,8 @@ impl Writes {
         let is_settled = (machine.started.is_set() || machine.joined.is_set())
             && !RELEASE_STATUSES.contains(&machine.status)
             && (is_tagged || !is_new(machine));
-        if !is_settled || !(protection.same_machine || protection.removed.same_machine) {
+        let is_or_was_protected = protection.same_machine || protection.removed.same_machine;
+        if !is_settled || !is_or_was_protected {
             return Self::default();
         }
 
