@@ -456,7 +456,7 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
         }
 
         const fn unknown_machine_override(why: &'static str) -> NodeOverride<'static> {
-            NodeOverride::new(why, "find out which machine runs the node", true)
+            NodeOverride::in_service(why, "find out which machine runs the node")
         }
 
         let id = n.system_id.as_deref().unwrap_or("");

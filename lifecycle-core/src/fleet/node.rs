@@ -95,8 +95,22 @@ pub(crate) struct NodeOverride<'a> {
 }
 
 impl<'a> NodeOverride<'a> {
-    pub(crate) const fn new(why: &'a str, back: &'static str, serves: bool) -> Self {
-        Self { why, back, serves }
+    /// Creates an override for a node that still runs workloads.
+    pub(crate) const fn in_service(why: &'a str, back: &'static str) -> Self {
+        Self {
+            why,
+            back,
+            serves: true,
+        }
+    }
+
+    /// Creates an override for a node that is out of service.
+    pub(crate) const fn out_of_service(why: &'a str, back: &'static str) -> Self {
+        Self {
+            why,
+            back,
+            serves: false,
+        }
     }
 }
 

@@ -153,20 +153,13 @@ pub(crate) fn find_node_override<'a>(
     cluster: &ClusterSpec,
     view: &NodeView<'a>,
 ) -> Option<NodeOverride<'a>> {
-    const fn out_of_service_override(
-        why: &'static str,
-        back: &'static str,
-    ) -> NodeOverride<'static> {
-        NodeOverride::new(why, back, false)
-    }
-
     let (node, machine) = (view.observed?, view.machine);
     if node.maintenance == Maintenance::Locked || machine.is_some_and(|m| m.locked) {
-        return Some(NodeOverride::new("locked", "unlock the machine", true));
+        return Some(NodeOverride::in_service("locked", "unlock the machine"));
     }
     if let Some(why) = &node.must_stay {
         let back = "resolve the reason why the node is being kept";
-        return Some(NodeOverride::new(why, back, true));
+        return Some(NodeOverride::in_service(why, back));
     }
 
     // Cluster API replaces a node regardless of operator overrides.
@@ -182,25 +175,25 @@ pub(crate) fn find_node_override<'a>(
     let leaves_after_failed_tests = || view.has_failed_callers_tests() && must_leave();
 
     Some(if node.maintenance == Maintenance::Cordoned {
-        out_of_service_override("in maintenance", "take the node out of maintenance")
+        NodeOverride::out_of_service("in maintenance", "take the node out of maintenance")
     } else if node.drain.by == DrainBy::Operator {
-        out_of_service_override("drained by an operator", "uncordon the node")
+        NodeOverride::out_of_service("drained by an operator", "uncordon the node")
     } else if let Some(why) = &node.out_of_service {
-        NodeOverride::new(why, "wait until the machine is back in service", false)
+        NodeOverride::out_of_service(why, "wait until the machine is back in service")
     } else if machine.is_some_and(|m| m.status.is_maintenance()) && !leaves_after_failed_tests() {
-        out_of_service_override(
+        NodeOverride::out_of_service(
             "in maintenance in MAAS",
             "return the machine to the Deployed state in MAAS",
         )
     } else if machine.is_some_and(|m| m.tags.contains(tag)) {
-        out_of_service_override(
+        NodeOverride::out_of_service(
             "tagged for maintenance in MAAS",
             "remove the maintenance tag from the machine",
         )
     } else if view.is_maintenance_requested && is_empty() {
-        out_of_service_override("drained for a requested maintenance", "end the maintenance")
+        NodeOverride::out_of_service("drained for a requested maintenance", "end the maintenance")
     } else if node.cordoned && view.drain_ms.is_none() && !view.pending {
-        out_of_service_override("cordoned", "uncordon the node")
+        NodeOverride::out_of_service("cordoned", "uncordon the node")
     } else {
         return None;
     })

@@ -192,7 +192,17 @@ pub(crate) fn power_cycle(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> Acti
     })
 }
 
-pub(crate) fn finish_deleted(id: &str, orphans: Vec<String>, forced: bool) -> Action {
+/// How the deletion of a cluster ends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum DeletionMode {
+    /// The deletion finishes only if no machine is left.
+    Graceful,
+    /// The deletion finishes even if machines are left.
+    Forced,
+}
+
+pub(crate) fn finish_deleted(id: &str, orphans: Vec<String>, mode: DeletionMode) -> Action {
+    let forced = mode == DeletionMode::Forced;
     let verb = Verb::FinishDeleted {
         cluster: id.to_owned(),
         orphans,

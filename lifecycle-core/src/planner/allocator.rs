@@ -70,6 +70,15 @@ struct MachineClaims {
     wanted: Option<usize>,
 }
 
+/// The stage of a cluster that reserves machines.
+#[derive(Clone, Copy)]
+pub(crate) enum ClusterStage {
+    /// The cluster is waiting to start provisioning.
+    Queued,
+    /// The cluster has started provisioning.
+    Provisioning,
+}
+
 /// The shortage that prevents reserving everything that a cluster needs.
 pub(crate) struct ReservationShortage {
     pub(crate) short: ShortageReason,
@@ -77,6 +86,11 @@ pub(crate) struct ReservationShortage {
     pub(crate) pool: usize,
     /// Number of machines for that pool, or addresses in its subnet, that were available to the cluster.
     pub(crate) left: u32,
+}
+
+fn count_new_node<'a>(load: &mut NodeCountsByDomain<'a>, place: FailureDomain<'a>) {
+    let is_up_to_date = true;
+    add_to_domain_counts(load, place, is_up_to_date, 1);
 }
 
 fn add_to_domain_counts<'a>(
@@ -512,12 +526,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
         let pool = RuleContext::for_demand(self.fleet, d).pool;
         let place = pool.spec.machine_failure_domain(self.free[i]);
-        add_to_domain_counts(
-            self.domain_counts_mut(d.cluster_and_pool_index()),
-            place,
-            true,
-            1,
-        );
+        count_new_node(self.domain_counts_mut(d.cluster_and_pool_index()), place);
         *self.given.entry(d.cluster_and_pool_index()).or_insert(0) += 1;
     }
 
@@ -557,19 +566,18 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
     /// Reserves machines and addresses for all of a cluster's missing nodes.
     ///
-    /// If there are too few, a cluster that has not started reserves nothing. With `queued`, machines that an earlier
-    /// queued cluster could use are skipped.
+    /// If there are too few, a cluster that has not started reserves nothing. A queued cluster skips machines that an
+    /// earlier queued cluster could use.
     pub(crate) fn reserve_for_cluster(
         &mut self,
         cluster: &'f Cluster<'a>,
-        queued: bool,
+        stage: ClusterStage,
     ) -> Result<(), ReservationShortage> {
         self.own
             .retain(|(cluster_at, _), _| *cluster_at != cluster.number);
-        let except = if queued {
-            SkipFilter::Wanted
-        } else {
-            SkipFilter::Reserved
+        let except = match stage {
+            ClusterStage::Queued => SkipFilter::Wanted,
+            ClusterStage::Provisioning => SkipFilter::Reserved,
         };
 
         let pools = cluster.pools.iter();
@@ -613,7 +621,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 };
 
                 self.claims[i].reserved = true;
-                add_to_domain_counts(&mut load, place, true, 1);
+                count_new_node(&mut load, place);
                 let places = self.reserves.entry(cluster.number).or_default();
                 places.entry(place).or_default().insert(i);
                 machines.push(i);
@@ -662,12 +670,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
         let mut load = NodeCountsByDomain::new();
         for machine in own {
-            add_to_domain_counts(
-                &mut load,
-                pool.spec.machine_failure_domain(machine),
-                true,
-                1,
-            );
+            count_new_node(&mut load, pool.spec.machine_failure_domain(machine));
         }
 
         let mut chosen = Vec::new();
@@ -676,7 +679,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
                 least_loaded_domain(&load, &self.best_per_domain(pool, SkipFilter::Taken))
         {
             self.claims[i].taken = true;
-            add_to_domain_counts(&mut load, place, true, 1);
+            count_new_node(&mut load, place);
             chosen.push(self.free[i]);
         }
         chosen

@@ -12,6 +12,7 @@ use crate::fleet::gateway::{
     BlockingReason, clusters_using_gateway, find_blocking_gateway, gateway_blocking_reason,
 };
 use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView};
+use crate::planner::actions::DeletionMode;
 use crate::planner::engine::guards;
 use crate::planner::permit::PermittedActions;
 use crate::planner::{DecisionDraft, Rule, RuleContext, actions, housekeeping};
@@ -52,7 +53,7 @@ pub(crate) fn plan_deletion(
         let text = "the cluster was force deleted, leaving {orphans:machine|machines} to release manually in MAAS";
         let facts = facts! {"orphans": left.len(), "machines": left.clone()};
         orphans.extend(left);
-        let action = actions::finish_deleted(cluster.id, orphans, true);
+        let action = actions::finish_deleted(cluster.id, orphans, DeletionMode::Forced);
         return out.act_and_explain(action, (cluster.id, Rule::ForceDelete), text, facts);
     }
 
@@ -75,7 +76,7 @@ pub(crate) fn plan_deletion(
         } else {
             "the cluster is deleted, and all of its machines are released"
         };
-        let action = actions::finish_deleted(cluster.id, orphans, false);
+        let action = actions::finish_deleted(cluster.id, orphans, DeletionMode::Graceful);
         return out.act_and_explain(action, about, text, facts! {});
     }
 

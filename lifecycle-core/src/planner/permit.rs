@@ -3,6 +3,7 @@ use crate::prelude::*;
 use crate::{Action, Verb};
 
 use crate::fleet::Cluster;
+use crate::fleet::etcd::QuorumState;
 use crate::planner::Demand;
 
 /// The set of allowed actions. By default, all actions are allowed.
@@ -26,16 +27,30 @@ pub(crate) struct NonDestructiveAllowances {
     may_cycle: BTreeSet<String>,
 }
 
+/// The reason why only non-destructive actions are allowed.
+#[derive(Clone, Copy)]
+pub(crate) enum Restriction {
+    /// The cluster's spec is invalid.
+    InvalidSpec,
+    /// Too many nodes have failed at once.
+    MassFailure,
+}
+
 impl PermittedActions {
-    /// Allows only non-destructive actions. `may_grow` also allows replacement nodes, and `may_cycle` allows
-    /// power-cycling control-plane machines.
-    pub(crate) fn non_destructive_only(
-        cluster: &Cluster<'_>,
-        may_grow: bool,
-        may_cycle: bool,
-    ) -> Self {
+    /// Allows only non-destructive actions. A mass failure also allows replacement nodes, and power-cycling
+    /// control-plane machines if etcd has lost quorum.
+    pub(crate) fn non_destructive_only(cluster: &Cluster<'_>, restriction: Restriction) -> Self {
+        let (may_grow, may_cycle) = match restriction {
+            Restriction::InvalidSpec => (false, false),
+            Restriction::MassFailure => (true, cluster.etcd.view == QuorumState::Lost),
+        };
+
         let id = |node: &crate::fleet::node::NodeView<'_>| node.id.to_owned();
-        let cp = cluster.control_plane_pool().filter(|_| may_cycle);
+        let cp = if may_cycle {
+            cluster.control_plane_pool()
+        } else {
+            None
+        };
         Self::Additions(NonDestructiveAllowances {
             may_grow,
             not_joined: cluster.nodes().filter(|n| !n.is_joined()).map(id).collect(),

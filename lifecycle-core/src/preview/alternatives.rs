@@ -1,11 +1,11 @@
 //! Alternative previews: the same request with the opposite strategy, and with one more spare machine.
 use crate::prelude::*;
 use crate::{
-    Alternative, Change, ClusterSpec, Desired, Machine, MachineStatus, Plan, PoolSpec,
+    Alternative, Change, ClusterSpec, Desired, Machine, MachineStatus, Plan, PoolRole, PoolSpec,
     PreviewOptions, Request, Strategy, World,
 };
 
-use super::{IsCancelled, Pace, PreviewInputs};
+use super::{IsCancelled, Pace, PlanDetail, PreviewInputs};
 
 /// Simulates the alternatives to `plan`. An alternative that admission rejects is not feasible.
 pub(super) fn simulate_alternatives(
@@ -18,7 +18,7 @@ pub(super) fn simulate_alternatives(
     let judged = |change: Change, world: &World, request: Option<&Request>| {
         let scope = PreviewInputs::new(world, request, options);
         let plan = if scope.refused.is_empty() {
-            scope.run_simulation(Pace::P50, false, is_cancelled)
+            scope.run_simulation(Pace::P50, PlanDetail::Totals, is_cancelled)
         } else {
             Plan::default()
         };
@@ -53,17 +53,19 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
         let cp = c
             .control_plane
             .as_mut()
-            .is_some_and(|p| flip_pool_strategy(p, true));
+            .is_some_and(|p| flip_pool_strategy(p, PoolRole::ControlPlane));
         c.workers
             .iter_mut()
-            .fold(cp, |any, p| flip_pool_strategy(p, false) || any)
+            .fold(cp, |any, p| flip_pool_strategy(p, PoolRole::Worker) || any)
     };
 
     match request {
         Some(Request::Create { cluster, .. } | Request::Update { cluster }) => {
             flip_cluster(cluster)
         }
-        Some(Request::CreatePcg { pcg }) => flip_pool_strategy(&mut pcg.pool, true),
+        Some(Request::CreatePcg { pcg }) => {
+            flip_pool_strategy(&mut pcg.pool, PoolRole::ControlPlane)
+        }
         request => {
             let subject = request.map(|r| r.subject().to_owned());
             let is_meant = |id: &str| subject.as_deref().is_none_or(|s| s == id);
@@ -72,17 +74,17 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
             // Use `count` to flip every pool, because `any` would stop after the first.
             let flipped = clusters.count();
             let pcgs = desired.pcgs.iter_mut().filter(|p| is_meant(&p.id));
-            let pcgs = pcgs.map(|p| flip_pool_strategy(&mut p.pool, true));
+            let pcgs = pcgs.map(|p| flip_pool_strategy(&mut p.pool, PoolRole::ControlPlane));
             flipped + pcgs.filter(|flipped| *flipped).count() > 0
         }
     }
 }
 
-fn flip_pool_strategy(pool: &mut PoolSpec, is_cp: bool) -> bool {
+fn flip_pool_strategy(pool: &mut PoolSpec, role: PoolRole) -> bool {
     pool.strategy = match pool.strategy {
         Strategy::ContractFirst => Strategy::ExpandFirst,
         // Contract First needs at least 3 control-plane nodes.
-        _ if is_cp && pool.size < 3 => return false,
+        _ if role == PoolRole::ControlPlane && pool.size < 3 => return false,
         _ => Strategy::ContractFirst,
     };
     true

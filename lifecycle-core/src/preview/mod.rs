@@ -111,9 +111,9 @@ pub fn preview_cancellable(
     scope.ignore_windows_if_blocked(is_cancelled);
 
     let mut plan = if scope.refused.is_empty() {
-        let mut plan = scope.run_simulation(Pace::P50, true, is_cancelled);
+        let mut plan = scope.run_simulation(Pace::P50, PlanDetail::Steps, is_cancelled);
         plan.duration_p90_s = scope
-            .run_simulation(Pace::P90, false, is_cancelled)
+            .run_simulation(Pace::P90, PlanDetail::Totals, is_cancelled)
             .duration_p50_s;
         for blocker in &mut plan.blockers {
             halt::add_blocker_details(blocker, &scope.world);
@@ -141,6 +141,15 @@ pub fn preview_cancellable(
     }
 
     plan
+}
+
+/// How much of a simulated plan the caller needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum PlanDetail {
+    /// The totals, and every step with its explanations.
+    Steps,
+    /// Only feasibility, duration and the other totals.
+    Totals,
 }
 
 /// The inputs of one preview, after admission.
@@ -289,7 +298,9 @@ impl PreviewInputs {
         );
         if self.refused.is_empty()
             && windows.iter().any(Option::is_some)
-            && self.run_simulation(Pace::P50, false, is_cancelled).feasible
+            && self
+                .run_simulation(Pace::P50, PlanDetail::Totals, is_cancelled)
+                .feasible
         {
             for (cluster, windows) in self.world.desired.clusters.iter_mut().zip(windows) {
                 cluster.maintenance_windows = windows;
@@ -314,7 +325,12 @@ impl PreviewInputs {
         !is_deletion && !is_idle && self.refused.iter().all(is_short)
     }
 
-    fn run_simulation(&self, pace: Pace, detailed: bool, is_cancelled: IsCancelled<'_>) -> Plan {
+    fn run_simulation(
+        &self,
+        pace: Pace,
+        detail: PlanDetail,
+        is_cancelled: IsCancelled<'_>,
+    ) -> Plan {
         if is_cancelled() {
             return Plan::default();
         }
@@ -361,7 +377,7 @@ impl PreviewInputs {
                 figures.record_actions_taken(&decision);
                 working_set.prepare_next_decision(&mut sim.world, &decision.actions);
 
-                if !detailed {
+                if detail == PlanDetail::Totals {
                     continue;
                 }
                 let why = decision.explain.into_iter();

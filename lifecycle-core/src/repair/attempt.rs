@@ -354,7 +354,7 @@ impl AttemptRunner<'_, '_> {
             && fence::reason_not_to_fence(
                 self.machine,
                 self.limits,
-                self.attempt.trigger.is_request(),
+                self.attempt.trigger.initiator(),
             )
             .is_none()
     }
@@ -430,7 +430,7 @@ impl AttemptRunner<'_, '_> {
             return self.begin_boot();
         }
         match (
-            machine.reason_not_to_repair(self.attempt.trigger.is_request()),
+            machine.reason_not_to_repair(self.attempt.trigger.initiator()),
             outcome,
         ) {
             (Some(blocker), _) => cancel_transition(&blocker.to_string()),
@@ -498,7 +498,7 @@ impl AttemptRunner<'_, '_> {
     fn power_on_after_late_shutdown(&mut self) -> Transition {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
         let is_allowed = machine
-            .reason_not_to_repair(self.attempt.trigger.is_request())
+            .reason_not_to_repair(self.attempt.trigger.initiator())
             .is_none();
         let recent =
             machine.outcome_since(Action::PowerOn, now_ms.saturating_sub(RENEW_INTERVAL_MS));
@@ -550,7 +550,7 @@ impl AttemptRunner<'_, '_> {
             _ => None,
         };
         let blocker = machine
-            .reason_not_to_repair(trigger.is_request())
+            .reason_not_to_repair(trigger.initiator())
             .or_else(|| machine.release_blocker())
             .or_else(|| self.limits.pause_blocker(machine));
         reason
@@ -614,7 +614,7 @@ impl AttemptRunner<'_, '_> {
             _ => None,
         };
 
-        let blocker = machine.reason_not_to_repair(trigger.is_request());
+        let blocker = machine.reason_not_to_repair(trigger.initiator());
         let blocker =
             blocker.or_else(|| impossible_step_reason(policy, machine, incident, (step, trigger)));
         reason

@@ -1,7 +1,7 @@
 //! What keeps one machine from its next step: a maintenance window, a user's lock or cordon, or the data that it keeps.
 
 use super::decision::{Blocker, Step};
-use super::incident::Trigger;
+use super::incident::{Initiator, Trigger};
 use super::input::{Machine, Pool};
 use crate::Opening;
 
@@ -29,7 +29,8 @@ impl Machine {
     }
 
     /// Returns the reason why a repair must not touch the machine now. A request overrides a cordon.
-    pub(super) fn reason_not_to_repair(&self, is_requested: bool) -> Option<Blocker> {
+    pub(super) fn reason_not_to_repair(&self, initiator: Initiator) -> Option<Blocker> {
+        let is_requested = initiator == Initiator::Request;
         let is_cordoned = self.is_cordoned_by_user && !is_requested;
         let cordon = is_cordoned.then_some(Blocker::Cordoned);
         let unknown = (self.is_health_unknown && !is_requested).then_some(Blocker::HealthUnknown);

@@ -5,7 +5,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::decision::{Blocker, MachineDecision};
-use super::incident::{Incident, Phase, is_default, shorten_reason};
+use super::incident::{Incident, Initiator, Phase, is_default, shorten_reason};
 use super::input::{Machine, Pool};
 use super::limits::Limits;
 use crate::prelude::*;
@@ -69,10 +69,10 @@ pub(super) fn is_required_by_policy(pool: &Pool, machine: &Machine, incident: &I
 pub(super) fn reason_not_to_fence(
     machine: &Machine,
     limits: &Limits<'_>,
-    is_requested: bool,
+    initiator: Initiator,
 ) -> Option<String> {
     let blocker = machine
-        .reason_not_to_repair(is_requested)
+        .reason_not_to_repair(initiator)
         .or_else(|| machine.restart_blocker.clone())
         .or_else(|| {
             limits
@@ -114,7 +114,7 @@ pub(super) fn update_fence_record(
             incident.fence.blocker = reason_not_to_fence(
                 machine,
                 limits,
-                attempt.is_some_and(|it| it.trigger.is_request()),
+                attempt.map_or(Initiator::Policy, |it| it.trigger.initiator()),
             );
         }
     } else if pool.policy.repair.is_some() || machine.is_healthy() {

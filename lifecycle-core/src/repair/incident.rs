@@ -180,6 +180,23 @@ impl Trigger {
     pub(super) fn is_request(self) -> bool {
         self != Self::Policy
     }
+
+    pub(super) fn initiator(self) -> Initiator {
+        if self.is_request() {
+            Initiator::Request
+        } else {
+            Initiator::Policy
+        }
+    }
+}
+
+/// Whether a step is automatic or requested.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Initiator {
+    /// An automatic step, which a user's cordon or unknown health blocks.
+    Policy,
+    /// A requested step, which overrides a cordon and unknown health.
+    Request,
 }
 
 impl Attempt {

@@ -12,6 +12,15 @@ use crate::disruption::{
 };
 use crate::prelude::*;
 
+/// How the disruption rule treats the machine that a step takes out of service.
+#[derive(Clone, Copy)]
+enum Health {
+    /// The step reduces the pool's capacity, so every limit applies.
+    Working,
+    /// The machine counts as unavailable already.
+    Unhealthy,
+}
+
 /// The machines of a pool that count towards its limits, by system ID.
 pub(super) struct Limits<'a> {
     pool: &'a Pool,
@@ -106,7 +115,12 @@ impl<'a> Limits<'a> {
         }
         // A rolling restart keeps all of its limits for a machine that it finds unhealthy.
         let is_working = machine.is_healthy() || self.pool.policy.service_step.is_some();
-        self.disruption_blocker(machine, is_working, others, window)
+        let health = if is_working {
+            Health::Working
+        } else {
+            Health::Unhealthy
+        };
+        self.disruption_blocker(machine, health, others, window)
     }
 
     /// Returns the reason why a step that has begun must not power this machine off. A hook or a drain can take hours.
@@ -120,7 +134,7 @@ impl<'a> Limits<'a> {
         match machine.is_healthy() {
             true => self.disruption_blocker(
                 machine,
-                true,
+                Health::Working,
                 self.count_other_unavailable(machine),
                 window,
             ),
@@ -132,7 +146,7 @@ impl<'a> Limits<'a> {
     pub(super) fn pause_blocker(&self, machine: &Machine) -> Option<Blocker> {
         self.disruption_blocker(
             machine,
-            false,
+            Health::Unhealthy,
             UnavailableCounts::default(),
             WindowState::Open,
         )
@@ -154,15 +168,15 @@ impl<'a> Limits<'a> {
     fn disruption_blocker(
         &self,
         machine: &Machine,
-        is_working: bool,
+        health: Health,
         others: UnavailableCounts,
         window: WindowState,
     ) -> Option<Blocker> {
         let policy = &self.pool.policy;
-        let candidate = match (is_working, machine.is_cordoned_by_user) {
-            (false, _) => Availability::Unhealthy,
-            (true, true) => Availability::Cordoned,
-            (true, false) => Availability::Available,
+        let candidate = match health {
+            Health::Unhealthy => Availability::Unhealthy,
+            Health::Working if machine.is_cordoned_by_user => Availability::Cordoned,
+            Health::Working => Availability::Available,
         };
         let budget = DisruptionBudget {
             is_paused: self.pool.is_paused,

@@ -4,7 +4,7 @@ use super::attempt::AttemptRunner;
 use super::decision::{Action, Blocker, MachineDecision, NextStep, State, Step};
 use super::escalation::{impossible_step_reason, next_automatic_step, next_requested_step};
 use super::fence;
-use super::incident::{Attempt, Ending, Incident, Phase, Trigger, shorten_reason};
+use super::incident::{Attempt, Ending, Incident, Initiator, Phase, Trigger, shorten_reason};
 use super::input::{Label, Machine, Membership, Outcome, Pool, Tests};
 use super::limits::Limits;
 use super::timing::{
@@ -186,7 +186,7 @@ impl MemberEvaluator<'_, '_> {
             && policy.replace_after_s.is_some()
             && !self.limits.has_too_many_unhealthy()
             && self.limits.pause_blocker(machine).is_none()
-            && machine.reason_not_to_repair(false).is_none()
+            && machine.reason_not_to_repair(Initiator::Policy).is_none()
             && machine.replace_blocker.is_none();
         if must_replace {
             incident.open(
@@ -287,7 +287,7 @@ impl MemberEvaluator<'_, '_> {
         let tripped = limits
             .has_too_many_unhealthy()
             .then_some(Blocker::TooManyUnhealthy);
-        self.unavailable_reason(false)
+        self.unavailable_reason(Initiator::Policy)
             .or(tripped)
             .or_else(|| match has_slot {
                 true => limits.pause_blocker(machine),
@@ -296,12 +296,12 @@ impl MemberEvaluator<'_, '_> {
     }
 
     /// Returns the reason why the machine itself is not available for a step.
-    fn unavailable_reason(&self, is_requested: bool) -> Option<Blocker> {
+    fn unavailable_reason(&self, initiator: Initiator) -> Option<Blocker> {
         let machine = self.machine;
         let is_tested_by_user =
             machine.tests == Tests::Running && self.decision.incident.attempt.is_none();
         machine
-            .reason_not_to_repair(is_requested)
+            .reason_not_to_repair(initiator)
             .or_else(|| {
                 (machine.membership != Membership::InService).then_some(Blocker::NotInService)
             })
@@ -340,8 +340,14 @@ impl MemberEvaluator<'_, '_> {
         let is_request_open = machine.label == Label::Restart || machine.requested_ms.is_some();
         let overrides_cordon =
             shutdown.trigger.is_request() && (is_off_by_repair || is_request_open);
+        let initiator = if overrides_cordon {
+            Initiator::Request
+        } else {
+            Initiator::Policy
+        };
+
         let is_off = machine.power == Power::Off;
-        let may_power_on = is_off && self.unavailable_reason(overrides_cordon).is_none();
+        let may_power_on = is_off && self.unavailable_reason(initiator).is_none();
         shutdown.is_complete |= is_off;
         // Only the first power-on delays the next step, or a machine that stays off would never be replaced.
         if may_power_on && !shutdown.has_tried_power_on {
@@ -438,7 +444,7 @@ impl MemberEvaluator<'_, '_> {
         let (machine, incident) = (self.machine, &self.decision.incident);
         let impossible =
             impossible_step_reason(&self.pool.policy, machine, incident, (step, trigger));
-        if let Some(blocker) = self.unavailable_reason(true).or(impossible) {
+        if let Some(blocker) = self.unavailable_reason(Initiator::Request).or(impossible) {
             return self.report_blocker(blocker);
         }
         let window =

@@ -3,6 +3,7 @@
 use saphyr_parser::{Event, Parser, ScalarStyle};
 use serde_json::{Number, Value};
 
+use crate::PoolRole;
 use crate::prelude::*;
 
 /// The byte order mark that some Windows editors write at the start of a UTF-8 file.
@@ -49,7 +50,8 @@ pub fn user_data(text: &str) -> String {
 #[must_use]
 pub fn pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
-    canonical_yaml(text, false, canonical_scalar).unwrap_or_else(|| normalize_unparsed(text))
+    canonical_yaml(text, PoolRole::ControlPlane, canonical_scalar)
+        .unwrap_or_else(|| normalize_unparsed(text))
 }
 
 /// Normalizes pack values like [`pack_values`], but omits the kubeadm settings that apply only to the control plane.
@@ -57,7 +59,8 @@ pub fn pack_values(text: &str) -> String {
 #[must_use]
 pub fn worker_pack_values(text: &str) -> String {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
-    canonical_yaml(text, true, canonical_scalar).unwrap_or_else(|| normalize_unparsed(text))
+    canonical_yaml(text, PoolRole::Worker, canonical_scalar)
+        .unwrap_or_else(|| normalize_unparsed(text))
 }
 
 /// Normalizes pack values for revision hashes. Revisions are stored, so the output must never change: different
@@ -67,7 +70,7 @@ pub(super) fn pack_values_for_revision(text: &str) -> String {
     let marked = text.strip_prefix(BYTE_ORDER_MARK);
     let marked = marked.map(|rest| format!("\u{e000}{rest}"));
     let read = marked.as_deref().unwrap_or(text);
-    let canonical_yaml = canonical_yaml(read, false, scalar_for_revision);
+    let canonical_yaml = canonical_yaml(read, PoolRole::ControlPlane, scalar_for_revision);
     canonical_yaml.map_or_else(
         || normalize_unparsed(text),
         |canonical_yaml| match marked {
@@ -85,13 +88,16 @@ fn normalize_unparsed(text: &str) -> String {
 const CONTROL_PLANE_KEYS: [&str; 3] = ["\"apiServer\"", "\"controllerManager\"", "\"scheduler\""];
 
 /// Converts YAML to a canonical string. Returns `None` if the YAML is invalid or nested too deeply.
+///
+/// The control plane's form has every key. The workers' form omits the keys that affect only the control plane.
 fn canonical_yaml(
     text: &str,
-    for_workers: bool,
+    role: PoolRole,
     value_of: fn(&str) -> Option<String>,
 ) -> Option<String> {
     const KUBEADM_CONFIG_KEY: &str = "\"kubeadmconfig\"";
 
+    let for_workers = role == PoolRole::Worker;
     let mut open = vec![Vec::new()];
     for event in Parser::new_from_str(text) {
         let value = match event.ok()?.0 {

@@ -1,7 +1,7 @@
 //! Machine allocation (rule 3.5.5): shares free machines, addresses and deployment slots among the demands of all
 //! pools.
 use crate::fleet::{Cluster, ClusterStates, Fleet, gateway};
-use crate::planner::allocator::Allocator;
+use crate::planner::allocator::{Allocator, ClusterStage};
 use crate::planner::demand::{ShortageReason, class};
 use crate::planner::engine::reclaim::MachineReclaimer;
 use crate::planner::engine::{control_plane, workers};
@@ -50,7 +50,7 @@ pub(crate) fn allocate_machines(
     };
     for cluster in fleet.clusters_in_request_order(is_begun) {
         // Shortages are explained where the cluster's demands are served.
-        let _ = allocator.reserve_for_cluster(cluster, false);
+        let _ = allocator.reserve_for_cluster(cluster, ClusterStage::Provisioning);
     }
     serve_all(&demands[growth..surge], &mut allocator, out);
 
@@ -182,7 +182,7 @@ fn start_pending_clusters<'f, 'a>(
             continue;
         }
 
-        if let Err(lack) = allocator.reserve_for_cluster(cluster, true) {
+        if let Err(lack) = allocator.reserve_for_cluster(cluster, ClusterStage::Queued) {
             let keeper = allocator.reserving_cluster(&cluster.pools[lack.pool]);
             allocator.hold_for_queued_cluster(cluster);
             explain_cannot_start(fleet, cluster, position, keeper, &lack, out);

@@ -299,7 +299,7 @@ fn clean_up_failed_creation(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_
         at.explain_cannot_remediate(node.id, out);
     }
 
-    recheck_drains(at, false, out);
+    recheck_drains(at, EtcdMembership::Changing, out);
     Stop
 }
 
@@ -373,7 +373,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
         out.cluster_memory_mut(at.cluster.id).ghosts = since;
     }
     if flow == Stop {
-        recheck_drains(at, false, out);
+        recheck_drains(at, EtcdMembership::Changing, out);
     }
     flow
 }
@@ -391,17 +391,26 @@ fn allocated_machine_id<'a>(at: &RuleContext<'_, 'a>, node: Option<&str>) -> Opt
 
 /// CP-7: re-checks each drain, and removes a drained node if that is still safe.
 fn check_drains_again(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
-    recheck_drains(at, true, out)
+    recheck_drains(at, EtcdMembership::Unchanged, out)
 }
 
-/// Implements CP-7. `is_free` is true if no other action changes etcd membership in this decision.
+/// Whether another rule changes etcd membership in this decision.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum EtcdMembership {
+    /// One drained node may be removed.
+    Unchanged,
+    /// Drained nodes must wait for a later decision.
+    Changing,
+}
+
+/// Implements CP-7.
 fn recheck_drains(
     at: &RuleContext<'_, '_>,
-    is_free: bool,
+    membership: EtcdMembership,
     out: &mut DecisionDraft<'_>,
 ) -> RuleFlow {
     let at = &at.with_rule(Rule::CheckDrainsAgain);
-    let (mut flow, mut committed) = (Next, !is_free);
+    let (mut flow, mut committed) = (Next, membership == EtcdMembership::Changing);
     let etcd = &at.cluster.etcd;
 
     for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {

@@ -10,7 +10,7 @@ use crate::fleet::etcd::QuorumState;
 use crate::fleet::evidence::ObservationSource;
 use crate::fleet::node::filter_nodes;
 use crate::fleet::{Cluster, Fleet, NodeView};
-use crate::planner::permit::PermittedActions;
+use crate::planner::permit::{PermittedActions, Restriction};
 use crate::planner::{DecisionDraft, Reason, Rule, RuleContext, actions};
 
 /// Fewer failed nodes than this are never a mass failure.
@@ -58,13 +58,9 @@ pub(crate) fn permitted_actions(
     if is_observation_stale(fleet) || cluster.spec.paused && fleet.index.policy.strict_pause {
         PermittedActions::CancelledDrains
     } else if cluster.invalid.is_some() {
-        PermittedActions::non_destructive_only(cluster, false, false)
+        PermittedActions::non_destructive_only(cluster, Restriction::InvalidSpec)
     } else if is_breaker_open {
-        PermittedActions::non_destructive_only(
-            cluster,
-            true,
-            cluster.etcd.view == QuorumState::Lost,
-        )
+        PermittedActions::non_destructive_only(cluster, Restriction::MassFailure)
     } else {
         PermittedActions::Everything
     }

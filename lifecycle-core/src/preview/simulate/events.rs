@@ -4,6 +4,7 @@ use crate::{
     Action, DeployMode, DrainState, Etcd, EtcdMember, MachineStatus, Node, Power, Tri, Verb,
 };
 
+use super::execute::AddressChange;
 use super::{Effect, Simulation, is_member_on_node};
 
 impl Simulation {
@@ -81,7 +82,11 @@ impl Simulation {
                 let owner = m.owner.take();
                 if let Some(o) = owner {
                     if self.world.policy.lease_held_while_returning {
-                        self.adjust_free_ips(&o.cluster, o.pool.as_deref().unwrap_or(""), true);
+                        self.adjust_free_ips(
+                            &o.cluster,
+                            o.pool.as_deref().unwrap_or(""),
+                            AddressChange::Release,
+                        );
                     }
                     self.released_from.insert(o.cluster);
                 }

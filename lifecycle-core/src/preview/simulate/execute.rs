@@ -9,6 +9,13 @@ use crate::{
 
 use super::{Effect, Simulation, cluster_and_node_names};
 
+/// A change to the free addresses of a subnet.
+#[derive(Clone, Copy)]
+pub(super) enum AddressChange {
+    Allocate,
+    Release,
+}
+
 impl Simulation {
     /// Executes an action in the simulation and schedules its effects. Does nothing if the action's guard does not
     /// hold.
@@ -168,7 +175,7 @@ impl Simulation {
             n.ready_since_ms = Some(now);
         }
         if !self.world.policy.lease_held_while_returning {
-            self.adjust_free_ips(cluster, action.pool().unwrap_or(""), true);
+            self.adjust_free_ips(cluster, action.pool().unwrap_or(""), AddressChange::Release);
         }
 
         let t = &self.world.policy.timings;
@@ -189,8 +196,8 @@ impl Simulation {
         Some(cp.id.clone())
     }
 
-    /// Takes an address from the pool's subnet, or returns one if `back` is true.
-    pub(super) fn adjust_free_ips(&mut self, cluster: &str, pool: &str, back: bool) {
+    /// Allocates or releases one address in the pool's subnet.
+    pub(super) fn adjust_free_ips(&mut self, cluster: &str, pool: &str, change: AddressChange) {
         if self.world.observed.subnets.is_empty() {
             return;
         }
@@ -202,10 +209,9 @@ impl Simulation {
         let name = own.or(cluster.network.subnet.as_ref()).cloned();
         let mut subnets = self.world.observed.subnets.iter_mut();
         if let Some(s) = subnets.find(|s| Some(&s.id) == name.as_ref()) {
-            s.free_ips = if back {
-                s.free_ips.saturating_add(1)
-            } else {
-                s.free_ips.saturating_sub(1)
+            s.free_ips = match change {
+                AddressChange::Allocate => s.free_ips.saturating_sub(1),
+                AddressChange::Release => s.free_ips.saturating_add(1),
             };
         }
     }
@@ -229,11 +235,11 @@ impl Simulation {
             });
         }
 
-        self.adjust_free_ips(cluster, pool, false);
+        self.adjust_free_ips(cluster, pool, AddressChange::Allocate);
         let mut nodes = self.world.observed.nodes.iter();
         let is_first = !nodes.any(|n| n.cluster == cluster && n.pool == pool);
         if is_first && self.endpoint_pool(cluster).as_deref() == Some(pool) {
-            self.adjust_free_ips(cluster, pool, false);
+            self.adjust_free_ips(cluster, pool, AddressChange::Allocate);
         }
 
         let mut n = Node::new(cluster, pool, node);
@@ -311,7 +317,7 @@ impl Simulation {
             Verb::FinishDeleted { orphans, .. } => {
                 let held = self.world.observed.etcd.contains_key(cluster);
                 if held && let Some(pool) = self.endpoint_pool(cluster) {
-                    self.adjust_free_ips(cluster, &pool, true);
+                    self.adjust_free_ips(cluster, &pool, AddressChange::Release);
                 }
                 let obs = self.cluster_record_mut(cluster);
                 obs.state = Some("deleted".to_owned());
