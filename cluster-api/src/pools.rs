@@ -352,6 +352,7 @@ fn build_health_check(
     if is_never && find_object(&flatten_lists(&options.earlier), kind, &own_name).is_none() {
         return None;
     }
+
     let is_raised = HealthLimit {
         max_unhealthy,
         sizes,
@@ -362,6 +363,7 @@ fn build_health_check(
     } else {
         max_unhealthy
     };
+
     let unhealthy_conditions = ["False", "Unknown"].map(
         |status| json!({"type": "Ready", "status": status, "timeoutSeconds": HEALTH_TIMEOUT_S}),
     );
@@ -371,6 +373,7 @@ fn build_health_check(
         "checks": {"nodeStartupTimeoutSeconds": HEALTH_TIMEOUT_S, "unhealthyNodeConditions": unhealthy_conditions},
         "remediation": {"triggerIf": {"unhealthyLessThanOrEqualTo": count_or_percent(limit)}},
     });
+
     let mut check = build_object(CORE_API_VERSION, kind, &own_name, options, &spec);
     if is_raised {
         check["metadata"]["annotations"][LIMIT_ANNOTATION] = count_or_percent(max_unhealthy);

@@ -203,9 +203,12 @@ impl AdmissionContext<'_> {
 
 /// Returns whether the new pool spec requires replacing this node.
 fn requires_replacement(node: &NodeView<'_>, now: &Pool<'_>, pool: &PoolSpec) -> bool {
-    if !node.is_joined() || !node.phase.is_live_and_not_draining() || node.left_alone.is_some() {
+    let is_replaceable =
+        node.is_joined() && node.phase.is_live_and_not_draining() && node.left_alone.is_none();
+    if !is_replaceable {
         return false;
     }
+
     let revision = node.revision().unwrap_or(&now.spec.revision);
     // Changing the minimum hardware replaces nodes that no longer match, even if the revision is unchanged.
     let alike = (now.spec.min_cpu, now.spec.min_mem_mib, now.spec.min_disk_gb)

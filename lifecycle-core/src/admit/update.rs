@@ -184,7 +184,9 @@ pub(super) fn check_version_change(
         return refuse(Code::Downgrade, message, hint, args(highest));
     }
 
-    if nodes.is_empty() && !cluster.is_palette && cluster.provisioned_ms.is_none() {
+    let has_no_installed_version =
+        nodes.is_empty() && !cluster.is_palette && cluster.provisioned_ms.is_none();
+    if has_no_installed_version {
         return Ok(());
     }
 

@@ -75,17 +75,19 @@ impl<'a> EtcdState<'a> {
         let healthy = count(&EtcdMember::is_healthy_voter);
 
         let is_known = |m: &EtcdMember| member_node_name(m).is_some_and(&is_node);
-        let strange = count(&|m| m.is_healthy_voter() && !is_known(m)) > 0;
+        let has_unknown_voter = count(&|m| m.is_healthy_voter() && !is_known(m)) > 0;
         let known = observed.is_some_and(|v| {
             v.reachable
                 && snapshot.now.saturating_sub(v.as_of_ms)
                     <= ms_of(snapshot.policy.etcd_view_max_age_s)
         });
+        let is_membership_known = known && !members.is_empty() && !has_unknown_voter;
+
         let view = if !obs.initialized && !cp_joined {
             QuorumState::Uninitialised
         } else if kind != Etcd::Stacked {
             QuorumState::Good
-        } else if !known || members.is_empty() || strange {
+        } else if !is_membership_known {
             QuorumState::Unknown
         } else if healthy < quorum_size(voters) {
             QuorumState::Lost

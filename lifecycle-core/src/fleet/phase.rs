@@ -173,6 +173,7 @@ pub(crate) fn find_node_override<'a>(
     let is_empty = || !view.ready().is_true() || pool().is_some_and(|p| is_drained(index, p, view));
     let must_leave = || node.must_go.is_some() || pool().is_none_or(|p| p.size == 0);
     let leaves_after_failed_tests = || view.has_failed_callers_tests() && must_leave();
+    let is_cordoned_by_user = node.cordoned && view.drain_ms.is_none() && !view.pending;
 
     Some(if node.maintenance == Maintenance::Cordoned {
         NodeOverride::out_of_service("in maintenance", "take the node out of maintenance")
@@ -192,7 +193,7 @@ pub(crate) fn find_node_override<'a>(
         )
     } else if view.is_maintenance_requested && is_empty() {
         NodeOverride::out_of_service("drained for a requested maintenance", "end the maintenance")
-    } else if node.cordoned && view.drain_ms.is_none() && !view.pending {
+    } else if is_cordoned_by_user {
         NodeOverride::out_of_service("cordoned", "uncordon the node")
     } else {
         return None;

@@ -46,11 +46,11 @@ pub(crate) fn allocate_in_request_order(
     for c in &fleet.clusters {
         let waits = matches!(states.state_of(c), State::Pending | State::Installing)
             && !c.has_started_provisioning();
-        if !waits
-            || c.is_palette
-            || c.spec.paused
-            || gateway::find_blocking_gateway(fleet, states, c).is_some()
-        {
+        let may_start = waits
+            && !c.is_palette
+            && !c.spec.paused
+            && gateway::find_blocking_gateway(fleet, states, c).is_none();
+        if !may_start {
             continue;
         }
 

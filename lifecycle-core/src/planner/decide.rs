@@ -254,7 +254,8 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
 
         let is_awaited =
             |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_taken_out_of_service();
-        if c.spec.paused && (state != State::Running || c.nodes().any(is_awaited)) {
+        let has_pending_work = || state != State::Running || c.nodes().any(is_awaited);
+        if c.spec.paused && has_pending_work() {
             let text = "the cluster is paused: no nodes will be created, replaced or removed";
             let about = (c.id, Rule::FollowLifeCycle);
             out.explain_needs_operator(about, text, facts! {}, "resume the cluster");

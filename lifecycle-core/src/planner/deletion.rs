@@ -193,8 +193,8 @@ pub(crate) fn release_late_machines(
     let nodes = node_names_by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
-        let is_given_back = !matches!(out.permit, PermittedActions::CancelledDrains);
-        if is_given_back && !m.status.is_returning() && needs_release(cluster, m) {
+        let may_release = !matches!(out.permit, PermittedActions::CancelledDrains);
+        if may_release && !m.status.is_returning() && needs_release(cluster, m) {
             let text = "releasing {machine}, which was found after the cluster was deleted";
             let facts = facts! {"machine": m.system_id.as_str()};
             out.explain_action((cluster.id, Rule::FollowLifeCycle), text, facts);
@@ -229,7 +229,8 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Decision
     let nodes = node_names_by_machine(cluster);
     let machines = cluster.machines.iter();
     for m in machines.filter(|m| !fleet.index.is_releasing(m)) {
-        if m.status.is_returning() || (needs_release(cluster, m) && Some(rank(m)) == first) {
+        let is_next_to_release = || needs_release(cluster, m) && Some(rank(m)) == first;
+        if m.status.is_returning() || is_next_to_release() {
             start_or_monitor_release(fleet, cluster, m, &nodes, out);
         } else if m.status.is_maintenance() {
             let text = "cannot release {machine}: it is in maintenance in MAAS";

@@ -234,8 +234,9 @@ impl<'s> GuardContext<'s> {
         let owner = self.machine.and_then(|m| m.owner.as_ref());
         let pool = self.node.map(|n| &n.pool);
         let is_cp = pool.or(owner.and_then(|o| o.pool.as_ref())) == Some(&cp.id);
-        if !is_cp || etcd == Etcd::External || !self.obs.is_some_and(|cluster| cluster.initialized)
-        {
+        let may_run_etcd =
+            is_cp && etcd != Etcd::External && self.obs.is_some_and(|cluster| cluster.initialized);
+        if !may_run_etcd {
             return true;
         }
 

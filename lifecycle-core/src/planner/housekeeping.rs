@@ -269,7 +269,8 @@ fn explain_stuck_release(
 ) -> bool {
     let failed = returning::has_release_failed(m);
     let mut next_try = returning::next_release_retry_ms(index, m);
-    if failed && !m.locked && next_try <= index.now {
+    let is_retry_due = failed && !m.locked && next_try <= index.now;
+    if is_retry_due {
         // The retry that is due happens now, so report the retry after it.
         let tries = index.machine_memory(m).map_or(0, |k| k.tries);
         next_try = returning::retry_time_ms(index.now, tries.saturating_add(1));
@@ -400,8 +401,10 @@ fn may_still_be_in_use(cluster: &Cluster<'_>, pool: &str, node: Option<&str>) ->
         .control_plane_pool()
         .is_some_and(|cp| pool.is_empty() || cp.spec.id == pool);
     let is_unclear = matches!(cluster.etcd.view, QuorumState::Unknown | QuorumState::Lost);
-    known.is_some_and(|view| view.ready().is_true())
-        || is_cp && (is_unclear || node.is_some_and(|id| cluster.etcd.member_of(id).is_some()))
+    let is_etcd_member = || node.is_some_and(|id| cluster.etcd.member_of(id).is_some());
+    let may_run_etcd = || is_cp && (is_unclear || is_etcd_member());
+
+    known.is_some_and(|view| view.ready().is_true()) || may_run_etcd()
 }
 
 /// Releases machines that have belonged to the cluster for two minutes with neither a node nor a pending action.

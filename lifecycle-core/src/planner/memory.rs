@@ -111,7 +111,8 @@ fn remember_machine(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>)
     let theirs = || owner.is_some() && !ours();
     let is_known =
         fleet.index.machine_memory(m).is_some() || out.memory.machines.contains_key(&m.system_id);
-    if !is_known && (!m.status.is_returning() || theirs()) {
+    let needs_memory = is_known || (m.status.is_returning() && !theirs());
+    if !needs_memory {
         return;
     }
 

@@ -47,10 +47,10 @@ pub(super) fn idle_pools(
     let [cluster] = &*fleet.clusters else {
         return Vec::new();
     };
-    if cluster.provisioned_ms.is_none()
-        || cluster.invalid.is_some()
-        || cluster.spec.repave != Repave::Approved
-    {
+    let may_roll_out = cluster.provisioned_ms.is_some()
+        && cluster.invalid.is_none()
+        && cluster.spec.repave == Repave::Approved;
+    if !may_roll_out {
         return Vec::new();
     }
 

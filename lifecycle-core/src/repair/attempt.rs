@@ -183,13 +183,13 @@ impl AttemptRunner<'_, '_> {
         let Attempt { step, trigger, .. } = self.attempt;
         let due = next_automatic_step(&self.pool.policy, self.machine, &self.decision.incident);
         let is_due = trigger.is_request() || due == Ok((step, 0));
-        if !is_due
-            || self.cancel_reason().is_some()
-            || self
+        let may_start = is_due
+            && self.cancel_reason().is_none()
+            && self
                 .limits
                 .start_blocker(self.machine, self.window_state())
-                .is_some()
-        {
+                .is_none();
+        if !may_start {
             return End(None);
         }
         match self.is_replacement() {
@@ -305,10 +305,10 @@ impl AttemptRunner<'_, '_> {
         let (machine, now_ms) = (self.machine, self.pool.now_ms);
         let next_check_ms = now_ms.saturating_add(FENCE_POLL_MS);
         if let Fence::Own { since_ms, .. } = machine.fence {
-            if machine.fenced_workloads.is_empty()
-                || machine.power == Power::On
-                || !is_within_duration(since_ms, FENCE_TIMEOUT_MS, now_ms)
-            {
+            let must_stay_off = !machine.fenced_workloads.is_empty()
+                && machine.power != Power::On
+                && is_within_duration(since_ms, FENCE_TIMEOUT_MS, now_ms);
+            if !must_stay_off {
                 return self.continue_after_fence();
             }
             self.decision.check_at_ms =
@@ -318,22 +318,17 @@ impl AttemptRunner<'_, '_> {
 
         // A controller that takes over the step gets the full timeout again.
         let since_ms = self.attempt.phase_ms.max(self.attempt.claimed_ms);
+        let is_within_timeout = is_within_duration(since_ms, FENCE_START_TIMEOUT_MS, now_ms);
         let failure = match self.action_outcome(Action::Fence) {
             _ if !self.may_fence() => return self.continue_after_fence(),
             Some(Outcome::Done) => "another client has removed the taint".into(),
             Some(Outcome::Failed(reason)) => shorten_reason(&reason),
             // The timeout does not apply to the first fencing attempt, however slowly the controller polls.
-            outcome
-                if machine.is_confirmed_off
-                    && (outcome.is_none()
-                        || is_within_duration(since_ms, FENCE_START_TIMEOUT_MS, now_ms)) =>
-            {
+            outcome if machine.is_confirmed_off && (outcome.is_none() || is_within_timeout) => {
                 self.decision.check_at_ms = Some(next_check_ms);
                 return Stay(Some(Action::Fence));
             }
-            _ if is_within_duration(since_ms, FENCE_START_TIMEOUT_MS, now_ms)
-                && machine.power != Power::On =>
-            {
+            _ if is_within_timeout && machine.power != Power::On => {
                 self.decision.check_at_ms = Some(if since_ms == now_ms {
                     now_ms
                 } else {

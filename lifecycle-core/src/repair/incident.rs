@@ -330,6 +330,7 @@ impl Incident {
     /// in between. [`decide`](super::decide) calls this itself; it is for delays that apply without a repair policy.
     pub fn accumulate_unhealthy_time(&mut self, reason: &str, is_paused: bool, now_ms: Millis) {
         let is_recent = |at_ms: &Millis| is_within_duration(*at_ms, MAX_CHECK_GAP_MS + 1, now_ms);
+        let is_paused_at_zero = self.is_open() && self.is_paused && self.counted_ms == 0;
         match self.checked_ms.filter(is_recent) {
             Some(checked_ms) if !self.is_paused && !is_paused => {
                 let elapsed_ms = now_ms.saturating_sub(checked_ms).max(0);
@@ -337,7 +338,7 @@ impl Incident {
                 self.boot_wait_ms = self.boot_wait_ms.saturating_sub(elapsed_ms).max(0);
             }
             Some(_) => {}
-            None if self.is_open() && self.is_paused && self.counted_ms == 0 => {}
+            None if is_paused_at_zero => {}
             None => self.open(reason, now_ms),
         }
         (self.checked_ms, self.is_paused) = (Some(now_ms), is_paused);

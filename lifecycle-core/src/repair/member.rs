@@ -78,14 +78,16 @@ fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
         true if stored.counted_ms == 0 => Millis::MAX,
         true => PAUSED_RENEW_INTERVAL_MS,
     };
-    !updated.differs_only_in_time_from(stored)
-        || stored
+
+    let is_check_stale = updated.checked_ms.is_some()
+        && stored
             .checked_ms
-            .is_none_or(|at_ms| is_old(at_ms, check_interval_ms))
-            && updated.checked_ms.is_some()
-        || stored.attempt.as_ref().is_some_and(|it| {
-            it.phase != Phase::Leaving && is_old(it.renewed_ms, RENEW_INTERVAL_MS)
-        })
+            .is_none_or(|at_ms| is_old(at_ms, check_interval_ms));
+    let is_renewal_due = stored
+        .attempt
+        .as_ref()
+        .is_some_and(|it| it.phase != Phase::Leaving && is_old(it.renewed_ms, RENEW_INTERVAL_MS));
+    !updated.differs_only_in_time_from(stored) || is_check_stale || is_renewal_due
 }
 
 struct MemberEvaluator<'a, 'b> {
@@ -495,10 +497,9 @@ impl MemberEvaluator<'_, '_> {
         let attempt = Attempt::new(step, trigger, &pool.controller, pool.now_ms);
         incident.attempt = Some(Attempt { phase, ..attempt });
         let is_off_by_repair = incident.shutdown.is_some() && self.machine.power == Power::Off;
-        if let Some(reason) = &self.machine.health_failure
-            && trigger != Trigger::Service
-            && (!is_off_by_repair || incident.reason.is_empty())
-        {
+        let keeps_reason =
+            trigger == Trigger::Service || (is_off_by_repair && !incident.reason.is_empty());
+        if !keeps_reason && let Some(reason) = &self.machine.health_failure {
             incident.reason = shorten_reason(reason);
         }
         self.limits.take_slot(self.machine, pool.now_ms);

@@ -225,7 +225,8 @@ impl ProfileDocument {
                 &format!("{path}/manifests"),
                 pack.manifests.iter().map(|it| &it.name),
             ));
-            if pack.version.is_none() && (pack.manifests.is_empty() || pack.registry.is_some()) {
+            let is_registry_pack = pack.manifests.is_empty() || pack.registry.is_some();
+            if is_registry_pack && pack.version.is_none() {
                 let message = format!("pack \"{}\" has no `version`", pack.name);
                 findings.push(Finding::new(Code::Required, path, message).hint("add `version:`"));
             }

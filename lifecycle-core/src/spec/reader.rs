@@ -448,7 +448,8 @@ fn edit_distance(a: &[char], b: &[char]) -> usize {
         for j in 1..=b.len() {
             let change = row[j - 1] + usize::from(a[i - 1] != b[j - 1]);
             next[j] = change.min(row[j] + 1).min(next[j - 1] + 1);
-            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
+            let is_transposition = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
+            if is_transposition {
                 next[j] = next[j].min(before[j - 2] + 1);
             }
         }

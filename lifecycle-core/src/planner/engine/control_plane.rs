@@ -504,7 +504,9 @@ fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
     let pool = at.pool;
     let is_awaited =
         |node: &NodeView<'_>| node.is_maintenance_requested && !node.is_taken_out_of_service();
-    if pool.outdated == 0 && pool.live <= pool.size && !pool.nodes.iter().any(is_awaited) {
+    let has_planned_removal =
+        pool.outdated > 0 || pool.live > pool.size || pool.nodes.iter().any(is_awaited);
+    if !has_planned_removal {
         return Next;
     }
 
@@ -597,13 +599,11 @@ fn remove_surplus_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) ->
 pub(crate) fn try_contract_first(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
     let pool = at.pool;
     let returning = pool.nodes.iter().any(|node| node.phase == Phase::Returning);
-    if !allows_contract_first_fallback(pool.spec)
-        || pool.size < 3
-        || pool.live != pool.size
-        || returning
-    {
+    let can_spare_node = pool.size >= 3 && pool.live == pool.size && !returning;
+    if !allows_contract_first_fallback(pool.spec) || !can_spare_node {
         return false;
     }
+
     let before = out.actions.len();
     at.drain_for_contract_first(out);
     at.explain_fallback(before, out)

@@ -55,7 +55,8 @@ pub(crate) fn permitted_actions(
     cluster: &Cluster<'_>,
     is_breaker_open: bool,
 ) -> PermittedActions {
-    if is_observation_stale(fleet) || cluster.spec.paused && fleet.index.policy.strict_pause {
+    let is_strictly_paused = cluster.spec.paused && fleet.index.policy.strict_pause;
+    if is_observation_stale(fleet) || is_strictly_paused {
         PermittedActions::CancelledDrains
     } else if cluster.invalid.is_some() {
         PermittedActions::non_destructive_only(cluster, Restriction::InvalidSpec)
@@ -218,10 +219,8 @@ fn cancel_drains(
 ) {
     for at in RuleContext::for_all_pools(fleet, cluster) {
         for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
-            if at.pool.is_cp
-                && cluster.etcd.view == QuorumState::Unknown
-                && node.may_have_left_etcd()
-            {
+            let is_membership_unknown = at.pool.is_cp && cluster.etcd.view == QuorumState::Unknown;
+            if is_membership_unknown && node.may_have_left_etcd() {
                 continue;
             }
             let id = actions::cancel_drain(&at, node).id;

@@ -553,7 +553,8 @@ fn drain_outdated_nodes(
     }
 
     let (mut avail, mut staying) = (at.count_available_after_drains(out), pool.staying);
-    if drains >= pool.max_parallel_replacements() || (unavailable == 0 && staying <= pool.size) {
+    let needs_surge_first = unavailable == 0 && staying <= pool.size;
+    if drains >= pool.max_parallel_replacements() || needs_surge_first {
         return;
     }
 
