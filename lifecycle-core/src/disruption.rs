@@ -1,8 +1,8 @@
 //! The disruption rule: whether a machine may be taken out of service now.
 //!
-//! Rolling updates, scale-downs, repairs and rolling restarts all call [`check_disruption_allowed`] before they drain a machine. Each
-//! operation passes its own limit, and counts the machines in its own scope. The rule is never applied to a power-on or
-//! to the removal of a cordon or a fence.
+//! Rolling updates, scale-downs, repairs and rolling restarts all call [`check_disruption_allowed`] before they drain a
+//! machine. Each operation passes its own limit, and counts the machines in its own scope. The rule is never applied to
+//! a power-on or to the removal of a cordon or a fence.
 
 use crate::{Millis, Opening};
 

@@ -148,8 +148,8 @@ impl<'a> AdmissionContext<'a> {
         for pool in spec.pools() {
             let had = before.and_then(|b| b.pool(&pool.id)).map(|p| &p.azs);
             let is_new = |zone: &String| had.is_none_or(|azs| !azs.contains(zone));
-            let mut asked = pool.azs.iter().filter(|zone| is_new(zone));
-            if let Some(unknown) = asked.find(|zone| !zones.contains(zone.as_str())) {
+            let mut new_zones = pool.azs.iter().filter(|zone| is_new(zone));
+            if let Some(unknown) = new_zones.find(|zone| !zones.contains(zone.as_str())) {
                 let known: Vec<&str> = zones.iter().copied().collect();
                 let (id, zone) = (pool.id.as_str(), sanitize_for_display(unknown));
                 let message =

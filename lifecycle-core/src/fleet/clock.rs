@@ -63,12 +63,12 @@ pub(crate) fn termination_start_ms(
     let remembered = remembered.and_then(|m| m.terminating_since_ms);
     let (record, spec) = (cluster.record, cluster.spec);
     let (aborted, deleted) = (record.abort_started_ms, record.deletion_started_ms);
-    let (observed, asked) = if has_valid_abort_request(cluster) {
+    let (observed, requested) = if has_valid_abort_request(cluster) {
         (aborted.or(deleted), spec.abort_requested_ms)
     } else {
         (deleted.or(aborted), spec.delete_requested_ms)
     };
-    let at = remembered.or(observed).or(asked).unwrap_or(clock.t);
+    let at = remembered.or(observed).or(requested).unwrap_or(clock.t);
     // Compare with `t`, not the current time. If the caller's clock went back by hours, those hours would count as
     // elapsed and allow an immediate force delete.
     if at.saturating_sub(clock.t) > DAY_MS {

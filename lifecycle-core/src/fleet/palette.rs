@@ -43,9 +43,9 @@ pub(crate) fn derive_palette_node_phase(
 /// Converts Palette's cluster state. For an error or unknown state, derives the state from the record's timestamps.
 pub(crate) fn cluster_state(cluster: &Cluster<'_>) -> State {
     let Some(word) = cluster.record.state.as_deref() else {
-        let is_asked_to_go =
+        let is_removal_requested =
             cluster.spec.delete_requested_ms.is_some() || cluster.spec.abort_requested_ms.is_some();
-        return if is_asked_to_go {
+        return if is_removal_requested {
             State::Deleted
         } else {
             State::Pending
@@ -85,7 +85,7 @@ fn state_from_timestamps(cluster: &Cluster<'_>) -> State {
 }
 
 /// Converts Palette's gateway state.
-pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>, is_asked_to_go: bool) -> State {
+pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>, is_removal_requested: bool) -> State {
     let word = obs
         .and_then(|o| o.state.as_deref())
         .unwrap_or("")
@@ -96,7 +96,7 @@ pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>, is_asked_to_go: bool) 
         "upgrading" | "updating" => State::Upgrading,
         "resizing" => State::Resizing,
         "running" => State::Running,
-        "" if is_asked_to_go => State::Deleted,
+        "" if is_removal_requested => State::Deleted,
         _ => State::Installing,
     }
 }

@@ -9,7 +9,7 @@ use crate::fleet::{Cluster, Fleet, Pool, palette};
 pub(crate) fn has_valid_delete_request(cluster: &Cluster<'_>) -> bool {
     match (cluster.spec.delete_requested_ms, cluster.provisioned_ms) {
         (Some(_), _) if cluster.is_pcg => true,
-        (Some(asked), Some(provisioned)) => asked >= provisioned,
+        (Some(requested), Some(provisioned)) => requested >= provisioned,
         _ => false,
     }
 }
@@ -19,7 +19,7 @@ pub(crate) fn has_valid_abort_request(cluster: &Cluster<'_>) -> bool {
     cluster
         .spec
         .abort_requested_ms
-        .is_some_and(|asked| cluster.provisioned_ms.is_none_or(|p| p > asked))
+        .is_some_and(|requested| cluster.provisioned_ms.is_none_or(|p| p > requested))
 }
 
 /// The state of every cluster and gateway, in the fleet's order.

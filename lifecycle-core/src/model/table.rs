@@ -104,12 +104,12 @@ fn value_text(value: &Value) -> String {
 }
 
 /// Returns the serialized fields of a value, except for empty fields and those named in `said`.
-pub(super) fn non_empty_fields_except(value: &impl serde::Serialize, said: &[&str]) -> Args {
+pub(super) fn non_empty_fields_except(value: &impl serde::Serialize, excluded: &[&str]) -> Args {
     let Ok(Value::Object(map)) = serde_json::to_value(value) else {
         return Args::new();
     };
     map.into_iter()
-        .filter(|(name, value)| !said.contains(&name.as_str()) && !is_empty_value(value))
+        .filter(|(name, value)| !excluded.contains(&name.as_str()) && !is_empty_value(value))
         .collect()
 }
 

@@ -434,7 +434,7 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
             let range = interval.intersection(other_interval);
             let range = range.map_or_else(String::new, |r| r.to_string());
             // Report the range that comes later in the document.
-            let (told, told_net, with, with_net) = if at > other_at {
+            let (later, later_net, with, with_net) = if at > other_at {
                 (at, net, other_at, other)
             } else {
                 (other_at, other, at, net)
@@ -442,17 +442,17 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
 
             let with = owners[with].id;
             let message = format!(
-                "pod CIDR {told_net} overlaps pod CIDR {with_net} of \"{with}\" in {range}"
+                "pod CIDR {later_net} overlaps pod CIDR {with_net} of \"{with}\" in {range}"
             );
             let hint = if code == Code::PodsShared {
                 "use separate ranges if you route pod traffic between the clusters"
             } else {
                 "give each cluster with `routable_pods` its own pod CIDR"
             };
-            let args = facts! {"a": told_net.to_string(), "b": with_net.to_string(), "range": range, "with": with};
-            let path = owners[told].network_field_path("pod_cidr");
+            let args = facts! {"a": later_net.to_string(), "b": with_net.to_string(), "range": range, "with": with};
+            let path = owners[later].network_field_path("pod_cidr");
             found.push((
-                told,
+                later,
                 Finding::with_hint_and_args(code, path, message, hint, args),
             ));
         }
@@ -467,6 +467,6 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
         }
     }
 
-    found.stable_sort_by_key(|(told, _)| *told);
+    found.stable_sort_by_key(|(later, _)| *later);
     findings.extend(found.into_iter().map(|(_, finding)| finding));
 }

@@ -292,10 +292,10 @@ pub(crate) fn serve_demands_in_order(
     out: &mut DecisionDraft<'_>,
 ) {
     let mut allocator = Allocator::without_limits(fleet, out);
-    let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();
+    let mut explained: BTreeSet<(usize, usize)> = BTreeSet::new();
     for d in demands {
         if let Err(short) = allocator.allocate_for_demand(d, out)
-            && told.insert(d.cluster_and_pool_index())
+            && explained.insert(d.cluster_and_pool_index())
         {
             explain_shortage(&RuleContext::for_demand(fleet, d), short, 1, false, out);
         }

@@ -310,8 +310,8 @@ fn explain_ignored_requests(cluster: &Cluster<'_>, state: State, out: &mut Decis
     if !state.is_not_terminating_or_deleted() {
         return;
     }
-    let mut refuse = |is_asked: bool, code: Code, text: &str| {
-        if is_asked {
+    let mut refuse = |is_requested: bool, code: Code, text: &str| {
+        if is_requested {
             out.explain_refusal((cluster.id, Rule::Refusal(code)), text, facts! {});
         }
     };

@@ -211,8 +211,8 @@ impl<'s> GuardContext<'s> {
             return pcg.delete_requested_ms.is_some();
         }
         let complete_ms = self.obs.and_then(|o| o.provisioned_ms);
-        let deletes = |asked| complete_ms.is_some_and(|t| asked >= t);
-        let aborts = |asked| complete_ms.is_none_or(|t| t > asked);
+        let deletes = |requested_ms| complete_ms.is_some_and(|t| requested_ms >= t);
+        let aborts = |requested_ms| complete_ms.is_none_or(|t| t > requested_ms);
         self.spec.is_some_and(|cluster| {
             cluster.delete_requested_ms.is_some_and(deletes)
                 || cluster.abort_requested_ms.is_some_and(aborts)

@@ -149,7 +149,7 @@ fn cluster_status(
         conditions.dedup();
     }
 
-    let look = StatusContext {
+    let context = StatusContext {
         fleet,
         cluster,
         state,
@@ -157,7 +157,7 @@ fn cluster_status(
         summary,
         out,
     };
-    let status = |p: &Pool<'_>| (p.spec.id.clone(), look.pool_status(p));
+    let status = |p: &Pool<'_>| (p.spec.id.clone(), context.pool_status(p));
     let pools: BTreeMap<String, PoolStatus> = cluster.pools.iter().map(status).collect();
 
     let progress = if state.is_terminating() {

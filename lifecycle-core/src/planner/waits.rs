@@ -195,8 +195,8 @@ pub(crate) fn explain_unapproved(
 ) {
     for at in RuleContext::for_all_pools(fleet, cluster) {
         let (pool, spec) = (at.pool, at.pool.spec);
-        let is_asked_for = pool.size > 0 || !pool.nodes.is_empty();
-        if is_asked_for && cluster.awaits_approval(pool) {
+        let is_in_use = pool.size > 0 || !pool.nodes.is_empty();
+        if is_in_use && cluster.awaits_approval(pool) {
             let facts = facts! {"pool": spec.id.as_str(), "revision": spec.revision.as_str()};
             at.add_cluster_condition(ConditionCode::RepavePendingApproval, &facts, out);
             let text = "the repave to revision {revision} is waiting for approval";

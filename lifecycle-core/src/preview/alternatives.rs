@@ -32,9 +32,9 @@ pub(super) fn simulate_alternatives(
     };
 
     let mut out = Vec::new();
-    let (mut other, mut asked) = (w.clone(), request.cloned());
-    if flip_strategies(&mut other.desired, asked.as_mut()) {
-        out.push(judged(Change::OtherStrategy, &other, asked.as_ref()));
+    let (mut other, mut requested) = (w.clone(), request.cloned());
+    if flip_strategies(&mut other.desired, requested.as_mut()) {
+        out.push(judged(Change::OtherStrategy, &other, requested.as_ref()));
     }
 
     if let Some(spare) = build_spare_machine(w, request, plan) {
@@ -115,7 +115,7 @@ fn pool_needing_spare<'a>(
     request: Option<&'a Request>,
     plan: &Plan,
 ) -> Option<&'a PoolSpec> {
-    let asked: Vec<&PoolSpec> = match request {
+    let requested: Vec<&PoolSpec> = match request {
         Some(Request::Create { cluster, .. } | Request::Update { cluster }) => {
             cluster.pools().collect()
         }
@@ -126,8 +126,8 @@ fn pool_needing_spare<'a>(
             pools.map(|(_, pool)| pool).collect()
         }
     };
-    let mut told = plan.blockers.iter().chain(&plan.risks);
-    let short = told.find_map(|f| f.args.get("pool")?.as_str());
-    let named = asked.iter().find(|p| Some(p.id.as_str()) == short);
-    named.or_else(|| asked.first()).copied()
+    let mut findings = plan.blockers.iter().chain(&plan.risks);
+    let short = findings.find_map(|f| f.args.get("pool")?.as_str());
+    let named = requested.iter().find(|p| Some(p.id.as_str()) == short);
+    named.or_else(|| requested.first()).copied()
 }

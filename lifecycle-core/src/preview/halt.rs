@@ -8,21 +8,21 @@ use crate::{
 
 /// Returns one blocker per cause, from the last decision's blocked explanations, or else from its waiting ones.
 pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Vec<Finding> {
-    let said = |verdict: Verdict| -> Vec<&Explain> {
+    let with_verdict = |verdict: Verdict| -> Vec<&Explain> {
         let of_subject =
             |e: &&Explain| subject.is_none_or(|s| is_same_or_nested_subject(&e.subject, s));
         let all = decision.explain.iter().filter(of_subject);
         all.filter(|e| e.verdict == verdict).collect()
     };
 
-    let mut why = said(Verdict::Blocked);
+    let mut why = with_verdict(Verdict::Blocked);
     if why.is_empty() {
-        why = said(Verdict::Waiting);
+        why = with_verdict(Verdict::Waiting);
     }
 
     // Clusters first, then pools, then nodes, because pools and nodes repeat the explanation of their parent.
     why.stable_sort_by_key(|e| e.subject.matches('/').count());
-    let mut told: Vec<&Explain> = Vec::new();
+    let mut causes: Vec<&Explain> = Vec::new();
     for e in why {
         let repeats = |known: &&Explain| {
             is_same_or_nested_subject(&e.subject, &known.subject)
@@ -31,17 +31,18 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
                         && known.rule == e.rule
                         && e.unblocks_when.starts_with(&known.unblocks_when)))
         };
-        if !told.iter().any(repeats) {
-            told.push(e);
+        if !causes.iter().any(repeats) {
+            causes.push(e);
         }
     }
 
-    if told.is_empty() {
+    if causes.is_empty() {
         let message = "the preview stopped making progress before it reached the desired state";
         return vec![Finding::new(Code::Stuck, subject.unwrap_or(""), message).hint(DEFAULT_HINT)];
     }
 
-    told.into_iter()
+    causes
+        .into_iter()
         .map(|e| explanation_to_blocker(decision, e))
         .collect()
 }

@@ -218,7 +218,7 @@ impl PreviewInputs {
         let judged = request.map(|r| (r, admit(r, w)));
         let subject = request.map(|r| r.subject().to_owned());
         let subject = subject.filter(|id| !id.is_empty());
-        let asked = match request {
+        let requested = match request {
             Some(Request::Create { cluster, .. } | Request::Update { cluster }) => Some(&**cluster),
             _ => None,
         };
@@ -228,7 +228,7 @@ impl PreviewInputs {
         let gateways = world.desired.pcgs.iter().map(|p| (&p.id, p.managed_by));
         let mut all = clusters.clone().chain(gateways);
         let follows = ManagedBy::follows_cluster_api;
-        let is_theirs = match (&subject, asked) {
+        let is_theirs = match (&subject, requested) {
             (Some(_), Some(c)) => follows(c.managed_by),
             (Some(id), None) => all.any(|(known, of)| known == id && follows(of)),
             (None, _) => clusters.len() > 0 && clusters.clone().all(|(_, of)| follows(of)),
@@ -239,7 +239,7 @@ impl PreviewInputs {
             Some(
                 Request::Delete { .. } | Request::Abort { .. } | Request::ApproveRepave { .. },
             ) => true,
-            Some(_) => asked.is_some(),
+            Some(_) => requested.is_some(),
         };
         let planner = options.planner.unwrap_or(if is_theirs {
             Planner::ClusterApi
@@ -350,10 +350,10 @@ impl PreviewInputs {
 
         let mut last_move = start;
         let mut halted = false;
-        let (mut looks, mut steps) = (0, 0);
+        let (mut idle_polls, mut steps) = (0, 0);
         let mut working_set = WorkingSet::new(&sim.world, self.planner);
         while !is_cancelled() {
-            let explain_level = if looks < MAX_IDLE_POLLS {
+            let explain_level = if idle_polls < MAX_IDLE_POLLS {
                 ExplainLevel::Actions
             } else {
                 ExplainLevel::Deadlines
@@ -373,7 +373,7 @@ impl PreviewInputs {
                 for action in &decision.actions {
                     sim.execute(action);
                 }
-                (last_move, looks) = (sim.world.now_ms, 0);
+                (last_move, idle_polls) = (sim.world.now_ms, 0);
                 figures.record_actions_taken(&decision);
                 working_set.prepare_next_decision(&mut sim.world, &decision.actions);
 
@@ -399,9 +399,9 @@ impl PreviewInputs {
 
             let effect = sim.next_effect_ms();
             if effect.is_some() || decision.awaited_window_ms().is_some() {
-                (last_move, looks) = (sim.world.now_ms, 0);
+                (last_move, idle_polls) = (sim.world.now_ms, 0);
             }
-            looks += 1;
+            idle_polls += 1;
             let next = [effect, decision.next_wakeup_ms].into_iter().flatten();
             let idle = sim.world.now_ms.saturating_sub(last_move) > HALT_AFTER_IDLE_MS;
             match next.min() {
@@ -433,9 +433,9 @@ impl PreviewInputs {
     /// Returns a warning for each change that awaits approval.
     fn unapproved_change_warnings(&self, decision: &Decision) -> Vec<Finding> {
         let all = decision.status.clusters.iter();
-        let asked = all.filter(|(id, _)| self.subject.as_ref().is_none_or(|s| s == *id));
+        let requested = all.filter(|(id, _)| self.subject.as_ref().is_none_or(|s| s == *id));
         let conditions =
-            asked.flat_map(|(id, status)| status.conditions.iter().map(move |c| (id, c)));
+            requested.flat_map(|(id, status)| status.conditions.iter().map(move |c| (id, c)));
         let pending = conditions.filter(|(_, c)| c.code == ConditionCode::RepavePendingApproval);
         let findings = pending.map(|(id, c)| {
             let arg = |name: &str| c.args.get(name).and_then(Value::as_str).unwrap_or_default();

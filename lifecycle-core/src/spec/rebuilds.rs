@@ -245,8 +245,8 @@ const CONTROL_PLANE_TAINT: &str = "node-role.kubernetes.io/control-plane";
 const MIN_DISK_POINTER: &str = "/machines/min_disk_gb";
 
 fn is_vm_pool(document: &Value, pool: &LocatedPool<'_>) -> bool {
-    let said = document.pointer(&format!("{}/on_vm_hosts", pool.place));
-    said == Some(&Value::Bool(true))
+    let on_vm_hosts = document.pointer(&format!("{}/on_vm_hosts", pool.place));
+    on_vm_hosts == Some(&Value::Bool(true))
 }
 
 /// Returns the disk size as the back end stores it. Palette stores whole GiB for physical machines.

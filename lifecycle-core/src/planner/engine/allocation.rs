@@ -77,20 +77,21 @@ pub(crate) fn allocate_machines(
     }
 
     let mut reclaim = MachineReclaimer::new(fleet, stopped);
-    let mut told: BTreeSet<(usize, usize)> = BTreeSet::new();
+    let mut explained: BTreeSet<(usize, usize)> = BTreeSet::new();
     let moved = pools_allocating_or_draining(&unserved, out);
     for (d, short) in &unserved {
         let at = RuleContext::for_demand(fleet, d);
         if matches!(short, ShortageReason::Machine | ShortageReason::Address) {
             let reclaimed = reclaim.reclaim_for_demand(d, out);
-            let waits = told.contains(&d.cluster_and_pool_index()) || moved.contains(&at.pool.key);
+            let waits =
+                explained.contains(&d.cluster_and_pool_index()) || moved.contains(&at.pool.key);
             if !reclaimed && !waits && fall_back_to_contract_first(&at, out) {
-                told.insert(d.cluster_and_pool_index());
+                explained.insert(d.cluster_and_pool_index());
                 continue;
             }
         }
 
-        if told.insert(d.cluster_and_pool_index()) {
+        if explained.insert(d.cluster_and_pool_index()) {
             let need = needs.get(&d.cluster_and_pool_index()).copied().unwrap_or(0);
             let kept = *short == ShortageReason::Machine
                 && allocator.has_machines_reserved_for_others(at.pool);

@@ -518,8 +518,8 @@ fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
 
     // Count the nodes that W-c requested in this decision as if they existed.
     let own = |d: &&Demand| d.cluster_at == at.cluster.number && d.pool_at == at.pool_at;
-    let asked = out.demands.iter().rev().take_while(own);
-    let refill = asked.fold(0_u32, |n, d| n.saturating_add(d.more).saturating_add(1));
+    let own_demands = out.demands.iter().rev().take_while(own);
+    let refill = own_demands.fold(0_u32, |n, d| n.saturating_add(d.more).saturating_add(1));
     let left = |most: u32, taken: u32| most.saturating_sub(taken.saturating_add(refill));
     let room = left(pool.max_live_nodes(), pool.live)
         .min(left(pool.machine_limit(), pool.held))
