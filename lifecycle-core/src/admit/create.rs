@@ -111,7 +111,7 @@ impl<'a> AdmissionContext<'a> {
         let ours = named.filter(|g| g.is_pcg).map(|g| self.state(g));
         // A gateway that Palette manages is known only from the observed state.
         let observed = self.w.observed.pcgs.get(id);
-        let theirs = || observed.map(|_| convert_gateway_state(observed, false));
+        let theirs = || observed.map(|_| convert_gateway_state(observed));
 
         let another = "use another gateway";
         let (message, hint) = match ours.or_else(theirs) {

@@ -60,7 +60,7 @@ pub(crate) fn find_blocking_gateway<'s>(
         }
         // Palette manages this gateway, so only the observed state is known.
         None => fleet.index.observed.pcgs.get(id).is_some_and(|observed| {
-            let state = palette::convert_gateway_state(Some(observed), false);
+            let state = palette::convert_gateway_state(Some(observed));
             !observed.healthy || state != State::Running
         }),
     };
@@ -96,7 +96,7 @@ pub(crate) fn gateway_blocking_reason(
         Some(g) => (states.state_of(g), is_healthy(fleet, g)),
         None => {
             let healthy = observed.is_some_and(|observed| observed.healthy);
-            (palette::convert_gateway_state(observed, false), healthy)
+            (palette::convert_gateway_state(observed), healthy)
         }
     };
     match state {

@@ -84,8 +84,19 @@ fn state_from_timestamps(cluster: &Cluster<'_>) -> State {
     }
 }
 
+/// Returns the state of a desired gateway. After a delete request, a gateway without a state in Palette is deleted.
+pub(crate) fn gateway_state(gateway: &Cluster<'_>, obs: Option<&PcgObs>) -> State {
+    let has_no_state = obs
+        .and_then(|o| o.state.as_deref())
+        .is_none_or(str::is_empty);
+    if has_no_state && gateway.spec.delete_requested_ms.is_some() {
+        return State::Deleted;
+    }
+    convert_gateway_state(obs)
+}
+
 /// Converts Palette's gateway state.
-pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>, is_removal_requested: bool) -> State {
+pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>) -> State {
     let word = obs
         .and_then(|o| o.state.as_deref())
         .unwrap_or("")
@@ -96,7 +107,6 @@ pub(crate) fn convert_gateway_state(obs: Option<&PcgObs>, is_removal_requested: 
         "upgrading" | "updating" => State::Upgrading,
         "resizing" => State::Resizing,
         "running" => State::Running,
-        "" if is_removal_requested => State::Deleted,
         _ => State::Installing,
     }
 }

@@ -46,7 +46,7 @@ pub(crate) fn derive_cluster_state(fleet: &Fleet<'_>, cluster: &Cluster<'_>) -> 
     if cluster.is_palette {
         return if cluster.is_pcg {
             let index = fleet.index.observed.pcgs.get(cluster.id);
-            palette::convert_gateway_state(index, cluster.spec.delete_requested_ms.is_some())
+            palette::gateway_state(cluster, index)
         } else {
             palette::cluster_state(cluster)
         };

@@ -107,10 +107,9 @@ pub(super) fn remember_rollout(
         r.last_progress_ms = now;
     }
 
-    if r.failures >= fleet.index.policy.failure_limit
-        && r.frozen_ms.is_none()
-        && cluster.provisioned_ms.is_some()
-    {
+    let must_suspend =
+        r.failures >= fleet.index.policy.failure_limit && cluster.provisioned_ms.is_some();
+    if must_suspend && r.frozen_ms.is_none() {
         r.frozen_ms = Some(now);
     }
 
