@@ -161,8 +161,13 @@ pub(crate) fn start_cluster_creation(
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
     Operation::start("create", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        let uid =
-            submit_new_cluster(&context, (&document, &positions).into(), true, &report).await?;
+        let uid = submit_new_cluster(
+            &context,
+            (&document, &positions).into(),
+            OnBlockers::Proceed,
+            &report,
+        )
+        .await?;
         let look = wait_for_creation(&context, &document, &uid, &report).await?;
         Ok(CreatedCluster {
             name: document.name,
@@ -178,7 +183,13 @@ pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Op
     let (context, (document, positions)) = (context.clone(), source.into_owned());
     Operation::start("submit", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        submit_new_cluster(&context, (&document, &positions).into(), true, &report).await
+        submit_new_cluster(
+            &context,
+            (&document, &positions).into(),
+            OnBlockers::Proceed,
+            &report,
+        )
+        .await
     })
 }
 
@@ -208,10 +219,17 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
     CreationPlan { preflight, planned }
 }
 
+/// What a creation does if the engine's plan has blockers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OnBlockers {
+    Fail,
+    Proceed,
+}
+
 pub(crate) async fn submit_new_cluster(
     context: &Context,
     source: DocumentRef<'_>,
-    despite_blockers: bool,
+    on_blockers: OnBlockers,
     report: &Reporter,
 ) -> Result<String, Error> {
     report.report_step(format!(
@@ -226,6 +244,8 @@ pub(crate) async fn submit_new_cluster(
     for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
         report.warn(problem.clone());
     }
+
+    let despite_blockers = on_blockers == OnBlockers::Proceed;
     let (plan, mut palette, permit) = creation.authorize(context, document, despite_blockers)?;
     report.set_eta(plan.duration_p50_s);
     let account = ensure_cloud_account(context, document, &palette, report).await?;

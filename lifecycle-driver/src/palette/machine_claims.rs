@@ -24,11 +24,11 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
     let tenant = palette.tenant();
     let clusters = match claims.ok_or_warn(
         "the clusters of all Palette projects",
-        list_clusters(&tenant, false).await,
+        list_clusters(&tenant, Clusters::Existing).await,
     ) {
         Some(clusters) => clusters,
         // The API key may be limited to one project.
-        None => match list_clusters(palette, false).await {
+        None => match list_clusters(palette, Clusters::Existing).await {
             Ok(clusters) => clusters,
             Err(_) => return,
         },
@@ -70,7 +70,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
 
     let deleted = claims.ok_or_warn(
         "the deleted clusters in Palette",
-        list_clusters(&tenant, true).await,
+        list_clusters(&tenant, Clusters::Deleted).await,
     );
     claims
         .deleted_clusters
@@ -87,7 +87,18 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
         );
 }
 
-async fn list_clusters(palette: &Client, deleted: bool) -> Result<Vec<ClusterSummary>, Error> {
+/// The clusters to list.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Clusters {
+    Existing,
+    Deleted,
+}
+
+async fn list_clusters(
+    palette: &Client,
+    selection: Clusters,
+) -> Result<Vec<ClusterSummary>, Error> {
+    let deleted = selection == Clusters::Deleted;
     let filter = ClusterFilter::new().cloud("maas").deleted(deleted);
     let mut clusters = palette
         .clusters()

@@ -11,7 +11,7 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::context::Context;
-use super::create::{plan_creation, submit_new_cluster, wait_for_creation};
+use super::create::{OnBlockers, plan_creation, submit_new_cluster, wait_for_creation};
 use super::diff::{ClusterDiff, PendingRepave};
 use super::guarded_requests::saved_plan_for_update;
 use super::plan::{UpdatePreview, build_update_plan, fail_if_plan_has_blockers};
@@ -295,7 +295,12 @@ async fn create_or_update_cluster(
     report: &Reporter,
 ) -> Result<AppliedCluster, Error> {
     let document = source.document;
-    let error = match submit_new_cluster(context, source, options.despite_blockers, report).await {
+    let on_blockers = if options.despite_blockers {
+        OnBlockers::Proceed
+    } else {
+        OnBlockers::Fail
+    };
+    let error = match submit_new_cluster(context, source, on_blockers, report).await {
         Ok(uid) => {
             let look = wait_for_creation(context, document, &uid, report).await?;
             return Ok(build_apply_result(&document.name, uid, look));

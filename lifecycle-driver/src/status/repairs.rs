@@ -47,7 +47,7 @@ pub(crate) fn repair_status(
         incident,
         ..Default::default()
     };
-    decide_repair_status((hostname, pool), observed, false, now_ms)
+    decide_repair_status((hostname, pool), observed, MemberOf::MachinePool, now_ms)
 }
 
 /// Adds to a health failure whether the machine's node is fenced, or why it is not.
@@ -59,10 +59,18 @@ pub(crate) fn with_fence_state(reason: String, fence: &FenceRecord) -> String {
     }
 }
 
+/// What a machine belongs to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum MemberOf {
+    MachinePool,
+    /// A cluster that Palette or Cluster API manages.
+    ManagedCluster,
+}
+
 fn decide_repair_status(
     (hostname, pool): (&str, &str),
     machine: repair::Machine,
-    is_managed: bool,
+    member_of: MemberOf,
     now_ms: Millis,
 ) -> Option<RepairStatus> {
     let failure = machine.health_failure.as_ref();
@@ -77,7 +85,7 @@ fn decide_repair_status(
         machines: vec![machine],
         ..Default::default()
     };
-    input.policy.is_managed = is_managed;
+    input.policy.is_managed = member_of == MemberOf::ManagedCluster;
     let state = repair::decide(&input).machines.first()?.state;
 
     let (name, pool) = (hostname.to_owned(), pool.to_owned());
@@ -124,8 +132,12 @@ pub(crate) fn add_cluster_repairs(status: &mut Status, machines: &[MachineSummar
                 incident,
                 ..Default::default()
             };
-            let repair =
-                decide_repair_status((&node.name, &node.pool), observed, true, status.at_ms);
+            let repair = decide_repair_status(
+                (&node.name, &node.pool),
+                observed,
+                MemberOf::ManagedCluster,
+                status.at_ms,
+            );
             status.repairs.extend(repair);
         }
     }
@@ -145,7 +157,12 @@ fn replaced_worker_status(machine: &MachineSummary, now_ms: Millis) -> Option<Re
         incident: parse_incident(machine.annotation(REPAIR)),
         ..Default::default()
     };
-    decide_repair_status((&machine.hostname, pool), observed, true, now_ms)
+    decide_repair_status(
+        (&machine.hostname, pool),
+        observed,
+        MemberOf::ManagedCluster,
+        now_ms,
+    )
 }
 
 /// Adds the replaced workers that Cluster API no longer lists, and that MAAS has not released.

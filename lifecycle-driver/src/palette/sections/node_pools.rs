@@ -55,14 +55,23 @@ pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut Cluste
 }
 
 pub(crate) fn diff_skip_update_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
-    compare_pools(comparison, true, changes);
+    compare_pools(comparison, PoolUpdates::Skipped, changes);
 }
 
 pub(crate) fn diff_auto_updating_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
-    compare_pools(comparison, false, changes);
+    compare_pools(comparison, PoolUpdates::Automatic, changes);
 }
 
-fn compare_pools(comparison: &FieldComparison<'_>, are_skipping: bool, changes: &mut ChangeSet) {
+/// How a node pool receives updates.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum PoolUpdates {
+    /// The pool has `skip_update`, in Palette or in the document.
+    Skipped,
+    Automatic,
+}
+
+fn compare_pools(comparison: &FieldComparison<'_>, updates: PoolUpdates, changes: &mut ChangeSet) {
+    let are_skipping = updates == PoolUpdates::Skipped;
     let stored = comparison.sources.stored;
     let desired = pools_from_document(comparison.document);
     for (index, pool) in desired.into_iter().enumerate() {

@@ -9,8 +9,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, write_escaped};
 
 use super::outage::give_up_after_restoring;
 use super::preflight::{check_preconditions, resolve_images_and_sizes};
-use super::preview::preview_with_options;
 use super::preview::view::PoolsPreview;
+use super::preview::{Alternatives, preview_with_options};
 use super::reconciler::PoolsReconciler;
 use crate::plan::render::{append_reports, format_count};
 use crate::pools::context::Context;
@@ -169,7 +169,7 @@ async fn preflight_and_preview(
     let attempt = || -> BoxFuture<'_, _> {
         Box::pin(async {
             let snapshot = check_preconditions(ctx, file, purpose).await?;
-            match preview_with_options(ctx, file, purpose, false, &[]).await {
+            match preview_with_options(ctx, file, purpose, Alternatives::Skip, &[]).await {
                 Ok(preview) => Ok((preview, snapshot)),
                 Err(error) => {
                     Err(Box::pin(give_up_after_restoring(error, ctx, desired, &[], report)).await)

@@ -8,7 +8,7 @@ use sdk_transport::warning::warn;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
-use super::preview::preview_with_options;
+use super::preview::{Alternatives, preview_with_options};
 use super::reconciler::PoolsReconciler;
 use super::status::has_leftover_tags;
 use crate::plan::render::format_count;
@@ -115,7 +115,8 @@ pub(crate) async fn preview_delete(
         file.filter(|file| file.document.kubernetes.is_some() && protected.is_empty())
     {
         let file = zero_pool_sizes(file);
-        let preview = preview_with_options(ctx, &file, &Purpose::Delete, true, &[]);
+        let preview =
+            preview_with_options(ctx, &file, &Purpose::Delete, Alternatives::Simulate, &[]);
         blockers.extend(preview.await?.blockers);
     }
     blockers.extend(protected);

@@ -21,7 +21,7 @@ use crate::pools::observe::hardware_tests::{
     list_test_scripts, unknown_test_error, unknown_test_names,
 };
 use crate::pools::observe::members::read_snapshot;
-use crate::pools::observe::nodes::find_missing_permissions;
+use crate::pools::observe::nodes::{AfterDrain, find_missing_permissions};
 use crate::pools::observe::pause::{check_may_start, observe_pause_tag};
 use crate::pools::observe::size_overrides::load_size_overrides;
 use crate::pools::observe::snapshot::Snapshot;
@@ -254,7 +254,7 @@ pub(crate) async fn check_cluster_access(
         return Ok(None);
     };
 
-    let error = match find_missing_permissions(api, Some(file), true).await? {
+    let error = match find_missing_permissions(api, Some(file), AfterDrain::DeleteNode).await? {
         Some(error) => error,
         None => match observer.read_nodes(ctx, desired, snapshot).await {
             Err(error) if error.kind() == ErrorKind::Refused => error,

@@ -43,11 +43,11 @@ impl KnownMembers {
             .is_some_and(|documents| documents.get(name).is_some_and(|it| it.has_searched))
     }
 
-    pub(crate) fn add(&self, name: &str, system_ids: BTreeSet<String>, is_from_search: bool) {
+    pub(crate) fn add(&self, name: &str, system_ids: BTreeSet<String>, source: MemberSource) {
         if let Some(mut documents) = self.lock() {
             let found = documents.entry(name.to_owned()).or_default();
             found.system_ids.extend(system_ids);
-            found.has_searched |= is_from_search;
+            found.has_searched |= source == MemberSource::Search;
         }
     }
 
@@ -57,4 +57,13 @@ impl KnownMembers {
             documents.clear();
         }
     }
+}
+
+/// How a command found members.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum MemberSource {
+    /// An ordinary read, which may miss members.
+    Read,
+    /// A search, which the command need not repeat.
+    Search,
 }

@@ -23,7 +23,7 @@ pub(crate) mod tick;
 use sdk_transport::Error;
 
 use self::actions::Executor;
-use self::records::{save_member_list, save_memory, save_size_overrides};
+use self::records::{FormerMembers, save_member_list, save_memory, save_size_overrides};
 use self::release::cancel_vetoed_drain;
 use self::repair::execute_repairs;
 use self::state::ReconcileState;
@@ -73,7 +73,12 @@ pub(crate) async fn persist_state(
     }
 
     if state.has_changed_members && !plan.is_paused && !desired.purpose.is_deletion() {
-        save_member_list(ctx, &plan.snapshot, plan.is_done).await?;
+        let former = if plan.is_done {
+            FormerMembers::Remove
+        } else {
+            FormerMembers::Ignore
+        };
+        save_member_list(ctx, &plan.snapshot, former).await?;
         state.has_changed_members = !plan.is_done;
     }
 

@@ -103,15 +103,22 @@ pub(crate) async fn save_memory(
     Ok(())
 }
 
-/// Writes the system IDs of all machines to the oldest stable member. Former members are removed only if `is_final`.
+/// Whether former members are a reason to rewrite the member list.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum FormerMembers {
+    Remove,
+    Ignore,
+}
+
+/// Writes the system IDs of all machines to the oldest stable member.
 pub(crate) async fn save_member_list(
     ctx: &Context,
     snapshot: &Snapshot,
-    is_final: bool,
+    former: FormerMembers,
 ) -> Result<(), Error> {
-    let is_outdated = |it: &&Member| match is_final {
-        true => it.listed_members != snapshot.claimed_ids,
-        false => !it.listed_members.is_superset(&snapshot.claimed_ids),
+    let is_outdated = |it: &&Member| match former {
+        FormerMembers::Remove => it.listed_members != snapshot.claimed_ids,
+        FormerMembers::Ignore => !it.listed_members.is_superset(&snapshot.claimed_ids),
     };
     let Some(machine) = snapshot.oldest_modifiable_member().filter(is_outdated) else {
         return Ok(());

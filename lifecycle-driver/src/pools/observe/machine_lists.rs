@@ -15,6 +15,7 @@ use super::member_search::{
 use crate::inventory::cache::{EventCursor, merge_machines};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::known_members::MemberSource;
 use crate::pools::store::list_members;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
@@ -51,7 +52,8 @@ impl MachineLists {
             free: Vec::new(),
         };
         lists.add_releasing_members(ctx, name, None).await?;
-        ctx.known_members.add(name, ids_of(&lists.claimed), false);
+        ctx.known_members
+            .add(name, ids_of(&lists.claimed), MemberSource::Read);
 
         if let Some(desired) = desired {
             lists.free = list_free_machines(ctx, &desired.spec).await?;
@@ -268,7 +270,7 @@ impl MachineCache {
 
         merge_machines(&mut self.lists.claimed, only, fresh.claimed);
         ctx.known_members
-            .add(name, ids_of(&self.lists.claimed), false);
+            .add(name, ids_of(&self.lists.claimed), MemberSource::Read);
         self.lists.at_ms = fresh.at_ms;
         self.unconfirmed = only.map(|read| &known - read).unwrap_or_default();
         if only.is_none() {

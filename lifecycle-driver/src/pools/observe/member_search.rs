@@ -14,6 +14,7 @@ use super::revision::has_desired_revision;
 use crate::inventory::cache::restrict_filter;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::known_members::MemberSource;
 use crate::pools::store::annotations::{adoption_tag, agent_name};
 use crate::pools::store::list_members;
 use crate::pools::store::member::Member;
@@ -142,8 +143,12 @@ impl<'a> MemberSearch<'a> {
             &lost_adopted,
         );
         if only.is_none() {
-            ctx.known_members
-                .add(name, self.found, is_unsure || precedes_change);
+            let source = if is_unsure || precedes_change {
+                MemberSource::Search
+            } else {
+                MemberSource::Read
+            };
+            ctx.known_members.add(name, self.found, source);
         }
         Ok((at_ms, self.claimed))
     }

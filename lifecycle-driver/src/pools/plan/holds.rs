@@ -14,7 +14,7 @@ use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_running};
 use crate::pools::store::protection::is_new;
-use crate::pools::store::protection::obstacles::Obstacle;
+use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle};
 
 /// The engine powers a machine on at most this often, and replaces it if that does not help.
 const POWER_ON_INTERVAL_MS: Millis = 3_600_000;
@@ -116,7 +116,8 @@ fn hold_members(
         let must_return = pool.size > 0 && (is_due || !is_running(machine));
         let protection = protections.of(machine, &pool.id);
         let is_vm_host = protections.is_vm_host(machine);
-        let Some(obstacle) = Obstacle::find(machine, &protection, is_vm_host, must_return) else {
+        let after = AfterRelease::redeploy_if(must_return);
+        let Some(obstacle) = Obstacle::find(machine, &protection, is_vm_host, after) else {
             continue;
         };
 

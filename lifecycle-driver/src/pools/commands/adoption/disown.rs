@@ -14,7 +14,7 @@ use crate::plan::render::{
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::context::identity::Caller;
-use crate::pools::execute::records::save_member_list;
+use crate::pools::execute::records::{FormerMembers, save_member_list};
 use crate::pools::observe::machine_names::find_machines;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::snapshot::Snapshot;
@@ -287,7 +287,7 @@ pub(crate) async fn disown_machines(
     if staying.is_none() {
         delete_tag_if_unused(ctx, &adoption_tag(name)).await?;
     } else if machines.iter().any(|it| !it.listed_members.is_empty()) {
-        save_member_list(ctx, &read_snapshot(ctx, name).await?, true).await?;
+        save_member_list(ctx, &read_snapshot(ctx, name).await?, FormerMembers::Remove).await?;
     }
 
     Ok(DisownedMachines {

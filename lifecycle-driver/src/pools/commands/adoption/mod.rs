@@ -20,7 +20,7 @@ use crate::pools::context::document::PoolsFile;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::execute::nodes::requests::record_match;
 use crate::pools::execute::protection::save_protections;
-use crate::pools::execute::records::save_member_list;
+use crate::pools::execute::records::{FormerMembers, save_member_list};
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::protections::Protections;
 use crate::pools::store::adoption::adoption_updates;
@@ -69,7 +69,7 @@ pub(crate) async fn adopt_machines(
         .await?;
     save_protections(&mut protections, ctx, &snapshot).await?;
     if !plan.new_members.is_empty() {
-        save_member_list(ctx, &snapshot, true).await?;
+        save_member_list(ctx, &snapshot, FormerMembers::Remove).await?;
     }
 
     if let Some(workers) = &plan.workers {

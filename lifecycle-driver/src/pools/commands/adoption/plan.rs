@@ -13,7 +13,7 @@ use crate::plan::render::format_names;
 use crate::pools::commands::preflight::{
     check_cluster_access, resolve_images_and_sizes, undeclared_pools_error,
 };
-use crate::pools::commands::preview::preview_with_options;
+use crate::pools::commands::preview::{Alternatives, preview_with_options};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::{DesiredState, Template};
 use crate::pools::context::document::PoolsFile;
@@ -38,7 +38,7 @@ use crate::pools::store::ownership::{RELEASE_STATUSES, node_name, runs_other_ima
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disk_list::DiskLists;
 use crate::pools::store::protection::obstacles::{
-    Obstacle, has_unreported_hardware, list_vm_host_ids,
+    AfterRelease, Obstacle, has_unreported_hardware, list_vm_host_ids,
 };
 
 pub(crate) struct AdoptionPlan {
@@ -114,8 +114,14 @@ pub(crate) fn plan_adoption<'a>(
         if preview.blockers.is_empty() {
             let results = check_members(ctx, desired, &snapshot).await;
             record_check_results(desired, &mut snapshot, results);
-            let next =
-                preview_with_options(ctx, written, &Purpose::Apply, false, &new_members).await?;
+            let next = preview_with_options(
+                ctx,
+                written,
+                &Purpose::Apply,
+                Alternatives::Skip,
+                &new_members,
+            )
+            .await?;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
                 match options.allow_replacement || new_members.is_empty() {
                     true => preview.warnings.push(problem.into_warning()),
@@ -359,7 +365,7 @@ impl<'a> TargetPool<'a> {
             let settings = &self.desired.protection;
             let protection = Protection::derive(machine, &self.template.name, settings, &lists);
             let is_vm_host = vm_hosts.contains(&machine.system_id);
-            let obstacle = Obstacle::find(machine, &protection, is_vm_host, true);
+            let obstacle = Obstacle::find(machine, &protection, is_vm_host, AfterRelease::Redeploy);
 
             match (protection.identify_disks(machine), obstacle) {
                 (Err(error), _) if !has_unreported_hardware(machine) => {

@@ -37,11 +37,18 @@ use crate::problem::problems_from_error;
 use crate::status::count;
 use crate::{Check, CheckName, Preflight, Problem};
 
+/// Whether a preview also simulates the opposite rolling update strategy, and one more spare machine.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Alternatives {
+    Simulate,
+    Skip,
+}
+
 pub(crate) fn preview_apply<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-    preview_with_options(ctx, file, &Purpose::Apply, true, &[])
+    preview_with_options(ctx, file, &Purpose::Apply, Alternatives::Simulate, &[])
 }
 
 /// `adopted` are machines with the annotations that an adoption would write. They count as members.
@@ -49,7 +56,7 @@ pub(crate) fn preview_with_options<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
     purpose: &Purpose,
-    alternatives: bool,
+    alternatives: Alternatives,
     adopted: &'a [Member],
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
     let purpose = purpose.clone();
@@ -145,10 +152,10 @@ fn machine_moves(plan: &Plan) -> MachineMoves {
 }
 
 /// Runs the engine's preview, on another thread if it may take long.
-async fn simulate(world: World, alternatives: bool) -> Result<(World, Plan), Error> {
+async fn simulate(world: World, alternatives: Alternatives) -> Result<(World, Plan), Error> {
     const QUICK_PLAN_MACHINES: usize = 50;
     let options = PreviewOptions {
-        alternatives,
+        alternatives: alternatives == Alternatives::Simulate,
         ..PreviewOptions::sized_for(&world, None)
     };
     if world.observed.machines.len() <= QUICK_PLAN_MACHINES {

@@ -10,7 +10,7 @@ use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::data_warnings::{Fate, data_warnings, obstacle_warning, removal_warnings};
 use crate::pools::plan::holds::Holds;
 use crate::pools::store::ownership::RELEASE_STATUSES;
-use crate::pools::store::protection::obstacles::Obstacle;
+use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle};
 
 /// Returns the errors and warnings of a plan that releases the machines in `released`.
 ///
@@ -49,7 +49,9 @@ pub(crate) fn protection_problems(
                     false => Fate::Released,
                 };
                 found.extend(data_warnings(machine, &protection, fate));
-            } else if let Some(obstacle) = Obstacle::find(machine, &protection, false, false) {
+            } else if let Some(obstacle) =
+                Obstacle::find_except_vm_host(machine, &protection, AfterRelease::Leave)
+            {
                 found.push(obstacle_warning(machine, &obstacle));
             }
         }

@@ -22,7 +22,7 @@ use crate::pools::context::hooks::Hook;
 use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::shutdown::{hard_power_off_error, hard_power_off_warning};
 use crate::pools::observe::hardware_tests::list_test_scripts;
-use crate::pools::observe::nodes::find_missing_permissions;
+use crate::pools::observe::nodes::{AfterDrain, find_missing_permissions};
 use crate::pools::observe::pause::{check_may_start, pause_warning};
 use crate::pools::observe::power::needs_hard_power_off;
 use crate::pools::observe::read_snapshot_with_nodes;
@@ -293,7 +293,9 @@ impl ServicePlanner<'_> {
         if !leaving.is_empty()
             && let Some(api) = &desired.kubernetes
         {
-            let error = find_missing_permissions(api, desired.document.as_ref(), false).await?;
+            let error =
+                find_missing_permissions(api, desired.document.as_ref(), AfterDrain::KeepNode)
+                    .await?;
             blockers.extend(error.as_ref().map(Problem::from_error));
         }
         Ok(())

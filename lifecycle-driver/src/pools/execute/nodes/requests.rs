@@ -68,13 +68,20 @@ pub(crate) async fn evict_pods(
     Ok(blocked)
 }
 
+/// Whether a Node is prepared for a restart, or restored after it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum RestartStage {
+    Prepare,
+    Restore,
+}
+
 /// Cordons a Node for a restart or test, and stops the cluster autoscaler from removing it.
 pub(crate) async fn cordon_for_restart(
     workers: &Workers,
     system_id: &str,
     now_ms: Millis,
 ) -> Result<(), Error> {
-    set_scale_down_disabled(workers, system_id, true).await?;
+    update_scale_down(workers, system_id, RestartStage::Prepare).await?;
     match workers.by_machine.get(system_id) {
         Some(Worker {
             node, cordon: None, ..
@@ -94,7 +101,7 @@ pub(crate) async fn uncordon_after_restart(
     machine: &Member,
     now_ms: Millis,
 ) -> Result<(), Error> {
-    set_scale_down_disabled(workers, &machine.system_id, false).await?;
+    update_scale_down(workers, &machine.system_id, RestartStage::Restore).await?;
     uncordon(workers, machine, Cordon::ForRestart, now_ms).await
 }
 
@@ -105,7 +112,7 @@ pub(crate) async fn uncordon(
     cause: Cordon,
     now_ms: Millis,
 ) -> Result<(), Error> {
-    for node in nodes_for_restart(workers, &machine.system_id, false)? {
+    for node in nodes_for_restart(workers, &machine.system_id, RestartStage::Restore)? {
         if let Some(patch) = cause.removal_patch(node, Cordon::find(node, machine, now_ms)) {
             workers.api.patch_node(node, &patch).await?;
         }
@@ -141,12 +148,13 @@ pub(crate) async fn remove_stale_markers(workers: &Workers, system_id: &str) -> 
 }
 
 /// Stops the cluster autoscaler from removing a drained Node during service, or restores the previous setting.
-async fn set_scale_down_disabled(
+async fn update_scale_down(
     workers: &Workers,
     system_id: &str,
-    is_disabled: bool,
+    stage: RestartStage,
 ) -> Result<(), Error> {
-    for node in nodes_for_restart(workers, system_id, is_disabled)? {
+    let is_disabled = stage == RestartStage::Prepare;
+    for node in nodes_for_restart(workers, system_id, stage)? {
         let (path, name) = ("/api/v1/nodes", &node.metadata.name);
         let node = workers.api.find_node(name).await?;
         let Some(annotations) =
@@ -183,9 +191,9 @@ pub(crate) async fn remove_node_label(
 fn nodes_for_restart<'w>(
     workers: &'w Workers,
     system_id: &str,
-    is_starting: bool,
+    stage: RestartStage,
 ) -> Result<&'w [core_v1::Node], Error> {
-    if is_starting {
+    if stage == RestartStage::Prepare {
         workers.check_unambiguous(system_id)?;
     }
     Ok(workers.possible_nodes(system_id))

@@ -8,7 +8,7 @@ use crate::pools::store::member::Member;
 use crate::pools::store::protection::disk_list::save_list;
 use crate::pools::store::protection::disks::{explain_failure, format_disk_names};
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
-use crate::pools::store::protection::obstacles::Obstacle;
+use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle};
 use crate::pools::store::protection::writes::{add_to_pool_tag, needs_stored_list};
 use crate::pools::store::protection::{Protection, is_new};
 use crate::pools::store::remove_from_tag;
@@ -34,8 +34,9 @@ pub(crate) async fn prepare_release(
         return Ok(protection);
     }
 
+    let after = AfterRelease::redeploy_if(must_return);
     // MAAS itself refuses to release a VM host. The next tick plans around any other obstacle.
-    if let Some(obstacle) = Obstacle::find(machine, &protection, false, must_return) {
+    if let Some(obstacle) = Obstacle::find_except_vm_host(machine, &protection, after) {
         let error = obstacle.to_error(machine);
         let conflict = Error::new(ErrorKind::StateConflict, error.typed_message().clone());
         return Err(conflict.with_hint(error.hint_message().cloned().unwrap_or_default()));

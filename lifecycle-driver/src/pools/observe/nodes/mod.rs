@@ -183,16 +183,23 @@ pub(crate) async fn read_worker_nodes(
     })
 }
 
+/// What an operation does with a Node after draining it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum AfterDrain {
+    DeleteNode,
+    KeepNode,
+}
+
 /// Returns an error that lists the permissions for a drain which the Kubernetes user lacks.
 pub(crate) async fn find_missing_permissions(
     api: &ApiServer,
     document: Option<&PoolsDocument>,
-    deletes_nodes: bool,
+    after: AfterDrain,
 ) -> Result<Option<Error>, Error> {
     let mut pools = document.into_iter().flat_map(|it| &it.pools);
     let deletes_pods = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
     let required = REQUIRED_PERMISSIONS.into_iter().filter(|it| match *it {
-        ("delete", "nodes") => deletes_nodes,
+        ("delete", "nodes") => after == AfterDrain::DeleteNode,
         ("delete", "pods") => deletes_pods,
         _ => true,
     });

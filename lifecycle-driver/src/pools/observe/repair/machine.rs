@@ -25,7 +25,7 @@ use crate::pools::observe::unready::CheckOutcome;
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::erasure::region_erases_disks;
-use crate::pools::store::protection::obstacles::{Obstacle, list_vm_host_ids};
+use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle, list_vm_host_ids};
 use crate::pools::store::repair_history::read_repair_history_from_release_event;
 
 pub(crate) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
@@ -133,7 +133,9 @@ impl<'a> MemberObserver<'a> {
             }
 
             let pool = owner.pool.as_deref().unwrap_or_default();
-            let blocker = self.release_blocker(machine, pool, true).await?;
+            let blocker = self
+                .release_blocker(machine, pool, AfterRelease::Redeploy)
+                .await?;
             observed.replace_blocker = observed.replace_blocker.take().or(blocker);
             if observed.tests == Tests::Failed {
                 observed.health_failure = Some(describe_test_failure(ctx, machine).await?);
@@ -189,7 +191,9 @@ impl<'a> MemberObserver<'a> {
                 .then_some(Blocker::Locked)
                 .or(in_maintenance.then_some(Blocker::InMaintenance)),
             restart_blocker: (!has_power_control(machine)).then_some(Blocker::NoPowerControl),
-            replace_blocker: self.release_blocker(machine, &retiring.pool, false).await?,
+            replace_blocker: self
+                .release_blocker(machine, &retiring.pool, AfterRelease::Leave)
+                .await?,
             incident: machine.incident.clone(),
             ..repair::Machine::default()
         })
@@ -200,14 +204,14 @@ impl<'a> MemberObserver<'a> {
         &self,
         machine: &Member,
         pool: &str,
-        must_return: bool,
+        after: AfterRelease,
     ) -> Result<Option<Blocker>, Error> {
         let protection =
             Protection::read_for_release(self.ctx, machine, pool, &self.desired.protection).await?;
         if protection.forbids_erasing(machine) && region_erases_disks(self.ctx).await? {
             return Ok(Some(Blocker::RegionErasesDisks));
         }
-        let obstacle = Obstacle::find(machine, &protection, false, must_return);
+        let obstacle = Obstacle::find_except_vm_host(machine, &protection, after);
         Ok(obstacle.map(|it| Blocker::NotReleasable(format!("the machine is {}", it.describe()))))
     }
 

@@ -1,4 +1,4 @@
-//! The reasons why a member must not be released. Plans, runs and repairs all ask [`Obstacle::find`].
+//! The reasons why a member must not be released. Plans, runs and repairs all use [`Obstacle`].
 
 use std::collections::BTreeSet;
 
@@ -11,6 +11,25 @@ use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::NOT_RELEASABLE;
 use crate::pools::store::member::Member;
+
+/// What a pool expects to do with a machine after releasing it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum AfterRelease {
+    /// The pool deploys the machine again.
+    Redeploy,
+    /// The machine leaves the pool.
+    Leave,
+}
+
+impl AfterRelease {
+    pub(crate) const fn redeploy_if(must_return: bool) -> Self {
+        if must_return {
+            Self::Redeploy
+        } else {
+            Self::Leave
+        }
+    }
+}
 
 #[derive(Debug)]
 pub(crate) enum Obstacle {
@@ -27,18 +46,27 @@ pub(crate) enum Obstacle {
 }
 
 impl Obstacle {
-    /// `must_return` tells whether the pool expects to deploy the machine again.
     pub(crate) fn find(
         machine: &Member,
         protection: &Protection,
         is_vm_host: bool,
-        must_return: bool,
+        after: AfterRelease,
     ) -> Option<Self> {
-        let is_redeployed = must_return && protection.stays;
-        let has_kept_disks = !protection.keep_disks.is_empty() && !is_new(machine);
         if is_vm_host {
-            Some(Self::VmHost)
-        } else if let Some(disks) = protection.endangered_disks() {
+            return Some(Self::VmHost);
+        }
+        Self::find_except_vm_host(machine, protection, after)
+    }
+
+    /// Like [`Self::find`], but does not check whether the machine is a VM host.
+    pub(crate) fn find_except_vm_host(
+        machine: &Member,
+        protection: &Protection,
+        after: AfterRelease,
+    ) -> Option<Self> {
+        let is_redeployed = after == AfterRelease::Redeploy && protection.stays;
+        let has_kept_disks = !protection.keep_disks.is_empty() && !is_new(machine);
+        if let Some(disks) = protection.endangered_disks() {
             Some(Self::DisksOfOtherPool(disks.clone()))
         } else if is_uncommissioned_vm(machine) && (is_redeployed || has_kept_disks) {
             Some(Self::UncommissionedVm)
