@@ -196,10 +196,10 @@ fn is_machine_releasing(machine: &ObservedMachine) -> bool {
 }
 
 pub(crate) fn find_unreleased_machines(
-    look: &Status,
+    status: &Status,
     resource_of: impl Fn(&ObservedMachine) -> Resource,
 ) -> Vec<Leftover> {
-    let machines = look
+    let machines = status
         .unreleased_machines()
         .filter(|machine| !is_machine_releasing(machine));
     let leftovers = machines.map(|machine| Leftover {
@@ -282,17 +282,17 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
         Ok(self.last_status.clone())
     }
 
-    fn plan(&mut self, look: Status) -> Result<Next<()>, Error> {
+    fn plan(&mut self, status: Status) -> Result<Next<()>, Error> {
         if !self.is_requested {
             return Ok(Next::Execute(()));
         }
-        if !look.is("Deleted") {
+        if !status.is("Deleted") {
             return Ok(Next::Wait);
         }
-        let deleted_at_ms = *self.deleted_at_ms.get_or_insert(look.at_ms);
-        let all_released = look.machines.iter().all(|machine| machine.back);
-        let release_timed_out = look.at_ms.saturating_sub(deleted_at_ms) >= RELEASE_TIMEOUT_MS
-            && !look.machines.iter().any(is_machine_releasing);
+        let deleted_at_ms = *self.deleted_at_ms.get_or_insert(status.at_ms);
+        let all_released = status.machines.iter().all(|machine| machine.back);
+        let release_timed_out = status.at_ms.saturating_sub(deleted_at_ms) >= RELEASE_TIMEOUT_MS
+            && !status.machines.iter().any(is_machine_releasing);
         Ok(match all_released || release_timed_out || self.is_forced {
             true => Next::Done,
             false => Next::Wait,

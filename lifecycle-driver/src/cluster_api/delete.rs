@@ -112,7 +112,7 @@ async fn delete_cluster(
         stages: BTreeSet::new(),
     };
     let deletion = DeletionReconciler::new(backend, false);
-    let look = deletion.run(&ctx.clock, &ctx.watch, report).await?;
+    let status = deletion.run(&ctx.clock, &ctx.watch, report).await?;
 
     report.mark_resource_removed(&resource);
     report.report_step(format!("{} (namespace): kept", ctx.namespace));
@@ -121,8 +121,8 @@ async fn delete_cluster(
         name: name.to_owned(),
         uid: Some(cluster.uid().to_owned()),
         duration_s: report.duration_s(),
-        leftovers: find_unreleased_machines(&look, machine_as_created_resource),
-        machines: look.machines.clone(),
+        leftovers: find_unreleased_machines(&status, machine_as_created_resource),
+        machines: status.machines.clone(),
         dns_names: find_leftover_dns_names(ctx, name, host, report).await,
         objects: find_leftover_objects(ctx, name).await?,
     })
@@ -236,12 +236,12 @@ impl DeletionBackend for ClusterDeletion<'_> {
             let (name, stage) = (self.cluster.name(), flatten_message(deleting.message));
             report.report_step(format!("{name} (cluster): deleting: {stage}"));
         }
-        let mut look = self.watch.last.clone();
+        let mut status = self.watch.last.clone();
         if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
             // A new cluster with the same name has been created.
-            look.state = Some(ClusterState::Deleted.as_str().to_owned());
+            status.state = Some(ClusterState::Deleted.as_str().to_owned());
         }
-        Ok(look)
+        Ok(status)
     }
 
     async fn delete(&mut self) -> Result<(), Error> {

@@ -39,17 +39,17 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             .unwrap_or_default(),
     };
 
-    let mut elsewhere = BTreeSet::new();
+    let mut in_other_regions = BTreeSet::new();
     let clusters = BTreeSet::from_iter(machines.iter().map(namespace_and_cluster));
     for (namespace, cluster) in clusters {
         if is_in_other_region(context, namespace, cluster).await {
-            elsewhere.insert((namespace, cluster));
+            in_other_regions.insert((namespace, cluster));
         }
     }
 
     for machine in &machines {
         let (namespace, cluster) = namespace_and_cluster(machine);
-        if elsewhere.contains(&(namespace, cluster)) {
+        if in_other_regions.contains(&(namespace, cluster)) {
             continue;
         }
 

@@ -123,16 +123,17 @@ pub(super) async fn simulate_rollout(
     )?;
 
     let observed = &staged.observed;
-    let mut look = observed.to_status(ctx.now_ms());
+    let mut status = observed.to_status(ctx.now_ms());
     // A node without a machine is either created by the plan or removed by Cluster API.
-    look.nodes
+    status
+        .nodes
         .retain(|node| observed.has_maas_machine(&node.uid));
     let present = observed.cluster.as_ref();
     let present =
         present.map(|_| observed_cluster_spec(&target, &staged.replaced_pools(), observed));
     let parts = EngineInput {
         spec: present.as_ref(),
-        look: present.as_ref().map(|_| &look),
+        status: present.as_ref().map(|_| &status),
         machines: Some(machines),
         subnets,
         ..EngineInput::default()
@@ -140,7 +141,7 @@ pub(super) async fn simulate_rollout(
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
 
     let outdated = observed.outdated_nodes();
-    let by_name = BTreeMap::from_iter(look.nodes.iter().map(|it| (&it.name, it)));
+    let by_name = BTreeMap::from_iter(status.nodes.iter().map(|it| (&it.name, it)));
     for node in &mut world.observed.nodes {
         if let Some(seen) = by_name.get(&node.id)
             && let Some(zone) = observed.deployment_zone(&seen.uid)

@@ -84,12 +84,12 @@ impl<'a> ClusterWatcher<'a> {
     /// Observes the cluster and reports changes. Fails with `FailedState` on a persistent fatal stall.
     pub(super) async fn poll(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
         let observed = observe_cluster(self.ctx, self.name).await?;
-        let look = read_cluster_status(self.ctx, &observed, &self.last).await?;
-        let changes = self.failures.explain_failures(&self.last, &look).await;
+        let status = read_cluster_status(self.ctx, &observed, &self.last).await?;
+        let changes = self.failures.explain_failures(&self.last, &status).await;
         changes.into_iter().for_each(|change| report.emit(change));
         self.allocations
-            .track_allocations(&look, machine_as_created_resource, report);
-        self.last = look;
+            .track_allocations(&status, machine_as_created_resource, report);
+        self.last = status;
         self.observed.clone_from(&observed);
         let stalls = find_rollout_stalls(&observed);
         for stall in stalls_due_for_warning(&mut self.reported, &stalls, observed.at_ms) {

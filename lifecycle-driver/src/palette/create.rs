@@ -168,12 +168,12 @@ pub(crate) fn start_cluster_creation(
             &report,
         )
         .await?;
-        let look = wait_for_creation(&context, &document, &uid, &report).await?;
+        let status = wait_for_creation(&context, &document, &uid, &report).await?;
         Ok(CreatedCluster {
             name: document.name,
             uid,
             duration_s: report.duration_s(),
-            look,
+            look: status,
             created: report.created(),
         })
     })

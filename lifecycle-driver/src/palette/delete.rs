@@ -287,7 +287,7 @@ async fn delete_existing_cluster(
     ));
 
     let cluster = Resource::cluster(name, Some(found.uid.clone()));
-    let look = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
+    let status = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
     report.mark_resource_removed(&cluster);
 
     let mut leftovers = Vec::new();
@@ -303,7 +303,7 @@ async fn delete_existing_cluster(
         name: name.to_owned(),
         uid: Some(found.uid),
         duration_s: report.duration_s(),
-        machines: look.machines,
+        machines: status.machines,
         leftovers,
         dns_names: leftover_dns_names(&context.maas, name, &hosts, &before.nodes, report).await,
         objects: Vec::new(),
@@ -313,13 +313,13 @@ async fn delete_existing_cluster(
 /// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
 async fn fail_if_hosts_vms(
     context: &Context,
-    look: &Status,
+    status: &Status,
     consequence: &str,
 ) -> Result<(), Error> {
-    if is_deletion_started(look) {
+    if is_deletion_started(status) {
         return Ok(());
     }
-    let machines = look.unreleased_machines();
+    let machines = status.unreleased_machines();
     let hosts = machines.map(|machine| &*machine.system_id).collect();
     check_no_guest_vms(&context.maas, &hosts, consequence, &context.forecast).await
 }
@@ -347,10 +347,10 @@ fn admit_deletion(
     mode: DeletionMode,
     role: Role,
     stored: Option<&StoredCluster>,
-    look: &Status,
+    status: &Status,
 ) -> Result<DeletionMode, Error> {
     let check =
-        |mode| check_deletion_allowed(context, name, &mode, role, stored, look).map(|()| mode);
+        |mode| check_deletion_allowed(context, name, &mode, role, stored, status).map(|()| mode);
     let may_abort = matches!(mode, DeletionMode::DeleteOrAbort);
     match check(mode) {
         Err(error) if may_abort && error.code() == Code::DeleteNotProvisioned.as_str() => {
@@ -367,7 +367,7 @@ fn check_deletion_allowed(
     mode: &DeletionMode,
     role: Role,
     stored: Option<&StoredCluster>,
-    look: &Status,
+    status: &Status,
 ) -> Result<(), Error> {
     let spec = match stored {
         Some(stored) => stored.to_cluster_spec(),
@@ -375,19 +375,19 @@ fn check_deletion_allowed(
     };
     let mut world = context.build_planning_input(EngineInput {
         spec: Some(&spec),
-        look: Some(look),
+        status: Some(status),
         ..EngineInput::default()
     });
 
     // In the states Error and Unknown, Palette does not show whether provisioning has finished. It has one request for
     // deleting and aborting, so both are allowed.
     let counts_as_running =
-        look.state.as_deref().and_then(State::from_palette) == Some(State::Running);
+        status.state.as_deref().and_then(State::from_palette) == Some(State::Running);
     if counts_as_running
         && !matches!(mode, DeletionMode::Abort)
         && let Some(cluster) = world.observed.clusters.get_mut(name)
     {
-        cluster.provisioned_ms.get_or_insert(look.at_ms);
+        cluster.provisioned_ms.get_or_insert(status.at_ms);
     }
 
     let id = name.to_owned();
@@ -426,14 +426,14 @@ pub(crate) async fn delete_and_wait(
 }
 
 /// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
-async fn estimate_deletion_s(context: &Context, look: &Status) -> Option<u32> {
+async fn estimate_deletion_s(context: &Context, status: &Status) -> Option<u32> {
     let settings = context.maas.configuration();
     let erases = settings.get(ERASE_ON_RELEASE_SETTING).await;
     if !erases.is_ok_and(|erases| erases != true) {
         return None;
     }
     let release = &context.policy.timings.release;
-    let machines = count(look.unreleased_machines());
+    let machines = count(status.unreleased_machines());
     // Palette releases all workers together, then the control plane. The slowest machine of each group counts.
     Some(match machines {
         0..=2 => machines * release.p50_s,

@@ -40,7 +40,7 @@ pub(crate) async fn export_document(
         return Err(unreadable_field_error(name, problem));
     }
 
-    let look = poll_status_once(&scoped, name, &stored).await?;
+    let status = poll_status_once(&scoped, name, &stored).await?;
     let attached = stored.infra_profile();
     let sources = DiffSources {
         stored: &stored,
@@ -48,7 +48,7 @@ pub(crate) async fn export_document(
         gateways: &gateways,
         profiles: &ObservedProfiles::default(),
         locations: &[],
-        look: &look,
+        status: &status,
     };
 
     let mut document =
@@ -87,8 +87,8 @@ pub(crate) async fn export_cluster_api_document(
     let stored = fetch_cluster(&scoped, &found.uid).await?;
     document.kubernetes_version = stored.kubernetes_version();
 
-    let look = Box::pin(fetch_status(context, name)).await?;
-    if let Some(deployed) = look.unreleased_machines().next() {
+    let status = Box::pin(fetch_status(context, name)).await?;
+    if let Some(deployed) = status.unreleased_machines().next() {
         let machine = context.maas.machine(&deployed.system_id).get().await?;
         document.image = Some(match machine.distro_series {
             series if series.contains('/') => series,

@@ -32,7 +32,7 @@ pub(crate) struct ClusterDiff {
     pub(crate) profiles: ObservedProfiles,
     pub(crate) locations: Vec<BackupLocation>,
     pub(crate) changes: ChangeSet,
-    pub(crate) look: Status,
+    pub(crate) status: Status,
     /// Set if Palette would release a machine that is in maintenance.
     pub(crate) maintenance_warning: Option<Problem>,
     /// The minimum and maximum size of each autoscaled pool.
@@ -45,11 +45,16 @@ impl ClusterDiff {
     }
 
     pub(crate) fn count_nodes_in_use(&self) -> u32 {
-        count(self.look.nodes.iter().filter(|node| !node.name.is_empty()))
+        count(
+            self.status
+                .nodes
+                .iter()
+                .filter(|node| !node.name.is_empty()),
+        )
     }
 
     pub(crate) fn is_being_created(&self) -> bool {
-        ClusterState::from_status(&self.look) == ClusterState::Creating
+        ClusterState::from_status(&self.status) == ClusterState::Creating
     }
 
     /// Returns the maintenance warning as an error for `apply`. It covers only changes that Palette has not started, so
@@ -66,7 +71,7 @@ impl ClusterDiff {
             let desired = self.target.pool(name).map_or(0, |it| it.size);
             let is_replaced = self.changes.may_replace_pool(name);
             let replaced = self
-                .look
+                .status
                 .pool(name)
                 .filter(|it| is_replaced && it.has_joined());
             PoolSize {
@@ -82,7 +87,7 @@ impl ClusterDiff {
     }
 
     pub(crate) fn replaced_nodes(&self) -> Vec<String> {
-        let nodes = self.look.nodes.iter();
+        let nodes = self.status.nodes.iter();
         nodes
             .filter(|node| self.changes.may_replace_pool(&node.pool) && !node.name.is_empty())
             .map(|node| node.name.clone())
@@ -94,7 +99,7 @@ impl ClusterDiff {
         // A cluster that is still being created will have nodes by the time it can be updated.
         let is_being_created = self.is_being_created();
         ReplacementTargets::new(&self.target, profile, |pool| {
-            let mut nodes = self.look.pool(pool);
+            let mut nodes = self.status.pool(pool);
             let has_nodes = is_being_created || nodes.any(|node| !node.name.is_empty());
             self.changes.may_replace_pool(pool) && has_nodes
         })
@@ -308,7 +313,7 @@ pub(crate) struct DiffSources<'a> {
     pub(crate) gateways: &'a [Gateway],
     pub(crate) profiles: &'a ObservedProfiles,
     pub(crate) locations: &'a [BackupLocation],
-    pub(crate) look: &'a Status,
+    pub(crate) status: &'a Status,
 }
 
 pub(crate) struct FieldComparison<'a> {

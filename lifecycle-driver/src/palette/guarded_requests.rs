@@ -101,11 +101,16 @@ pub(crate) fn saved_plan_for_update(
     required.uid = Some(update.uid().to_owned());
     required.add_settings(update.changes.settings.clone());
     for pool in update.changes.removed_pools() {
-        required.add_removed_nodes(update.look.pool(&pool));
+        required.add_removed_nodes(update.status.pool(&pool));
     }
     for pool in update.target.pools() {
         let is_replaced = |_: &_| update.changes.may_replace_pool(&pool.id);
-        required.add_pool(&pool.id, update.look.pool(&pool.id), is_replaced, pool.size);
+        required.add_pool(
+            &pool.id,
+            update.status.pool(&pool.id),
+            is_replaced,
+            pool.size,
+        );
         if update.changes.replaced_twice.contains(&pool.id) {
             required.add_second_replacement(&pool.id, pool.size);
         }
@@ -135,14 +140,14 @@ pub(crate) fn saved_plan_for_delete(
     context: &Context,
     name: &str,
     uid: &str,
-    look: &Status,
+    status: &Status,
     accounts: &[Resource],
 ) -> SavedPlan {
     let mut required = SavedPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
     required
         .lost
         .extend(accounts.iter().map(to_affected_resource));
-    required.add_removed_nodes(&look.nodes);
+    required.add_removed_nodes(&status.nodes);
     required.sort_and_compute_id()
 }
 

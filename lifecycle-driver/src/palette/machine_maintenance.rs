@@ -28,15 +28,15 @@ use crate::{ObservedMachine, ObservedNode, Problem, Status};
 
 pub(crate) async fn check_not_in_maintenance(
     context: &Context,
-    look: &Status,
+    status: &Status,
     consequence: &str,
 ) -> Result<(), Error> {
     // Palette continues a deletion regardless, so there is nothing left to protect.
-    if is_deletion_started(look) {
+    if is_deletion_started(status) {
         return Ok(());
     }
     let in_maintenance = system_ids_in_maintenance(&context.maas, &context.policy).await?;
-    let machines = look.unreleased_machines();
+    let machines = status.unreleased_machines();
     let affected = machines.filter(|it| in_maintenance.contains(&it.system_id));
     reject_machines_in_maintenance(affected.map(|it| &*it.hostname).collect(), consequence)
 }
@@ -87,15 +87,15 @@ impl<'l> OutgoingMachines<'l> {
         changes: &ChangeSet,
         stored: &StoredCluster,
         document: &ClusterDocument,
-        look: &'l Status,
+        status: &'l Status,
     ) -> Self {
         let removed = changes.removed_pools();
-        let outgoing = look.unreleased_machines().filter_map(|machine| {
+        let outgoing = status.unreleased_machines().filter_map(|machine| {
             let pool = &machine.pool;
             let current = stored.pool(pool);
             let desired = document.workers.iter().find(|it| it.name == *pool);
             let may_be_surplus = current.zip(desired).is_some_and(|(current, desired)| {
-                let mut nodes = look.nodes.iter();
+                let mut nodes = status.nodes.iter();
                 let node = nodes.find(|it| it.runs_on(&machine.system_id, &machine.hostname));
                 let name = node.map_or(&machine.hostname, |it| &it.name);
                 may_be_removed_by_scale_down(desired, current.size, name)
@@ -191,7 +191,7 @@ impl ClusterManager for Context {
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
         let (context, found) = find_cluster_or_fail(self, cluster).await?;
         let stored = fetch_cluster(&context, &found.uid).await?;
-        let look = poll_status_once(&context, cluster, &stored).await?;
+        let status = poll_status_once(&context, cluster, &stored).await?;
 
         let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
         let pools = workers.clone();
@@ -212,14 +212,15 @@ impl ClusterManager for Context {
         managed.remediation_timeout_s = timeout_s.flatten().or(Some(DEFAULT_HEALTH_TIMEOUT_S));
         managed.remediation_warning = warning;
 
-        let state = look.state.unwrap_or_default();
+        let state = status.state.unwrap_or_default();
         if ClusterState::parse(&state) != ClusterState::Running {
             managed.busy_reason = Some(format!("the cluster is {state}"));
         }
 
-        for machine in look.machines {
+        for machine in status.machines {
             let nodes = || {
-                look.nodes
+                status
+                    .nodes
                     .iter()
                     .filter(|node| node.runs_on(&machine.system_id, &machine.hostname))
             };

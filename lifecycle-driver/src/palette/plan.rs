@@ -193,7 +193,7 @@ pub(crate) struct ObservedCluster {
     machines: Vec<Machine>,
     reserved: Vec<Machine>,
     subnets: Vec<Subnet>,
-    look: Status,
+    status: Status,
     repave_reasons: Vec<RepaveReason>,
     in_maintenance: BTreeSet<String>,
     guests: Guests,
@@ -241,14 +241,14 @@ async fn observe_cluster(
     )?;
     add_planned_gateway(context, document, &mut gateways);
 
-    let look = poll_status_once(context, &document.name, &stored).await?;
-    let repave_reasons = match look.repave_pending {
+    let status = poll_status_once(context, &document.name, &stored).await?;
+    let repave_reasons = match status.repave_pending {
         true => context.palette.cluster(uid).repave().await?.spec.reasons,
         false => Vec::new(),
     };
 
     // The answer does not cover a pending repave, or a cluster that a template manages.
-    if !look.repave_pending
+    if !status.repave_pending
         && stored.template_uid.is_none()
         && let Some(resolved) = profiles.resolved.iter_mut().find(|it| !it.entry.is_addon())
         && ProfileComparison::new(resolved)
@@ -263,8 +263,8 @@ async fn observe_cluster(
             };
     }
 
-    maas.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&look.nodes));
-    let machines = look.unreleased_machines();
+    maas.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
+    let machines = status.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
 
@@ -277,7 +277,7 @@ async fn observe_cluster(
         machines: maas.machines?,
         reserved: maas.reserved,
         subnets: maas.subnets?,
-        look,
+        status,
         repave_reasons,
         in_maintenance,
         guests,
@@ -289,7 +289,7 @@ fn diff_cluster(
     observed: ObservedCluster,
     document: &ClusterDocument,
 ) -> ClusterDiff {
-    let (stored, look, profiles) = (observed.stored, observed.look, observed.profiles);
+    let (stored, status, profiles) = (observed.stored, observed.status, observed.profiles);
     let profile = profiles.cluster_profile();
     let sources = DiffSources {
         stored: &stored,
@@ -297,7 +297,7 @@ fn diff_cluster(
         gateways: &observed.gateways,
         profiles: &profiles,
         locations: &observed.locations,
-        look: &look,
+        status: &status,
     };
 
     let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, &stored);
@@ -308,7 +308,7 @@ fn diff_cluster(
     let mut changes = compute_changes(&sources, &scaled);
     changes.problems.extend(profiles.missing.iter().cloned());
     changes.problems.extend(size_warnings);
-    if look.repave_pending {
+    if status.repave_pending {
         let desired = scaled.cluster_profile.as_ref();
         let reasons = &observed.repave_reasons;
         adjust_for_pending_repave(&mut changes, reasons, desired, profile);
@@ -320,7 +320,7 @@ fn diff_cluster(
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
 
-    let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &look);
+    let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &status);
     let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
     let guest_problem = outgoing.check_for_hosted_vms(&observed.guests, &scaled);
     changes.problems.extend(guest_problem);
@@ -352,7 +352,7 @@ fn diff_cluster(
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
     let world = context.build_planning_input(EngineInput {
         spec: Some(&spec),
-        look: Some(&look),
+        status: Some(&status),
         machines: Some(observed.machines),
         subnets,
         gateways: &observed.gateways,
@@ -375,7 +375,7 @@ fn diff_cluster(
         profiles,
         locations: observed.locations,
         changes,
-        look,
+        status,
     }
 }
 

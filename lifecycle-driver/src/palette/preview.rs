@@ -53,8 +53,8 @@ pub(crate) async fn preview_existing_cluster(
 ) -> Result<ClusterPreview, Error> {
     let plan = build_update_plan(context, source, uid).await?;
     let diff = plan.diff;
-    let is_complete =
-        UpdateReconciler::new(context, source, &diff, Approval::default()).is_complete(&diff.look);
+    let is_complete = UpdateReconciler::new(context, source, &diff, Approval::default())
+        .is_complete(&diff.status);
 
     let mut result = ClusterPreview {
         changes: diff.changes.to_changes(),
@@ -98,17 +98,17 @@ pub(crate) async fn preview_existing_cluster(
         }
     }
 
-    let failed_packs = failed_packs_error(source.name(), &diff.look);
+    let failed_packs = failed_packs_error(source.name(), &diff.status);
     result
         .warnings
         .extend(failed_packs.map(|error| Problem::from_error(&error).into_warning()));
 
     result.replaces = diff.replaced_nodes();
-    result.warn_if_node_rejoins(source.document, &diff.look.nodes);
+    result.warn_if_node_rejoins(source.document, &diff.status.nodes);
     result.in_use = diff.count_nodes_in_use();
 
     let required = saved_plan_for_update(context, source.document, &diff);
-    let (nodes, machines) = (&diff.look.nodes, &diff.world.observed.machines);
+    let (nodes, machines) = (&diff.status.nodes, &diff.world.observed.machines);
     context
         .forecast
         .propose(|| predict_moves(source.document, &required, nodes, machines));

@@ -80,7 +80,7 @@ pub(crate) struct UpdateReconciler<'a> {
 }
 
 pub(crate) struct UpdateObservation {
-    look: Status,
+    status: Status,
     /// A fresh update plan, if one was due.
     plan: Option<Box<UpdatePlan>>,
 
@@ -102,15 +102,15 @@ impl<'a> UpdateReconciler<'a> {
         diff: &ClusterDiff,
         approval: Approval,
     ) -> Self {
-        let look = &diff.look;
-        let mut goal = UpdateGoal::new(look);
+        let status = &diff.status;
+        let mut goal = UpdateGoal::new(status);
         goal.set_pool_sizes(&diff.target);
         goal.autoscaled.clone_from(&diff.autoscaled);
         if diff.changes.steps.is_empty() {
             // An earlier change may still be in progress.
             goal.set_expected_changes(diff);
             if diff.stored.approved.is_some() {
-                goal.mark_nodes_possibly_outdated(look);
+                goal.mark_nodes_possibly_outdated(status);
             }
         }
 
@@ -129,7 +129,7 @@ impl<'a> UpdateReconciler<'a> {
                 true => BTreeSet::new(),
                 false => BTreeSet::from_iter(diff.stored.pool_names()),
             },
-            ..Self::from_parts(context, source, watch, goal, look)
+            ..Self::from_parts(context, source, watch, goal, status)
         }
     }
 
@@ -147,20 +147,20 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     pub(crate) fn for_creation(context: &'a Context, source: DocumentRef<'a>, uid: &str) -> Self {
-        let look = Status {
+        let status = Status {
             at_ms: context.now_ms(),
             ..Status::default()
         };
         let plan = source.document.plan();
         let pools: Vec<String> = plan.pools().map(|pool| pool.id.clone()).collect();
-        let mut goal = UpdateGoal::new(&look);
+        let mut goal = UpdateGoal::new(&status);
         goal.set_pool_sizes(&plan);
         let watch = ClusterWatch::new(context, source.name(), uid, pools);
         Self {
             is_created: true,
             needs_replan: false,
-            last_write_ms: Some(look.at_ms),
-            ..Self::from_parts(context, source, watch, goal, &look)
+            last_write_ms: Some(status.at_ms),
+            ..Self::from_parts(context, source, watch, goal, &status)
         }
     }
 
@@ -169,10 +169,10 @@ impl<'a> UpdateReconciler<'a> {
         source: DocumentRef<'a>,
         watch: ClusterWatch<'a>,
         goal: UpdateGoal,
-        look: &Status,
+        status: &Status,
     ) -> Self {
         Self {
-            recorder: FiguresRecorder::new(source.name(), look),
+            recorder: FiguresRecorder::new(source.name(), status),
             losses: ClusterLosses::default(),
             unchanged_pools: BTreeSet::new(),
             context,
@@ -186,12 +186,12 @@ impl<'a> UpdateReconciler<'a> {
             ends_when_created: false,
             drift_count: 0,
             blocked_count: 0,
-            next_drift_check_ms: look.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS),
+            next_drift_check_ms: status.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS),
             needs_replan: true,
             is_repave_handled: false,
             has_reported_waiting: false,
             last_write_ms: None,
-            machines_listed_ms: look.at_ms,
+            machines_listed_ms: status.at_ms,
         }
     }
 
@@ -204,18 +204,18 @@ impl<'a> UpdateReconciler<'a> {
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
-    pub(crate) fn is_complete(&self, look: &Status) -> bool {
-        self.goal.is_reached(look)
+    pub(crate) fn is_complete(&self, status: &Status) -> bool {
+        self.goal.is_reached(status)
     }
 
     /// Returns whether to wait for packs: always while the document's add-on profiles install, and briefly for others.
-    fn awaits_packs(&self, look: &Status) -> bool {
+    fn awaits_packs(&self, status: &Status) -> bool {
         let is_recent =
-            |write_ms: Millis| look.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
+            |write_ms: Millis| status.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
         if self.last_write_ms.is_some_and(is_recent) {
-            return !look.unready_packs.is_empty();
+            return !status.unready_packs.is_empty();
         }
-        let (addons, packs) = (&self.source.document.addon_profiles, &look.unready_packs);
+        let (addons, packs) = (&self.source.document.addon_profiles, &status.unready_packs);
         // Later packs may be waiting for one that has failed.
         packs.iter().all(|pack| !pack.failed)
             && packs
@@ -224,20 +224,20 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     /// A machine can become usable or unusable without a MAAS event, so a blocked operation needs a complete list.
-    async fn relist_machines_if_blocked(&mut self, look: &Status) {
-        let is_busy = look.unreleased_machines().any(|it| {
+    async fn relist_machines_if_blocked(&mut self, status: &Status) {
+        let is_busy = status.unreleased_machines().any(|it| {
             matches!(
                 it.status,
                 MachineStatus::Deploying | MachineStatus::DiskErasing
             )
         });
-        let changes_ms = look.machines.iter().map(|it| it.since_ms);
-        let quiet_ms = look.at_ms
+        let changes_ms = status.machines.iter().map(|it| it.since_ms);
+        let quiet_ms = status.at_ms
             - changes_ms.fold(self.goal.since_ms.max(self.machines_listed_ms), Millis::max);
-        let is_stalled = !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(look);
+        let is_stalled = !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(status);
         if self.blocked_count > 0 || is_stalled {
             self.context.machine_cache.invalidate().await;
-            self.machines_listed_ms = look.at_ms;
+            self.machines_listed_ms = status.at_ms;
         }
     }
 
@@ -274,9 +274,9 @@ impl<'a> UpdateReconciler<'a> {
         &mut self,
         drifted: &[Change],
         plan: &UpdatePlan,
-        look: &Status,
+        status: &Status,
     ) -> Result<(), Error> {
-        self.next_drift_check_ms = look.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
+        self.next_drift_check_ms = status.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
         let name = self.source.name();
         self.drift_count = drifted.first().map_or(0, |_| self.drift_count + 1);
         if self.drift_count >= MAX_DRIFT_CHECKS {
@@ -289,7 +289,7 @@ impl<'a> UpdateReconciler<'a> {
             });
         }
 
-        let ignores_blockers = self.approval.options.despite_blockers || look.repave_pending;
+        let ignores_blockers = self.approval.options.despite_blockers || status.repave_pending;
         let blockers = match &plan.outcome {
             _ if ignores_blockers || !drifted.is_empty() => Vec::new(),
             Ok(preview) => plan_blocking_problems(&preview.plan),
@@ -421,12 +421,12 @@ impl Reconciler for UpdateReconciler<'_> {
     type Step = UpdateStep;
 
     async fn observe(&mut self, report: &Reporter) -> Result<UpdateObservation, Error> {
-        let look = self.watch.poll(Some(report)).await?;
-        self.recorder.record_machine_counts(&look);
-        self.goal.track_node_changes(&look);
+        let status = self.watch.poll(Some(report)).await?;
+        self.recorder.record_machine_counts(&status);
+        self.goal.track_node_changes(&status);
         Ok(UpdateObservation {
-            is_drift_check_due: look.at_ms >= self.next_drift_check_ms,
-            look,
+            is_drift_check_due: status.at_ms >= self.next_drift_check_ms,
+            status,
             plan: None,
         })
     }
@@ -438,8 +438,8 @@ impl Reconciler for UpdateReconciler<'_> {
         mut observation: UpdateObservation,
         _: &Reporter,
     ) -> Result<UpdateObservation, Error> {
-        let look = &observation.look;
-        if self.is_repave_handled && !look.repave_pending {
+        let status = &observation.status;
+        if self.is_repave_handled && !status.repave_pending {
             save_palette_ui_approval(self.context, &self.watch.uid, &self.approval).await;
             // A change made during the repave needs its own approval.
             self.is_repave_handled = false;
@@ -447,18 +447,18 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         let has_ended = matches!(
-            ClusterState::from_status(look),
+            ClusterState::from_status(status),
             ClusterState::Deleting | ClusterState::Deleted | ClusterState::Error
         );
-        let has_unhandled_repave = look.repave_pending && !self.is_repave_handled;
-        let is_reached = self.goal.is_reached(look);
+        let has_unhandled_repave = status.repave_pending && !self.is_repave_handled;
+        let is_reached = self.goal.is_reached(status);
         let is_due = self.needs_replan
             || observation.is_drift_check_due
             || has_unhandled_repave
-            || (is_reached && !self.awaits_packs(look));
+            || (is_reached && !self.awaits_packs(status));
 
         if is_due && !has_ended {
-            self.relist_machines_if_blocked(look).await;
+            self.relist_machines_if_blocked(status).await;
             let uid = &self.watch.uid;
             observation.plan = match build_update_plan(self.context, self.source, uid).await {
                 Ok(plan) => Some(Box::new(plan)),
@@ -472,8 +472,8 @@ impl Reconciler for UpdateReconciler<'_> {
     }
 
     fn plan(&mut self, observation: UpdateObservation) -> Result<Next<UpdateStep>, Error> {
-        let look = &observation.look;
-        match ClusterState::from_status(look) {
+        let status = &observation.status;
+        match ClusterState::from_status(status) {
             ClusterState::Deleting | ClusterState::Deleted => {
                 return Err(self
                     .watch
@@ -481,7 +481,7 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             // Palette retries failed conditions indefinitely, but never leaves this state.
             ClusterState::Error => {
-                return Err(self.watch.failure_error(&describe_unmet_conditions(look)));
+                return Err(self.watch.failure_error(&describe_unmet_conditions(status)));
             }
             ClusterState::Creating | ClusterState::Running | ClusterState::Other => {}
         }
@@ -494,7 +494,7 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Done);
         }
 
-        if look.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
+        if status.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
             if self.is_repave_handled {
                 return Ok(Next::Wait);
             }
@@ -509,7 +509,7 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Execute(UpdateStep::HandleRepave(permit)));
         }
 
-        let is_reached = self.goal.is_reached(look);
+        let is_reached = self.goal.is_reached(status);
         let mut drifted = Vec::new();
         for (stage, diff) in plan.stages.iter().chain(once(final_diff)).enumerate() {
             let (has_new, sent) = self.split_sent_and_unsent_changes(diff);
@@ -527,21 +527,21 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         if observation.is_drift_check_due {
-            self.fail_on_persistent_drift(&drifted, &plan, look)?;
+            self.fail_on_persistent_drift(&drifted, &plan, status)?;
         }
         if !drifted.is_empty() || !is_reached {
-            let is_erasing = look
+            let is_erasing = status
                 .machines
                 .iter()
                 .any(|it| it.status == MachineStatus::DiskErasing);
-            if look.at_ms - self.goal.since_ms >= PACK_STALL_MS && !is_erasing {
+            if status.at_ms - self.goal.since_ms >= PACK_STALL_MS && !is_erasing {
                 self.watch.fail_if_packs_failed()?;
             }
             return Ok(Next::Wait);
         }
 
         if final_diff.changes.removed_pools().is_empty() {
-            return Ok(if self.awaits_packs(look) {
+            return Ok(if self.awaits_packs(status) {
                 Next::Wait
             } else {
                 Next::Done
@@ -647,7 +647,7 @@ impl UpdateGoal {
     fn set_expected_changes(&mut self, diff: &ClusterDiff) {
         self.set_pool_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
-        for node in &diff.look.nodes {
+        for node in &diff.status.nodes {
             if diff.changes.certainly_replaces_pool(&node.pool) {
                 self.outdated.insert(node.uid.clone());
             } else if diff.changes.may_replace_pool(&node.pool) {
@@ -662,7 +662,7 @@ impl UpdateGoal {
     /// Waits for a repave that another client has caused. Once it is approved, no diff shows it.
     fn expect_pending_repave(&mut self, diff: &ClusterDiff) {
         for node in diff
-            .look
+            .status
             .nodes
             .iter()
             .filter(|it| diff.changes.is_in_pending_repave(&it.pool))
@@ -673,48 +673,48 @@ impl UpdateGoal {
     }
 
     /// An interrupted operation may have left any of the nodes outdated.
-    fn mark_nodes_possibly_outdated(&mut self, look: &Status) {
-        let nodes = look.nodes.iter().map(|node| node.uid.clone());
+    fn mark_nodes_possibly_outdated(&mut self, status: &Status) {
+        let nodes = status.nodes.iter().map(|node| node.uid.clone());
         self.possibly_outdated.extend(nodes);
     }
 
-    fn track_node_changes(&mut self, look: &Status) {
-        let nodes = look.nodes.iter();
+    fn track_node_changes(&mut self, status: &Status) {
+        let nodes = status.nodes.iter();
         let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
-        if last_nodes != self.last_nodes || look.repave_pending {
-            (self.last_nodes, self.since_ms) = (last_nodes, look.at_ms);
+        if last_nodes != self.last_nodes || status.repave_pending {
+            (self.last_nodes, self.since_ms) = (last_nodes, status.at_ms);
         }
     }
 
     /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
     /// for disk erasure, which can take a day.
-    fn is_reached(&self, look: &Status) -> bool {
+    fn is_reached(&self, status: &Status) -> bool {
         let complete = self.sizes.iter().all(|(pool, size)| {
             let (min, max) = self.autoscaled.get(pool).copied().unwrap_or((*size, *size));
-            (min..=max).contains(&count(look.pool(pool)))
-                && look
+            (min..=max).contains(&count(status.pool(pool)))
+                && status
                     .pool(pool)
                     .all(|node| is_ready_and_staying(node) && !self.outdated.contains(&node.uid))
         });
         let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
-        let mut possibly_outdated = look.nodes.iter().map(|node| &node.uid);
-        let settled = look.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
+        let mut possibly_outdated = status.nodes.iter().map(|node| &node.uid);
+        let settled = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
             || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
-        look.is_running_and_healthy()
-            && !look.repave_pending
+        status.is_running_and_healthy()
+            && !status.repave_pending
             && complete
-            && !look.nodes.iter().any(is_in_removed_pool)
-            && are_old_machines_released(look)
+            && !status.nodes.iter().any(is_in_removed_pool)
+            && are_old_machines_released(status)
             && settled
     }
 
-    fn progress(&self, look: &Status, timings: &Timings) -> (u8, u32, u32) {
+    fn progress(&self, status: &Status, timings: &Timings) -> (u8, u32, u32) {
         let replaced = self.replaced.iter();
         let total = replaced.filter_map(|pool| self.sizes.get(pool)).sum();
         if total == 0 {
-            return look.creation_progress(&self.sizes, timings);
+            return status.creation_progress(&self.sizes, timings);
         }
-        look.progress(total, timings, |node| {
+        status.progress(total, timings, |node| {
             self.replaced.contains(&node.pool)
                 && !self.outdated.contains(&node.uid)
                 && !self.possibly_outdated.contains(&node.uid)

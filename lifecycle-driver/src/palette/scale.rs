@@ -82,7 +82,7 @@ pub fn select_pool_to_scale(
 pub(crate) struct Resize {
     context: Context,
     stored: StoredCluster,
-    look: Status,
+    status: Status,
     pool: String,
     size: u32,
 }
@@ -106,11 +106,11 @@ impl Resize {
             .collect();
         let pool = select_pool_to_scale(cluster, &workers, pool)?;
 
-        let look = poll_status_once(&context, cluster, &stored).await?;
+        let status = poll_status_once(&context, cluster, &stored).await?;
         Ok(Self {
             context,
             stored,
-            look,
+            status,
             pool,
             size,
         })
@@ -119,7 +119,7 @@ impl Resize {
     pub(crate) async fn preview(&self) -> Result<ClusterPreview, Error> {
         let mut preview = ClusterPreview::empty(&self.stored.name);
         preview.project = self.context.project.name().map(str::to_owned);
-        preview.in_use = count(self.look.unreleased_machines());
+        preview.in_use = count(self.status.unreleased_machines());
 
         let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
         if current != self.size {
@@ -174,10 +174,10 @@ impl Resize {
             .extend(reserved.into_iter().map(|it| it.with_path("")));
 
         // Listing a large region takes long enough for the engine to reject the status as stale.
-        let look = poll_status_once(context, &self.stored.name, &self.stored).await?;
+        let status = poll_status_once(context, &self.stored.name, &self.stored).await?;
         let world = context.build_planning_input(EngineInput {
             spec: Some(&spec),
-            look: Some(&look),
+            status: Some(&status),
             machines: Some(machines),
             gateways: &gateways,
             ..EngineInput::default()
@@ -202,7 +202,7 @@ impl Resize {
     async fn check_machines_may_leave(&self) -> Result<Vec<Problem>, Error> {
         let Context { maas, policy, .. } = &self.context;
         let machines: Vec<_> = self
-            .look
+            .status
             .unreleased_machines()
             .filter(|it| it.pool == self.pool)
             .collect();
@@ -246,7 +246,12 @@ impl Resize {
             settings.set(format!("pools/{}/size", self.pool), self.size.to_string());
             plan.add_settings(settings);
         }
-        plan.add_pool(&self.pool, self.look.pool(&self.pool), |_| false, self.size);
+        plan.add_pool(
+            &self.pool,
+            self.status.pool(&self.pool),
+            |_| false,
+            self.size,
+        );
         plan.sort_and_compute_id()
     }
 
@@ -268,7 +273,7 @@ impl Resize {
 
         if !preview.changes.is_empty() {
             let is_created =
-                |look: &Status| ClusterState::from_status(look) != ClusterState::Creating;
+                |status: &Status| ClusterState::from_status(status) != ClusterState::Creating;
             self.wait_until(&watch, "the cluster to run", is_created, report)
                 .await?;
 
@@ -288,12 +293,12 @@ impl Resize {
             ));
         }
 
-        let is_resized = |look: &Status| {
-            count(look.pool(pool)) == self.size
-                && look.pool(pool).all(is_ready_and_staying)
-                && are_old_machines_released(look)
+        let is_resized = |status: &Status| {
+            count(status.pool(pool)) == self.size
+                && status.pool(pool).all(is_ready_and_staying)
+                && are_old_machines_released(status)
         };
-        let look = self
+        let status = self
             .wait_until(&watch, "its nodes", is_resized, report)
             .await?;
 
@@ -301,7 +306,7 @@ impl Resize {
             is_new: false,
             changes: preview.changes,
             duration_s: report.duration_s(),
-            ..build_apply_result(name, self.stored.uid.clone(), look)
+            ..build_apply_result(name, self.stored.uid.clone(), status)
         })
     }
 
@@ -315,21 +320,25 @@ impl Resize {
         let context = &self.context;
         let poll = || async {
             let mut watch = watch.lock().await;
-            let look = watch.poll(Some(report)).await?;
-            Ok(ControlFlow::Break(match ClusterState::from_status(&look) {
-                ClusterState::Deleting | ClusterState::Deleted => {
-                    Err(watch.failure_error("another user or process deleted the cluster"))
-                }
-                ClusterState::Error => Err(watch.failure_error(&describe_unmet_conditions(&look))),
-                _ if is_done(&look) => Ok(look),
-                _ if report.is_timed_out(&context.watch) => Err(watch.timeout_error()),
-                _ => {
-                    return Ok(ControlFlow::Continue(format!(
-                        "{} (pool): waiting for {awaited}",
-                        self.pool
-                    )));
-                }
-            }))
+            let status = watch.poll(Some(report)).await?;
+            Ok(ControlFlow::Break(
+                match ClusterState::from_status(&status) {
+                    ClusterState::Deleting | ClusterState::Deleted => {
+                        Err(watch.failure_error("another user or process deleted the cluster"))
+                    }
+                    ClusterState::Error => {
+                        Err(watch.failure_error(&describe_unmet_conditions(&status)))
+                    }
+                    _ if is_done(&status) => Ok(status),
+                    _ if report.is_timed_out(&context.watch) => Err(watch.timeout_error()),
+                    _ => {
+                        return Ok(ControlFlow::Continue(format!(
+                            "{} (pool): waiting for {awaited}",
+                            self.pool
+                        )));
+                    }
+                },
+            ))
         };
 
         poll_until(

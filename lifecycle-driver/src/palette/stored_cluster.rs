@@ -308,8 +308,8 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
     unready
 }
 
-pub(crate) fn describe_unmet_conditions(look: &Status) -> String {
-    let open = look.conditions.iter().filter(|it| it.status != "True");
+pub(crate) fn describe_unmet_conditions(status: &Status) -> String {
+    let open = status.conditions.iter().filter(|it| it.status != "True");
     let open = open.map(|condition| match &*condition.message {
         "" => condition.name.clone(),
         message => format!("{}: {message}", condition.name),
@@ -451,8 +451,8 @@ pub(crate) fn string_or_empty(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
 
-pub(crate) fn is_deletion_started(look: &Status) -> bool {
-    look.deletion_started_ms.is_some() || look.abort_started_ms.is_some()
+pub(crate) fn is_deletion_started(status: &Status) -> bool {
+    status.deletion_started_ms.is_some() || status.abort_started_ms.is_some()
 }
 
 pub(crate) fn build_warning(

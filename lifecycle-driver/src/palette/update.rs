@@ -86,27 +86,28 @@ pub(crate) async fn update_cluster(
         report.warn(problem);
     }
 
-    let done = |look: Status, comparison| UpdatedCluster {
+    let done = |status: Status, comparison| UpdatedCluster {
         name: name.to_owned(),
         uid: uid.to_owned(),
         changes: preview.changes.clone(),
         warnings: preview.warnings.clone(),
         plan: preview.plan.clone(),
         comparison,
-        look,
+        look: status,
     };
 
     let nothing_differs = preview.changes.is_empty();
     let was_approved = diff.stored.approved.is_some();
     let needs_annotation = approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
-    let is_up_to_date =
-        nothing_differs && reconciler.is_complete(&diff.look) && diff.look.unready_packs.is_empty();
+    let is_up_to_date = nothing_differs
+        && reconciler.is_complete(&diff.status)
+        && diff.status.unready_packs.is_empty();
     if is_up_to_date {
         if was_approved {
             clear_approval(context, uid, report).await;
         }
-        return Ok(done(diff.look, Comparison::default()));
+        return Ok(done(diff.status, Comparison::default()));
     }
 
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
@@ -185,7 +186,7 @@ async fn authorize_changes(
     if !preview.changes.is_empty() || approves_pending_repave {
         let pools = is_resumed.then(|| diff.pool_sizes());
         if let Some(pools) = &pools {
-            limits.check_resumed_replacement(&required, pools, &diff.look)?;
+            limits.check_resumed_replacement(&required, pools, &diff.status)?;
         }
         limits.authorize_request(&required, pools)?;
     }
@@ -302,8 +303,8 @@ async fn create_or_update_cluster(
     };
     let error = match submit_new_cluster(context, source, on_blockers, report).await {
         Ok(uid) => {
-            let look = wait_for_creation(context, document, &uid, report).await?;
-            return Ok(build_apply_result(&document.name, uid, look));
+            let status = wait_for_creation(context, document, &uid, report).await?;
+            return Ok(build_apply_result(&document.name, uid, status));
         }
         Err(error) => error,
     };
@@ -323,7 +324,7 @@ async fn create_or_update_cluster(
     }
 }
 
-pub(crate) fn build_apply_result(name: &str, uid: String, look: Status) -> AppliedCluster {
+pub(crate) fn build_apply_result(name: &str, uid: String, status: Status) -> AppliedCluster {
     AppliedCluster {
         name: name.to_owned(),
         uid,
@@ -331,7 +332,7 @@ pub(crate) fn build_apply_result(name: &str, uid: String, look: Status) -> Appli
         changes: Vec::new(),
         warnings: Vec::new(),
         duration_s: 0,
-        look,
+        look: status,
     }
 }
 

@@ -93,7 +93,7 @@ impl<'a> ClusterWatch<'a> {
             Err(error) if is_palette_not_found_error(&error) => None,
             cluster => Some(Box::new(cluster?)),
         };
-        let mut look = match &cluster {
+        let mut status = match &cluster {
             Some(cluster) => {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
@@ -107,7 +107,7 @@ impl<'a> ClusterWatch<'a> {
             },
         };
 
-        let state = ClusterState::from_status(&look);
+        let state = ClusterState::from_status(&status);
         let deleted = state == ClusterState::Deleted;
         let (health, nodes, events) = tokio::try_join!(
             self.fetch_health(state == ClusterState::Running),
@@ -118,8 +118,8 @@ impl<'a> ClusterWatch<'a> {
                 usize::MAX
             }),
         )?;
-        look.health = health;
-        look.nodes = nodes;
+        status.health = health;
+        status.nodes = nodes;
 
         // Every operation learns of the cluster's machines here.
         if let Some(cluster) = &cluster {
@@ -127,38 +127,41 @@ impl<'a> ClusterWatch<'a> {
                 self.context,
                 &self.context.palette,
                 cluster,
-                &look.nodes,
+                &status.nodes,
             ))
             .await?;
         }
-        self.add_machines(&mut look).await?;
+        self.add_machines(&mut status).await?;
 
         let is_deleting = deleted || state == ClusterState::Deleting;
         if !is_deleting {
-            self.track_reallocated_machines(&mut look);
+            self.track_reallocated_machines(&mut status);
         }
 
         if let Some(report) = report {
-            self.emit_events(events, &look, report);
-            let changes = self.failures.explain_failures(&self.last, &look).await;
+            self.emit_events(events, &status, report);
+            let changes = self.failures.explain_failures(&self.last, &status).await;
             changes.into_iter().for_each(|change| report.emit(change));
             let resource_of = |machine: &ObservedMachine| self.machine_as_created_resource(machine);
             self.allocations
-                .track_allocations(&look, resource_of, report);
+                .track_allocations(&status, resource_of, report);
         }
-        self.last = look.clone();
-        Ok(look)
+        self.last = status.clone();
+        Ok(status)
     }
 
     fn emit_events(
         &mut self,
         events: Vec<palette_client::Event>,
-        look: &Status,
+        status: &Status,
         report: &Reporter,
     ) {
         for event in events.into_iter().rev() {
             // Conditions are reported separately, and a repeated message is reported once.
-            let is_duplicate = look.conditions.iter().any(|it| it.message == event.message)
+            let is_duplicate = status
+                .conditions
+                .iter()
+                .any(|it| it.message == event.message)
                 || self.last_message == event.message;
             if self.reported_events.insert(event.metadata.uid.clone()) && !is_duplicate {
                 self.last_message.clone_from(&event.message);
@@ -230,9 +233,9 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Counts a released machine as in use if the cluster has allocated the machine again.
-    fn track_reallocated_machines(&mut self, look: &mut Status) {
-        for machine in look.machines.iter_mut().filter(|it| it.back) {
-            let has_node = look
+    fn track_reallocated_machines(&mut self, status: &mut Status) {
+        for machine in status.machines.iter_mut().filter(|it| it.back) {
+            let has_node = status
                 .nodes
                 .iter()
                 .any(|node| node.runs_on(&machine.system_id, &machine.hostname));
@@ -248,12 +251,12 @@ impl<'a> ClusterWatch<'a> {
     }
 
     /// Adds the MAAS machines and their repair states to a status that has its nodes.
-    async fn add_machines(&mut self, look: &mut Status) -> Result<(), Error> {
+    async fn add_machines(&mut self, status: &mut Status) -> Result<(), Error> {
         let found = self
             .node_machines
-            .fetch(&self.context.maas, &mut look.nodes)
+            .fetch(&self.context.maas, &mut status.nodes)
             .await?;
-        add_cluster_repairs(look, &found);
+        add_cluster_repairs(status, &found);
 
         let ids = [self.uid.as_str(), self.name.as_str()];
         let annotations = found
@@ -265,7 +268,7 @@ impl<'a> ClusterWatch<'a> {
 
         self.foreign.clear();
         for mut machine in found {
-            let status = convert_machine_status(machine.status);
+            let machine_status = convert_machine_status(machine.status);
             let annotations = machine.workload_annotations.take().unwrap_or_default();
             let owner = machine.owner.as_deref();
             let keys = self.cluster_annotations.iter();
@@ -281,12 +284,13 @@ impl<'a> ClusterWatch<'a> {
                 let holder = Holder::from_machine(owner, &annotations, &ids);
                 ownership.holder.merge(holder);
             }
-            let back = ownership.update_and_check_released(has_new_owner, status);
+            let back = ownership.update_and_check_released(has_new_owner, machine_status);
 
             let pool = self.node_machines.pools.get(&machine.system_id).cloned();
             let pool = pool.unwrap_or_default();
-            let previous = (&self.last, look.at_ms);
-            look.machines
+            let previous = (&self.last, status.at_ms);
+            status
+                .machines
                 .push(ObservedMachine::from_summary(machine, pool, back, previous));
         }
 
@@ -332,9 +336,9 @@ impl<'a> ClusterWatch<'a> {
         let events = self.fetch_new_events(NEWEST_EVENTS).await?;
         self.reported_events
             .extend(events.into_iter().map(|event| event.metadata.uid));
-        let look = self.poll(None).await?;
-        self.allocations = AllocationTracker::new(&look);
-        Ok(look)
+        let status = self.poll(None).await?;
+        self.allocations = AllocationTracker::new(&status);
+        Ok(status)
     }
 }
 
@@ -419,8 +423,8 @@ impl NodeMachines {
     }
 }
 
-pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> {
-    let failed: Vec<_> = look
+pub(crate) fn failed_packs_error(cluster: &str, status: &Status) -> Option<Error> {
+    let failed: Vec<_> = status
         .unready_packs
         .iter()
         .filter(|pack| pack.failed)
@@ -455,13 +459,13 @@ pub(crate) fn failed_packs_error(cluster: &str, look: &Status) -> Option<Error> 
 }
 
 /// Returns whether every machine without a node is released or being erased.
-pub(crate) fn are_old_machines_released(look: &Status) -> bool {
-    look.machines.iter().all(|machine| {
+pub(crate) fn are_old_machines_released(status: &Status) -> bool {
+    status.machines.iter().all(|machine| {
         let is_released = machine.back
             || machine.status.is_gone()
             || machine.status == MachineStatus::DiskErasing;
         is_released
-            || look
+            || status
                 .nodes
                 .iter()
                 .any(|node| node.runs_on(&machine.system_id, &machine.hostname))
@@ -613,14 +617,14 @@ impl Reconciler for StatusFollower<'_> {
                 .add_watched_pools(stored.into_iter().flat_map(|it| it.pool_names()));
         }
         let before = self.watch.last.clone();
-        let look = self.watch.poll(Some(report)).await?;
-        self.is_idle = ClusterState::from_status(&look) == ClusterState::Running
-            && look.changes(&before).is_empty();
-        Ok(look)
+        let status = self.watch.poll(Some(report)).await?;
+        self.is_idle = ClusterState::from_status(&status) == ClusterState::Running
+            && status.changes(&before).is_empty();
+        Ok(status)
     }
 
-    fn plan(&mut self, look: Status) -> Result<Next<Infallible>, Error> {
-        Ok(match ClusterState::from_status(&look) {
+    fn plan(&mut self, status: Status) -> Result<Next<Infallible>, Error> {
+        Ok(match ClusterState::from_status(&status) {
             ClusterState::Deleted => Next::Done,
             _ => Next::Wait,
         })

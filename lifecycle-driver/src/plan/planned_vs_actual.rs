@@ -62,26 +62,26 @@ impl FiguresRecorder {
         }
     }
 
-    pub(crate) fn record_machine_counts(&mut self, look: &Status) {
-        let node_pools = look.nodes.iter().map(|node| node.pool.as_str());
-        let machine_pools = look.machines.iter().map(|machine| machine.pool.as_str());
+    pub(crate) fn record_machine_counts(&mut self, status: &Status) {
+        let node_pools = status.nodes.iter().map(|node| node.pool.as_str());
+        let machine_pools = status.machines.iter().map(|machine| machine.pool.as_str());
         let pools: BTreeSet<&str> = node_pools.chain(machine_pools).collect();
 
         let figures = &mut self.figures;
         for pool in pools {
             let key = cluster_pool_key(&self.cluster, pool);
-            let machines = look.machines.iter().filter(|it| it.pool == pool);
+            let machines = status.machines.iter().filter(|it| it.pool == pool);
             let allocated = count(machines.filter(|it| is_machine_allocated(it.status)));
             let peak = figures.peak_machines.entry(key.clone()).or_default();
             *peak = allocated.max(*peak);
 
-            let running = look.pool(pool).filter(|it| it.state == "Running");
+            let running = status.pool(pool).filter(|it| it.state == "Running");
             let available = count(running.filter(|it| it.ready && !it.cordoned));
             let least = figures.min_available.entry(key.clone());
             let least = least.or_insert(available);
             *least = available.min(*least);
 
-            for node in look.pool(pool) {
+            for node in status.pool(pool) {
                 if self.known_node_uids.insert(node.uid.clone()) {
                     *figures.new_nodes.entry(key.clone()).or_default() += 1;
                 }
@@ -89,7 +89,7 @@ impl FiguresRecorder {
         }
 
         figures.duration_s =
-            u32::try_from(look.at_ms.saturating_sub(self.started_ms) / 1000).unwrap_or(0);
+            u32::try_from(status.at_ms.saturating_sub(self.started_ms) / 1000).unwrap_or(0);
     }
 
     pub(crate) fn compare_with_plan(&self, plan: &Plan) -> Comparison {

@@ -209,11 +209,11 @@ impl AllocationTracker {
 
     pub(crate) fn track_allocations(
         &self,
-        look: &Status,
+        status: &Status,
         resource_of: impl Fn(&ObservedMachine) -> Resource,
         report: &Reporter,
     ) {
-        for machine in &look.machines {
+        for machine in &status.machines {
             let resource = resource_of(machine);
             report.update_created_resources(|created| {
                 if machine.back {

@@ -39,7 +39,7 @@ pub(crate) fn derive_current_cluster_spec(
 pub(crate) struct EngineInput<'a> {
     /// The cluster's current specification. `None` if the cluster does not exist.
     pub(crate) spec: Option<&'a ClusterSpec>,
-    pub(crate) look: Option<&'a Status>,
+    pub(crate) status: Option<&'a Status>,
     /// `None` if MAAS was not queried.
     pub(crate) machines: Option<Vec<Machine>>,
     pub(crate) subnets: Vec<Subnet>,
@@ -53,14 +53,14 @@ impl EngineInput<'_> {
         world.desired.clusters.extend(self.spec.cloned());
 
         let observed = &mut world.observed;
-        observed.as_of_ms = self.look.map_or(now_ms, |look| look.at_ms);
+        observed.as_of_ms = self.status.map_or(now_ms, |status| status.at_ms);
         if self.machines.is_none() {
             observed.unread.insert("machines".to_owned());
         }
         if let Some(machines) = self.machines {
             observed.machines = machines;
-            if let Some(look) = self.look {
-                add_unlisted_node_machines(&mut observed.machines, look);
+            if let Some(status) = self.status {
+                add_unlisted_node_machines(&mut observed.machines, status);
             }
         }
 
@@ -84,11 +84,11 @@ impl EngineInput<'_> {
             observed.pcgs.insert(gateway.metadata.name.clone(), status);
         }
 
-        if let (Some(spec), Some(look)) = (self.spec, self.look) {
-            let cluster = to_planner_cluster(look);
+        if let (Some(spec), Some(status)) = (self.spec, self.status) {
+            let cluster = to_planner_cluster(status);
             observed.clusters.insert(spec.id.clone(), cluster);
 
-            let named = look.nodes.iter().filter(|node| !node.name.is_empty());
+            let named = status.nodes.iter().filter(|node| !node.name.is_empty());
             let by_machine = named
                 .clone()
                 .map(|it| (it.system_id.as_ref().unwrap_or(&it.name), it));
@@ -108,7 +108,7 @@ impl EngineInput<'_> {
                     machine.reservation.clone_from(&pool.reservation);
                 }
             }
-            observed.nodes = named.map(|it| to_planner_node(spec, look, it)).collect();
+            observed.nodes = named.map(|it| to_planner_node(spec, status, it)).collect();
         }
 
         world
@@ -117,9 +117,9 @@ impl EngineInput<'_> {
 
 /// Only the document's resource pools are listed, but the engine also needs the machines of nodes that are in another
 /// one. These get no resource pool or hardware, so the plan never allocates them again.
-fn add_unlisted_node_machines(machines: &mut Vec<Machine>, look: &Status) {
+fn add_unlisted_node_machines(machines: &mut Vec<Machine>, status: &Status) {
     let listed = BTreeSet::from_iter(machines.iter().map(|it| &it.system_id));
-    let unlisted = look
+    let unlisted = status
         .unreleased_machines()
         .filter(|it| !listed.contains(&it.system_id));
     let unlisted = Vec::from_iter(unlisted.map(|it| Machine {
@@ -131,24 +131,24 @@ fn add_unlisted_node_machines(machines: &mut Vec<Machine>, look: &Status) {
     machines.extend(unlisted);
 }
 
-fn to_planner_cluster(look: &Status) -> ClusterObs {
-    let running = look.is("Running");
-    let mut conditions = look.conditions.iter();
+fn to_planner_cluster(status: &Status) -> ClusterObs {
+    let running = status.is("Running");
+    let mut conditions = status.conditions.iter();
     let unmet = conditions.find(|it| it.status == "False" && !it.message.is_empty());
-    let newest_ms = look.nodes.iter().filter_map(|node| node.created_ms).max();
+    let newest_ms = status.nodes.iter().filter_map(|node| node.created_ms).max();
     ClusterObs {
-        state: look.state.clone(),
+        state: status.state.clone(),
         message: unmet.map(|condition| condition.message.clone()),
-        initialized: running || look.nodes.iter().any(|node| node.ready),
+        initialized: running || status.nodes.iter().any(|node| node.ready),
         // Palette does not report this time. The engine only needs it to be in the past.
-        provisioned_ms: running.then_some(newest_ms.unwrap_or(look.at_ms)),
-        deletion_started_ms: look.deletion_started_ms,
-        abort_started_ms: look.abort_started_ms,
+        provisioned_ms: running.then_some(newest_ms.unwrap_or(status.at_ms)),
+        deletion_started_ms: status.deletion_started_ms,
+        abort_started_ms: status.abort_started_ms,
         ..ClusterObs::default()
     }
 }
 
-fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -> Node {
+fn to_planner_node(spec: &ClusterSpec, status: &Status, observed: &ObservedNode) -> Node {
     let mut node = Node::new(&spec.id, &observed.pool, &observed.name);
     let pool = spec.pool(&observed.pool);
     // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.
@@ -156,12 +156,12 @@ fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -
     node.k8s_version = pool.and_then(|pool| pool.k8s_version);
     node.inplace_revision = pool.and_then(|pool| pool.inplace_revision.clone());
 
-    let machine = look
+    let machine = status
         .machines
         .iter()
         .find(|it| observed.runs_on(&it.system_id, &it.hostname));
     node.system_id = machine.map(|machine| machine.system_id.clone());
-    node.created_ms = observed.created_ms.unwrap_or(look.at_ms);
+    node.created_ms = observed.created_ms.unwrap_or(status.at_ms);
     node.zone = observed.zone.clone();
     node.ready = Tri::from(observed.ready);
     node.cordoned = observed.cordoned;
@@ -177,7 +177,7 @@ fn to_planner_node(spec: &ClusterSpec, look: &Status, observed: &ObservedNode) -
         node.cordoned = true;
         node.drain.by = DrainBy::Engine;
         node.drain.state = DrainState::Running;
-        node.drain.started_ms = Some(look.at_ms);
+        node.drain.started_ms = Some(status.at_ms);
     }
 
     node

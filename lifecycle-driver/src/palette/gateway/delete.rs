@@ -116,8 +116,8 @@ async fn run_gateway_deletion(
         ));
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
         permit.reset_gateway(&handle).await?;
-        let look = delete_and_wait(&mut watch, &resource, None, false, report).await?;
-        (machines, leftovers) = (look.machines, watch.unreleased_machines());
+        let status = delete_and_wait(&mut watch, &resource, None, false, report).await?;
+        (machines, leftovers) = (status.machines, watch.unreleased_machines());
     }
 
     report

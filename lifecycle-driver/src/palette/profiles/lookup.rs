@@ -346,10 +346,10 @@ fn missing_profile_problem(
     let (inside, outside): (Vec<_>, Vec<_>) = versions
         .iter()
         .partition(|it| scope.is_none_or(|scope| scope == it.scope));
-    let elsewhere = outside
+    let in_other_scope = outside
         .iter()
         .find(|it| inside.is_empty() || version == Some(it.text));
-    if let Some((scope, other)) = scope.zip(elsewhere) {
+    if let Some((scope, other)) = scope.zip(in_other_scope) {
         let version = version.map_or_else(String::new, |version| format!("version {version} "));
         let hint = format!(
             "set `scope: {0}` to use the {0}'s profile of that name",

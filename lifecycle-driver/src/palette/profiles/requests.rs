@@ -396,11 +396,11 @@ async fn wait_until_agent_has_profile(
         let waited_ms = context.now_ms().saturating_sub(start_ms);
         let may_request_repave = replaces_nodes && waited_ms < REPAVE_REQUEST_DELAY_MS;
         let apply = cluster.status.as_ref().and_then(|it| it.spc_apply.as_ref());
-        let look = cluster_to_status(&cluster, start_ms);
+        let status = cluster_to_status(&cluster, start_ms);
         let is_downloaded = apply.is_none_or(|apply| apply.can_be_applied);
-        let is_running = ClusterState::from_status(&look) == ClusterState::Running;
+        let is_running = ClusterState::from_status(&status) == ClusterState::Running;
         let is_settled = is_downloaded && !may_request_repave;
-        if !is_running || look.repave_pending || is_settled {
+        if !is_running || status.repave_pending || is_settled {
             return Ok(ControlFlow::Break(Ok(())));
         }
 

@@ -170,7 +170,7 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
     let variables = Vec::from_iter(variables.map(|it| (&*it.name, it.effective_value())));
     let ranges = read_pod_and_service_cidrs(stored, &variables);
 
-    let addresses = sources.look.nodes.iter().flat_map(|node| &node.addresses);
+    let addresses = sources.status.nodes.iter().flat_map(|node| &node.addresses);
     let addresses: Vec<IpAddr> = addresses.filter_map(|it| it.parse().ok()).collect();
     current.network = NetworkDocument {
         machine_subnet: current.network.machine_subnet.map(|subnet| {

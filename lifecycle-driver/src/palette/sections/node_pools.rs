@@ -117,7 +117,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, updates: PoolUpdates, changes
         }
 
         let (removed, unknown) =
-            select_nodes_to_remove(&pool, current.size, pool.size, comparison.sources.look);
+            select_nodes_to_remove(&pool, current.size, pool.size, comparison.sources.status);
         if !removed.is_empty() {
             let names: Vec<&str> = removed.iter().map(|node| node.name.as_str()).collect();
             fields.push(format!("remove {}", names.join(", ")));
@@ -134,10 +134,10 @@ fn compare_pools(comparison: &FieldComparison<'_>, updates: PoolUpdates, changes
         let changes_machines =
             comparison.replaces_nodes(|rebuilt| rebuilt == name, &["/machines", "/on_vm_hosts"]);
         // A pool that stops skipping updates receives any update that it missed, or that awaits approval.
-        let look = comparison.sources.look;
+        let status = comparison.sources.status;
         let catches_up = currently_skips
             && !pool.skip_update
-            && (look.repave_pending || may_have_outdated_nodes(look, &name, stored));
+            && (status.repave_pending || may_have_outdated_nodes(status, &name, stored));
         let replaces_nodes = changes_machines || catches_up;
 
         changes.steps.push(ChangeStep {
@@ -162,10 +162,10 @@ const MIN_TIME_TO_UPGRADE_MS: i64 = 5 * 60 * 1000;
 /// Returns whether a pool may have missed an upgrade, which always replaces the control plane.
 ///
 /// New nodes prove nothing once the control plane has been replaced: a skipping pool deploys them with its old version.
-fn may_have_outdated_nodes(look: &Status, pool: &str, stored: &StoredCluster) -> bool {
+fn may_have_outdated_nodes(status: &Status, pool: &str, stored: &StoredCluster) -> bool {
     let control_plane = stored.pools.iter().find(|pool| pool.is_control_plane);
     let created = |pool: &str| {
-        let nodes = look.pool(pool).map(|node| node.created_ms);
+        let nodes = status.pool(pool).map(|node| node.created_ms);
         nodes.collect::<Option<Vec<_>>>()
     };
     let updated = control_plane.and_then(|pool| created(&pool.name));
@@ -186,7 +186,7 @@ fn select_nodes_to_remove<'a>(
     desired: &'a WorkerPoolDocument,
     from: u32,
     to: u32,
-    look: &'a Status,
+    status: &'a Status,
 ) -> (Vec<&'a ObservedNode>, Vec<&'a str>) {
     let max = usize::try_from(from.saturating_sub(to)).unwrap_or(usize::MAX);
     let (mut removed, mut unknown) = (Vec::new(), Vec::new());
@@ -196,7 +196,7 @@ fn select_nodes_to_remove<'a>(
         }
         // The document may use the FQDN that MAAS shows.
         let host = name.split('.').next().unwrap_or_default();
-        match look.pool(&desired.name).find(|node| node.name == host) {
+        match status.pool(&desired.name).find(|node| node.name == host) {
             Some(node) => removed.push(node),
             None => unknown.push(name.as_str()),
         }
@@ -282,7 +282,7 @@ pub(crate) async fn upsert_pool(
     options.tags = keep_order_if_same_items(&current.tags, &options.tags);
 
     // Cluster API counts a node that is being deleted toward the scale-down.
-    for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.look).0 {
+    for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.status).0 {
         none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
     }
     sender.permit.update_pool(&handle, &options).await
@@ -361,11 +361,11 @@ mod tests {
             pool: desired.name.clone(),
             ..ObservedNode::default()
         };
-        let look = Status {
+        let status = Status {
             nodes: names.map(node).into(),
             ..Status::default()
         };
-        let (removed, unknown) = select_nodes_to_remove(desired, 4, 3, &look);
+        let (removed, unknown) = select_nodes_to_remove(desired, 4, 3, &status);
         let removed: Vec<&str> = removed.iter().map(|node| node.name.as_str()).collect();
         assert_eq!((removed, unknown), (vec!["node01"], vec![]));
     }
