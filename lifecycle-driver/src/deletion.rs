@@ -10,7 +10,9 @@ use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
 
 use crate::inventory::is_being_released;
-use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::plan::format_count;
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{ObservedMachine, Status, count};
 use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};

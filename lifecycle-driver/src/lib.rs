@@ -67,14 +67,18 @@ pub use palette::{
 };
 pub use plan::diff::{Change, EDITS, Edit};
 pub use plan::endpoints::Endpoints;
+#[doc(hidden)]
+pub use plan::line::{Line, LineKind};
 pub use plan::loss_limit::TOO_MANY_LOST;
 pub use plan::planned_vs_actual::{Comparison, Figures};
 pub use plan::preview::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, ClusterPreview, Unfinished,
 };
 #[doc(hidden)]
-pub use plan::render::{Line, LineKind, PlanView, timed_steps};
+pub use plan::render::PlanView;
 pub use plan::saved_plan::{AffectedResource, PLAN_CHANGED, Purpose, SavedPlan};
+#[doc(hidden)]
+pub use plan::steps::timed_steps;
 pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
 pub use problem::{Evidence, Problem};

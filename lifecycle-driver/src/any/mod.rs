@@ -27,8 +27,8 @@ use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
 use crate::holders::{ClaimSource, MachineHolders, list_holders};
 use crate::inventory::forecast::Forecast;
 use crate::manifests::with_addons;
-use crate::plan::render;
 use crate::plan::safety_limits::OperationLimits;
+use crate::plan::steps;
 use crate::pools::{PoolDriver, ServiceTargets};
 use crate::{
     ApplyOptions, ClusterFile, DeletionPreview, Driver, Operation, Preflight, SavedPlan, Status,
@@ -245,8 +245,8 @@ impl AnyDriver {
     pub async fn describe_plan(&self, plan: &Plan) -> Result<Plan, Error> {
         match self {
             Self::Clusters(driver) => driver.describe_plan(plan).await,
-            Self::ClusterApi(driver) => render::describe_plan(plan, &driver.context.maas).await,
-            Self::Pools(driver) => render::describe_plan(plan, &driver.context.maas).await,
+            Self::ClusterApi(driver) => steps::describe_plan(plan, &driver.context.maas).await,
+            Self::Pools(driver) => steps::describe_plan(plan, &driver.context.maas).await,
         }
     }
 

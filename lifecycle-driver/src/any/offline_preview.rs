@@ -15,9 +15,10 @@ use super::document_diff::diff_documents;
 use crate::Problem;
 use crate::calendar::Calendar;
 use crate::cluster_api::plan::manifest_errors;
-use crate::plan::render::{
-    LineKind, PlanView, PoolTurnover, describe_actions, display_as_plan, timed_steps,
-};
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
+use crate::plan::saved_plan::PoolTurnover;
+use crate::plan::steps::{describe_actions, timed_steps};
 use crate::plan::{format_count, run_cancellable};
 use crate::pools::schedule_of_plan;
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};

@@ -15,7 +15,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use self::provider_evidence::add_provider_claims;
 use crate::Problem;
-use crate::plan::render::{append_lines, append_reports, format_count};
+use crate::plan::format_count;
+use crate::plan::text::{append_lines, append_reports};
 
 /// The statuses in which a machine can have an owner and is not being released.
 const HELD_STATUSES: [NodeStatus; 14] = [

@@ -7,7 +7,7 @@ use maas_client::reserved_by;
 
 use super::is_being_released;
 use crate::Problem;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
 
 /// The error code for a cluster or gateway that could allocate a machine that is reserved for a machine pool.
@@ -33,7 +33,7 @@ pub(crate) fn check_reservations(
         );
         let problem = Problem::error(RESERVED_MACHINE, message)
             .with_path(format!("{path}/machines"))
-            .with_evidence("reserved", format_names(&reserved, false))
+            .with_evidence("reserved", format_names(&reserved))
             .hint("first apply only the document of that machine pool, so that the pool allocates the machine");
         (!reserved.is_empty()).then(|| problem.arg("pool", pool.id.clone()))
     });

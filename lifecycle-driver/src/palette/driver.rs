@@ -46,7 +46,7 @@ use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
 use crate::any::AnyDriver;
 use crate::driver_methods::{cluster_node_methods, polling_setters};
 use crate::ffi::start_operation_without_hooks;
-use crate::plan::render;
+use crate::plan::steps;
 use crate::pools::{
     RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview, ServiceTargets,
     ServicedPools,
@@ -486,7 +486,7 @@ impl Driver {
     /// # Errors
     /// Any error from the MAAS client, which looks up the hostnames.
     pub fn describe_plan<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
-        Box::pin(render::describe_plan(plan, &self.context.maas))
+        Box::pin(steps::describe_plan(plan, &self.context.maas))
     }
 
     /// Returns the worker machines of a cluster as the target of a rolling restart or a repair.

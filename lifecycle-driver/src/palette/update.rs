@@ -28,7 +28,7 @@ use super::repave::{
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use crate::deletion::cluster_deleting_error;
 use crate::plan::approval::ApprovalPolicy;
-use crate::plan::render::{append_lines, append_reports};
+use crate::plan::text::{append_lines, append_reports};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
 use crate::{

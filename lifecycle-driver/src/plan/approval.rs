@@ -11,7 +11,8 @@ use lifecycle_core::ClusterSpec;
 use sdk_transport::{Error, Message, Suggestion, message, write_escaped};
 use serde_json::json;
 
-use super::render::{format_count, format_names};
+use super::format_count;
+use super::text::format_names;
 use crate::{APPROVAL_NEEDED, Problem};
 
 /// The target revision of each pool whose nodes are replaced, by pool name.
@@ -108,10 +109,7 @@ impl ApprovalPolicy {
 }
 
 pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
-    let (count, names) = (
-        format_count(nodes.len(), "node"),
-        format_names(nodes, false),
-    );
+    let (count, names) = (format_count(nodes.len(), "node"), format_names(nodes));
     match nodes {
         [] => format!("{cluster}: replacing nodes"),
         _ => format!("{cluster}: replacing {count} ({names})"),
@@ -121,7 +119,7 @@ pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
 pub(crate) fn approval_needed_error(cluster: &str, nodes: &[String], hint: Message) -> Error {
     let message = format!("replacing nodes of cluster \"{cluster}\" requires approval");
     Error::refused(APPROVAL_NEEDED, message)
-        .with_evidence("nodes", format_names(nodes, false))
+        .with_evidence("nodes", format_names(nodes))
         .with_hint(hint)
         .with_details(json!({ "replaces": nodes }))
 }

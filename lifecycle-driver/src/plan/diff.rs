@@ -9,8 +9,11 @@ use lifecycle_core::spec::CLUSTER_FIELDS;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 use serde_json::Value;
 
+use super::format_count;
+use super::line::LineKind;
 use super::pointer::{escape_pointer, unescape_pointer};
-use super::render::{LineKind, PlanView, format_count, with_remarks};
+use super::render::PlanView;
+use super::text::with_remarks;
 use crate::Problem;
 
 pub use lifecycle_core::spec::Edit;

@@ -3,6 +3,7 @@
 pub(crate) mod approval;
 pub(crate) mod diff;
 pub(crate) mod endpoints;
+pub(crate) mod line;
 pub(crate) mod loss_limit;
 pub(crate) mod pace;
 pub(crate) mod planned_vs_actual;
@@ -13,6 +14,8 @@ pub(crate) mod safety_limits;
 pub(crate) mod saved_plan;
 pub(crate) mod settings;
 mod shortened;
+pub(crate) mod steps;
+pub(crate) mod text;
 
 use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, preview_update};
 use sdk_transport::{Error, ErrorKind};

@@ -9,10 +9,11 @@ use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
 use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
-use super::render::{
-    PlanView, PoolTurnover, append_lines, append_reports, describe_actions, display_as_plan,
-    format_count, timed_steps,
-};
+use super::format_count;
+use super::render::{PlanView, display_as_plan};
+use super::saved_plan::PoolTurnover;
+use super::steps::{describe_actions, timed_steps};
+use super::text::{append_lines, append_reports};
 use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.

@@ -2,104 +2,23 @@
 //!
 //! A view is built only from the serialized fields of a preview, because the bindings print previews from JSON.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt::{self, Formatter};
 
-use lifecycle_core::{PackValueChange, Plan, Verb, duration_text};
-use maas_client::{Client, MachineFilter};
+use lifecycle_core::{PackValueChange, Plan, duration_text};
+use sdk_transport::Suggestion;
 use sdk_transport::text::{OneLine, into_one_line};
-use sdk_transport::{Error, Suggestion};
 
+use super::format_count;
+use super::line::{Line, LineKind};
 use super::pace::Pace;
 use super::pointer::unescape_pointer;
-pub(crate) use super::saved_plan::PoolTurnover;
+use super::saved_plan::PoolTurnover;
 use super::settings::{is_digest, pool_of_preferred_machines};
-pub(crate) use super::{format_count, join_names_truncated};
-use crate::inventory::list_machines_by_filter;
+use super::text::{MAX_LISTED_NAMES, join_names, with_remarks};
 use crate::{Problem, Purpose, ResourceKind, SavedPlan};
 
-const MAX_LISTED_NAMES: usize = 10;
 const MAX_SIMILAR_PROBLEMS: usize = 3;
-
-/// Joins names with commas. Shortens a long list unless `lists_all` is set.
-pub(crate) fn format_names(names: &[String], lists_all: bool) -> String {
-    match lists_all {
-        true => names.join(", "),
-        false => join_names_truncated(names, MAX_LISTED_NAMES),
-    }
-}
-
-/// Appends one line for each item, which starts with `prefix`.
-pub(crate) fn append_lines(
-    f: &mut Formatter<'_>,
-    prefix: &str,
-    items: &[impl fmt::Display],
-) -> fmt::Result {
-    let mut items = items.iter();
-    items.try_for_each(|item| write!(f, "\n{prefix}{}", OneLine(item)))
-}
-
-/// Appends the report of each problem, on new lines.
-pub(crate) fn append_reports(f: &mut Formatter<'_>, problems: &[Problem]) -> fmt::Result {
-    let mut problems = problems.iter();
-    problems.try_for_each(|problem| write!(f, "\n{}", problem.report()))
-}
-
-/// The meaning of a line, which selects its mark and its colour.
-#[doc(hidden)]
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum LineKind {
-    #[default]
-    Plain,
-    Heading,
-    Add,
-    Update,
-    Replace,
-    Remove,
-    Error,
-    Warning,
-}
-
-impl LineKind {
-    pub(crate) const fn mark(self) -> &'static str {
-        match self {
-            Self::Add => "+",
-            Self::Update => "~",
-            Self::Replace => "-/+",
-            Self::Remove => "-",
-            _ => "",
-        }
-    }
-}
-
-/// One line of a plan, without control characters. It is printed as `label`, `columns` and `text`, in this order.
-#[doc(hidden)]
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Line {
-    pub kind: LineKind,
-    /// The part to highlight, such as a mark or `warning:`.
-    pub label: String,
-    /// Aligned columns and padding.
-    pub columns: String,
-    /// The part that may be wrapped.
-    pub text: String,
-}
-
-impl Line {
-    fn new(kind: LineKind, label: &str, columns: &str, text: &str) -> Self {
-        let [label, columns, text] = [label, columns, text].map(|it| OneLine(it).to_string());
-        Self {
-            kind,
-            label,
-            columns,
-            text,
-        }
-    }
-
-    fn plain(text: &str) -> Self {
-        Self::new(LineKind::Plain, "", "", text)
-    }
-}
 
 /// A plan as it is shown: the target, the changes, the problems and the totals.
 #[doc(hidden)]
@@ -228,7 +147,7 @@ impl PlanView {
     }
 
     pub(crate) fn names(&self, names: &[String]) -> String {
-        format_names(names, self.shows_all)
+        join_names(names, self.shows_all)
     }
 
     pub(crate) fn add_row(&mut self, kind: LineKind, subject: String, detail: String) {
@@ -590,111 +509,6 @@ pub(crate) fn describe_causes(plan: &Plan, pool: &str) -> Option<String> {
         .replaced_because
         .as_ref()?;
     Some(format!("changed {}", causes.join(" and ")))
-}
-
-/// Formats `text (one, two)`, or only `text` if there are no remarks.
-pub(crate) fn with_remarks(
-    text: &str,
-    remarks: impl IntoIterator<Item = Option<String>>,
-) -> String {
-    match Vec::from_iter(remarks.into_iter().flatten()).join(", ") {
-        remarks if remarks.is_empty() => text.to_owned(),
-        remarks => format!("{text} ({remarks})"),
-    }
-}
-
-/// Returns the actions of each step of `described` as text, with the step's start in seconds after that of `plan`.
-#[doc(hidden)]
-#[must_use]
-pub fn timed_steps(plan: &Plan, described: &Plan) -> Vec<(u32, String)> {
-    let start = plan.steps.first().map_or(0, |step| step.at_ms);
-    let steps = described.steps.iter().map(|step| {
-        let actions: Vec<&str> = step.actions.iter().map(|action| &*action.id).collect();
-        let after = u32::try_from(step.at_ms.saturating_sub(start) / 1000);
-        (after.unwrap_or(u32::MAX), actions.join(", "))
-    });
-    steps.collect()
-}
-
-pub(crate) fn plan_has_action(plan: &Plan, is_verb: fn(&Verb) -> bool, pool: &str) -> bool {
-    let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
-    actions.any(|action| is_verb(&action.verb) && action.pool() == Some(pool))
-}
-
-/// Verbs that only matter to the engine.
-const BOOKKEEPING: [&str; 4] = [
-    "apply_in_place",
-    "delete_node_object",
-    "attach_endpoint",
-    "detach_endpoint",
-];
-
-pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
-    let actions = plan.steps.iter().flat_map(|step| &step.actions);
-    let ids = actions.clone().filter_map(|action| action.verb.system_id());
-    let mut ids: BTreeSet<&str> = ids.filter(|id| !id.is_empty()).collect();
-    if !ids.is_empty() {
-        // Nodes of machine pools are named after the system IDs of their machines.
-        ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
-    }
-    let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
-    let machines = list_machines_by_filter(MachineFilter::system_id, &ids, maas).await?;
-    let hostnames = machines.into_iter().map(|it| (it.system_id, it.hostname));
-    Ok(describe_actions(plan, &hostnames.collect()))
-}
-
-/// Replaces each action ID with a phrase for display, and omits bookkeeping actions. The keys of `hostnames` are system
-/// IDs and names of existing nodes.
-pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
-    let actions = plan.steps.iter().flat_map(|step| &step.actions);
-    let allocations = actions.filter(|it| matches!(it.verb, Verb::Allocate { .. }));
-    let allocated: BTreeSet<_> = allocations
-        .map(|it| (it.pool(), it.verb.system_id()))
-        .collect();
-
-    let mut plan = plan.clone();
-    let mut hosts = BTreeMap::new();
-    for action in plan.steps.iter_mut().flat_map(|step| &mut step.actions) {
-        let parts: Vec<String> = action.id.split('/').map(str::to_owned).collect();
-        let [_, pool, node, verb] = parts.as_slice() else {
-            continue;
-        };
-
-        action.id = match &action.verb {
-            Verb::Allocate { system_id, .. } => {
-                let host = hostnames.get(system_id).unwrap_or(system_id);
-                hosts.insert(node.clone(), host.clone());
-                format!("allocate {host} for {pool}")
-            }
-            Verb::Release { system_id, .. }
-                if allocated.contains(&(Some(pool), Some(system_id))) =>
-            {
-                format!(
-                    "release {} to redeploy it",
-                    hostnames.get(system_id).unwrap_or(system_id)
-                )
-            }
-            // MAAS has not chosen the machine yet.
-            Verb::Deploy { system_id, .. } if system_id.is_empty() => {
-                format!("deploy a new node for {pool}")
-            }
-            _ if node == "-" => format!("{verb} a node in {pool}"),
-            _ => {
-                let host = hosts.get(node).or_else(|| hostnames.get(node));
-                let host = host.unwrap_or(node);
-                format!("{} {host}", verb.replace('_', " "))
-            }
-        };
-    }
-
-    for step in &mut plan.steps {
-        step.actions.retain(|action| {
-            let name = action.verb.name();
-            !name.starts_with("record") && !BOOKKEEPING.contains(&name)
-        });
-    }
-    plan.steps.retain(|step| !step.actions.is_empty());
-    plan
 }
 
 #[cfg(test)]

@@ -232,10 +232,7 @@ fn nothing_to_delete_error(missing: &[DeletionTarget]) -> Error {
         ErrorKind::NotFound,
         "none of the resources in the documents exists",
     )
-    .with_evidence(
-        "not found",
-        crate::plan::render::format_names(&names, false),
-    )
+    .with_evidence("not found", crate::plan::text::format_names(&names))
     .with_hint("check the names, the MAAS user and the Palette project")
 }
 

@@ -9,7 +9,7 @@ use super::documents::{DocumentSet, identity};
 use super::results::{DocumentPreview, SetPreview};
 use crate::any::AnyDocument;
 use crate::any::offline_preview::OfflinePreview;
-use crate::plan::render::PoolTurnover;
+use crate::plan::saved_plan::PoolTurnover;
 
 /// A document and its earlier version.
 #[derive(Clone, Debug)]

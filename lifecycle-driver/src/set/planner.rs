@@ -12,7 +12,7 @@ use crate::Operation;
 use crate::any::{AnyDocument, AnyDriver, AnyPreview, DocumentKind, PlannedProfiles};
 use crate::inventory::forecast::Forecast;
 use crate::plan::loss_limit::SetLimit;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 use crate::pools::{InterruptedWork, RepairOptions, restore_after_failed_plan};
 use crate::progress::count_planned_replacements;
 use crate::{Preflight, Problem};
@@ -101,7 +101,7 @@ impl<'a> SetPlanner<'a> {
         let allocated = self.forecast.describe_allocations(resource_pool).await;
         *problem = problem
             .clone()
-            .with_evidence("already planned", format_names(&allocated, false));
+            .with_evidence("already planned", format_names(&allocated));
     }
 
     /// Returns a warning if the documents together exceed the limit, with the last document that adds to the total.

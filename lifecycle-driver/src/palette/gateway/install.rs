@@ -30,7 +30,7 @@ use crate::palette::sections::packs::published_packs;
 use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{fetch_cluster, find_gateway};
 use crate::palette::update::{authorize_update, update_when_created};
-use crate::plan::render::append_lines;
+use crate::plan::text::append_lines;
 use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
 use crate::{Change, Created, Operation, Problem, Resource, SavedPlan};

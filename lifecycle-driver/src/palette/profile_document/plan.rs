@@ -162,7 +162,7 @@ fn tolerate_drift(edits: &DocumentEdits<'_>, diff: &mut ContentDiff, problems: &
         .with_evidence("differences", Vec::from_iter(changes).join("; "))
         .with_evidence(
             "values",
-            crate::plan::render::format_names(&Vec::from_iter(values), false),
+            crate::plan::text::format_names(&Vec::from_iter(values)),
         )
         .hint("raise `version` to publish these differences");
     problems.push(warning);

@@ -6,7 +6,8 @@ use call_definitions::data;
 use lifecycle_core::{PackValueChange, Plan};
 use sdk_transport::write_escaped;
 
-use crate::plan::render::{LineKind, PlanView, display_as_plan};
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
 use crate::{Problem, SavedPlan};
 
 /// The changes that applying a cluster profile document would make.

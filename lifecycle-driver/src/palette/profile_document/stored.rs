@@ -16,7 +16,7 @@ use crate::inventory::forecast::Forecast;
 use crate::palette::context::{Context, SELECT_PROJECT_HINT};
 use crate::palette::profiles::versions::list_versions;
 use crate::palette::project::select_project_for_new_cluster;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 
 /// The annotation that records what a document asked for.
 pub(super) const RECORD_ANNOTATION: &str = "palette-maas/document";
@@ -163,7 +163,7 @@ impl StoredProfile {
             spec.version, metadata.name
         );
         let problem = Problem::new(Code::Unsupported, "", message)
-            .with_evidence("used by", format_names(&users, false));
+            .with_evidence("used by", format_names(&users));
         (!users.is_empty()).then(|| {
             problem.hint("raise `version` to publish a new version, and move the clusters to it")
         })
@@ -213,10 +213,9 @@ impl ProfileVersions {
     }
 
     pub(super) fn list(&self) -> String {
-        format_names(
-            &Vec::from_iter(self.versions.iter().map(|(version, _)| version.clone())),
-            false,
-        )
+        format_names(&Vec::from_iter(
+            self.versions.iter().map(|(version, _)| version.clone()),
+        ))
     }
 
     /// Reads the highest version that matches.

@@ -11,7 +11,7 @@ use super::apply::run_apply;
 use super::preview::{Alternatives, preview_with_options};
 use super::reconciler::PoolsReconciler;
 use super::status::has_leftover_tags;
-use crate::plan::render::format_count;
+use crate::plan::format_count;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;

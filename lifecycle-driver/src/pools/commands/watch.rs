@@ -15,7 +15,7 @@ use super::preflight::{
 };
 use super::preview::preview_apply;
 use super::reconciler::sleep_until_next_poll;
-use crate::plan::render::format_count;
+use crate::plan::format_count;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;

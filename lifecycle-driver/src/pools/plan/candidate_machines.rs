@@ -12,7 +12,7 @@ use maas_client::{DeployFacts, DeployOptions, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::inventory::to_engine_machine;
-use crate::plan::render::join_names_truncated;
+use crate::plan::join_names_truncated;
 use crate::plan::settings::pool_of_preferred_machines;
 use crate::pools::context::desired_state::{DesiredState, deploy_options};
 use crate::pools::observe::deploy_requirements::{DeployRequirements, candidate_machines};

@@ -7,7 +7,7 @@ use lifecycle_core::{Code, Finding};
 use maas_client::{BlockDevice, Filesystem};
 
 use crate::Problem;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 use crate::pools::context::error_codes::{
     DATA_NOT_KEPT, MOUNT_LOST, PROTECTION_REMOVED, UPDATE_BLOCKED,
 };
@@ -195,7 +195,7 @@ fn warnings_by_pool<'a>(
             hostnames.sort();
             let message = format!("pool \"{pool}\" will no longer keep {loss}");
             let warning = Problem::warning(PROTECTION_REMOVED, message)
-                .with_evidence("machines", format_names(&hostnames, false))
+                .with_evidence("machines", format_names(&hostnames))
                 .hint(format!("if that is not intended, restore {fields}"));
             (pool, warning)
         });

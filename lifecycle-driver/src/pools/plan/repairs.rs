@@ -8,7 +8,7 @@ use maas_client::NodeStatus;
 use sdk_transport::Error;
 
 use crate::Problem;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::observe::nodes::is_kubernetes_error;
@@ -255,7 +255,7 @@ pub(crate) fn too_many_unhealthy_warnings(repairs: &RepairPlan) -> Vec<Problem> 
             "pool \"{pool}\" has too many unhealthy machines ({count} of {total}), so none is repaired"
         );
         Problem::warning(LEFT_ALONE, message)
-            .with_evidence("unhealthy", format_names(&names, false))
+            .with_evidence("unhealthy", format_names(&names))
             .hint("check for a shared cause such as a network outage, or raise `max_unhealthy`")
     });
     warnings.collect()

@@ -8,7 +8,7 @@ use lifecycle_core::{Action, Plan, Verb, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
-use crate::plan::render::plan_has_action;
+use crate::plan::steps::plan_has_action;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::{PoolsFile, is_inline_user_data};
 use crate::problem::{Problem, problems_to_error};

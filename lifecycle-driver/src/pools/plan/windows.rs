@@ -7,7 +7,7 @@ use sdk_transport::{Error, Suggestion, message};
 use serde_json::json;
 
 use crate::calendar::Calendar;
-use crate::plan::render::format_count;
+use crate::plan::format_count;
 use crate::pools::context::error_codes::OUTSIDE_WINDOW;
 use crate::status::count;
 use crate::{ObservedCondition, Problem, Status};

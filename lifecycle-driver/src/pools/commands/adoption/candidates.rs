@@ -89,10 +89,7 @@ pub(crate) async fn select_machines(
     }
 
     let warning = Problem::warning(LEFT_ALONE, "skipping machines that are not Deployed")
-        .with_evidence(
-            "machines",
-            crate::plan::render::format_names(&others, false),
-        );
+        .with_evidence("machines", crate::plan::text::format_names(&others));
     Ok((machines, (!others.is_empty()).then_some(warning)))
 }
 

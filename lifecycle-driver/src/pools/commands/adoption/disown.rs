@@ -8,9 +8,10 @@ use maas_client::NodeStatus;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use crate::Problem;
-use crate::plan::render::{
-    LineKind, PlanView, append_reports, display_as_plan, format_count, format_names,
-};
+use crate::plan::format_count;
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
+use crate::plan::text::{append_reports, join_names};
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::context::identity::Caller;
@@ -85,7 +86,7 @@ pub struct DisownedMachines {
 
 impl fmt::Display for DisownedMachines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let machines = format_names(&self.machines, f.alternate());
+        let machines = join_names(&self.machines, f.alternate());
         write_escaped!(
             f,
             "Disowned {machines}: still running, but no longer managed by \"{}\".",

@@ -7,9 +7,10 @@ use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
-use crate::plan::render::{
-    LineKind, PlanView, append_reports, display_as_plan, format_count, format_names,
-};
+use crate::plan::format_count;
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
+use crate::plan::text::{append_reports, join_names};
 use crate::pools::commands::preview::view::PoolsPreview;
 
 /// Selects the deployed machines to adopt. A machine must match every filter that is set.
@@ -137,7 +138,7 @@ impl fmt::Display for AdoptedMachines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let machines = match &*self.machines {
             [] => "no new machines".to_owned(),
-            names => format_names(names, f.alternate()),
+            names => join_names(names, f.alternate()),
         };
         write_escaped!(
             f,

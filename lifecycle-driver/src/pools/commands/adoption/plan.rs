@@ -9,7 +9,7 @@ use super::options::{AdoptOptions, AdoptionPreview};
 use crate::Problem;
 use crate::holders::provider_evidence::has_provider_swap_size;
 use crate::inventory::to_engine_machine;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 use crate::pools::commands::preflight::{
     check_cluster_access, resolve_images_and_sizes, undeclared_pools_error,
 };
@@ -445,10 +445,7 @@ impl<'a> TargetPool<'a> {
 
         if found.is_empty() && !planned.is_empty() {
             found.push((
-                problem(format!(
-                    "release or redeploy {}",
-                    format_names(planned, false)
-                )),
+                problem(format!("release or redeploy {}", format_names(planned))),
                 "apply or revert the document's other changes first",
             ));
         }

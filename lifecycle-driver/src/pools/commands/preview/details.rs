@@ -8,7 +8,7 @@ use lifecycle_core::{Code, Erase, Finding, Plan, Verb};
 use maas_client::NodeStatus;
 
 use crate::Problem;
-use crate::plan::render::plan_has_action;
+use crate::plan::steps::plan_has_action;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{ERASING, TESTED_FIRST};
 use crate::pools::observe::nodes::ambiguous_match::Ambiguity;

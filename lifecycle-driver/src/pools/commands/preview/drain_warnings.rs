@@ -6,7 +6,7 @@ use sdk_transport::{Error, ErrorKind};
 use crate::Problem;
 use crate::kubernetes::core_v1::Pod;
 use crate::kubernetes::drain::PodAction;
-use crate::plan::render::join_names_truncated;
+use crate::plan::join_names_truncated;
 use crate::pools::context::error_codes::PODS_END;
 use crate::pools::observe::nodes::GRANT_HINT;
 use crate::pools::observe::nodes::pods::load_drain_rules;

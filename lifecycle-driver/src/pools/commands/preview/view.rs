@@ -5,8 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use lifecycle_core::{Plan, Verb};
 
+use crate::plan::line::LineKind;
 use crate::plan::pace::Pace;
-use crate::plan::render::{LineKind, PlanView, describe_causes, display_as_plan, with_remarks};
+use crate::plan::render::{PlanView, describe_causes, display_as_plan};
+use crate::plan::text::with_remarks;
 use crate::pools::store::ownership::node_name;
 use crate::{Problem, SavedPlan};
 

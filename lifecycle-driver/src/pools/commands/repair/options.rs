@@ -9,7 +9,9 @@ use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
-use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::plan::format_count;
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
 use crate::pools::context::purpose::Purpose;
 
 /// Options for repairing unhealthy machines.

@@ -6,7 +6,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
 use crate::Problem;
-use crate::plan::render::format_names;
+use crate::plan::text::format_names;
 use crate::pools::commands::preflight::check_maas_support;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -45,7 +45,7 @@ pub(crate) async fn plan_next_repair_steps(
         let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
             let message = format!("machine {name} is not in \"{}\"", snapshot.name);
             return Err(Error::new(ErrorKind::NotFound, message)
-                .with_evidence("machines", format_names(&known, false))
+                .with_evidence("machines", format_names(&known))
                 .with_hint("pass the hostname of one of these machines"));
         };
 

@@ -8,7 +8,9 @@ use lifecycle_core::{Owner, duration_text};
 use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
-use crate::plan::render::{LineKind, PlanView, display_as_plan, format_count};
+use crate::plan::format_count;
+use crate::plan::line::LineKind;
+use crate::plan::render::{PlanView, display_as_plan};
 use crate::pools::observe::repair::ServiceSettings;
 use crate::pools::store::service_annotation::JobSpec;
 use crate::{Problem, SavedPlan};

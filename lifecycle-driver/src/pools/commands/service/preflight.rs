@@ -11,7 +11,7 @@ use super::failures::restart_blocked_error;
 use super::options::{ServiceOptions, ServicePreview};
 use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
 use super::test_scripts::{has_passed_tests_recently, script_timeout_s, test_script_blockers};
-use crate::plan::render::{format_count, join_names_truncated};
+use crate::plan::{format_count, join_names_truncated};
 use crate::pools::commands::preview::drain_warnings::{
     drain_permission_warnings, find_blocking_budgets, unmanaged_pods_warning,
 };

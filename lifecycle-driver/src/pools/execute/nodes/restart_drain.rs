@@ -5,7 +5,7 @@ use sdk_transport::Error;
 
 use super::requests::evict_pods;
 use crate::kubernetes::drain;
-use crate::plan::render::join_names_truncated;
+use crate::plan::join_names_truncated;
 use crate::pools::observe::nodes::pods::RestartDrain;
 
 const MAX_LISTED_PODS: usize = 5;

@@ -4,7 +4,7 @@ use lifecycle_core::repair::{Incident, Phase, Step};
 use sdk_transport::Error;
 
 use crate::Problem;
-use crate::plan::render::join_names_truncated;
+use crate::plan::join_names_truncated;
 use crate::pools::context::error_codes::FENCE_INCOMPLETE;
 use crate::pools::execute::nodes::events::NodeEvent;
 use crate::pools::execute::nodes::fence::unfence_node;
