@@ -163,8 +163,8 @@ pub(crate) async fn acquire_drain_lease(
             .map(|it| (it.step, it.phase.clone()))
     };
     let is_handled_by_other =
-        step(&now) != step(machine) || other_lease_holder(&now, &own, now_ms).is_some();
-    if now.locked || is_releasing(&now) || is_handled_by_other {
+        || step(&now) != step(machine) || other_lease_holder(&now, &own, now_ms).is_some();
+    if now.locked || is_releasing(&now) || is_handled_by_other() {
         return Ok(false);
     }
     if now.is_in_maintenance {
