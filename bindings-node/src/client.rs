@@ -170,13 +170,11 @@ impl NativeClient {
 impl NativeClient {
     /// The client, if it is open.
     pub(crate) fn require_open_client(&self) -> Result<Client, Error> {
-        let client = self
-            .lock()
-            .clone()
-            .filter(|_| !self.closed.load(Ordering::Relaxed));
-        client.ok_or_else(|| {
-            Error::invalid_input("the client is closed").with_hint("create a new client")
-        })
+        let client = self.lock().clone();
+        match client {
+            Some(client) if !self.closed.load(Ordering::Relaxed) => Ok(client),
+            _ => Err(Error::invalid_input("the client is closed").with_hint("create a new client")),
+        }
     }
 
     fn lock(&self) -> std::sync::MutexGuard<'_, Option<Client>> {

@@ -763,7 +763,10 @@ impl ClientBuilder {
         };
 
         // An empty `MAAS_URL` was probably meant to select another server, so do not fall back to `MAAS_API_URL`.
-        let second = || read("MAAS_API_URL").filter(|_| lookup("MAAS_URL").is_none());
+        let second = || {
+            let url = read("MAAS_API_URL")?;
+            lookup("MAAS_URL").is_none().then_some(url)
+        };
         let url = read("MAAS_URL").or_else(second);
         let key = read("MAAS_API_KEY");
 

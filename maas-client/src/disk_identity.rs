@@ -141,10 +141,13 @@ impl BlockDevice {
     /// Returns the stable identity of this disk. Returns `None` for a device built on other disks, and for a disk that
     /// has only a name, such as a virtual disk without a serial number.
     pub fn identity(&self) -> Option<DiskIdentity> {
+        if self.kind != crate::BlockDeviceType::Physical {
+            return None;
+        }
+
         let [model, serial, path] =
             [&self.model, &self.serial, &self.id_path].map(|text| text.as_deref());
-        let identity = DiskIdentity::new(model, serial, path);
-        identity.filter(|_| self.kind == crate::BlockDeviceType::Physical)
+        DiskIdentity::new(model, serial, path)
     }
 
     /// Whether the installer could confuse the two disks. It finds disks by model and serial number if MAAS has both,

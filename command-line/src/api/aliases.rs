@@ -293,8 +293,11 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
             .unwrap_or_default()
     };
     let (resource, call) = (text(0).to_owned(), text(1).to_owned());
+    if resource.is_empty() {
+        return words;
+    }
     let found = find_resources_matching_user_spelling(known, &resource.replace('-', "_"));
-    let Some(first) = found.first().filter(|_| !resource.is_empty()) else {
+    let Some(first) = found.first() else {
         return words;
     };
 

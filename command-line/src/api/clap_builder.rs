@@ -83,7 +83,11 @@ pub(super) fn build_command_tree_for_resources<A: Api>(
         let is_selected = resource.is_empty()
             || is_selected(resource)
             || singular.as_deref().is_some_and(is_selected);
-        let selected: Vec<&ApiCommand> = calls.values().filter(|_| is_selected).collect();
+        let selected: Vec<&ApiCommand> = if is_selected {
+            calls.values().collect()
+        } else {
+            Vec::new()
+        };
         let calls = selected
             .iter()
             .map(|known| build_api_call_subcommand::<A>(name, resource, known));

@@ -33,7 +33,11 @@ pub(crate) struct DeletionPrompt(String);
 
 impl DeletionPrompt {
     pub(super) fn from_matches(known: &ApiCommand, matches: &ArgMatches) -> Option<Self> {
-        let action = action_of(known).filter(|_| !matches.get_flag(YES))?;
+        let action = action_of(known)?;
+        if matches.get_flag(YES) {
+            return None;
+        }
+
         let name = matches.get_one::<String>(known.keys.last()?.name)?;
         Some(Self(format!("{action} \"{name}\"")))
     }

@@ -82,20 +82,20 @@ pub(crate) fn convert_key_value_pairs_to_options(
 
         let found = find_argument_by_name(&typed, arguments);
         let is_option = text.starts_with("--") && !GLOBAL_OPTIONS.contains(&&*typed);
-        let found = found.or_else(|| {
-            Some((
-                find_argument_by_similar_name(&typed, arguments).filter(|_| is_option)?,
-                None,
-            ))
-        });
+        let found = match found {
+            None if is_option => {
+                find_argument_by_similar_name(&typed, arguments).map(|field| (field, None))
+            }
+            found => found,
+        };
 
         let Some((field, part)) = found else {
             let has_next = value.is_none() && !["json", "yaml"].contains(&&*typed);
-            let next = rest.peek().filter(|_| has_next);
+            let next = if has_next { rest.peek() } else { None };
             let next = next.and_then(|(_, next)| Some(next.to_str()?.to_owned()));
             let given = value.map(str::to_owned).or(next);
-            if let Some(option) =
-                translate_output_option_alias(&typed, given.as_deref()).filter(|_| is_option)
+            if is_option
+                && let Some(option) = translate_output_option_alias(&typed, given.as_deref())
             {
                 converted.push(option.into());
                 has_next.then(|| rest.next());
@@ -140,10 +140,12 @@ pub(crate) fn convert_key_value_pairs_to_options(
         if let Some(value) = value {
             option.push("=");
             option.push(part.map(|part| format!("{part}=")).unwrap_or_default());
-            option.push(match value.to_str().filter(|_| is_file) {
-                Some(file) => argument_values::convert_file_argument_to_option_value(field, file)
-                    .map_err(|error| error.to_string())?,
-                None => value,
+            option.push(match value.to_str() {
+                Some(file) if is_file => {
+                    argument_values::convert_file_argument_to_option_value(field, file)
+                        .map_err(|error| error.to_string())?
+                }
+                _ => value,
             });
         }
         converted.push(option);
@@ -219,9 +221,12 @@ pub(crate) fn convert_extra_positional_to_option(
 ) -> Vec<OsString> {
     let positions = arguments.iter().filter(|(_, is_positional)| *is_positional);
     let mut kinds = positions.clone().map(|(field, _)| field.kind.required().0);
-    let has_list = kinds.any(argument_values::is_repeatable_argument);
+    if kinds.any(argument_values::is_repeatable_argument) {
+        return words;
+    }
+
     let positionals = find_positional_arguments(&words, arguments);
-    let Some((index, text)) = positionals.last().copied().filter(|_| !has_list) else {
+    let Some((index, text)) = positionals.last().copied() else {
         return words;
     };
     // `name=value` is already an option.
@@ -340,7 +345,8 @@ fn find_argument_by_similar_name(
     let only = |is_match: &dyn Fn(&str) -> bool| {
         let mut found =
             fields().filter(|field| !field.name.starts_with("not_") && is_match(field.name));
-        found.next().filter(|_| found.next().is_none())
+        let first = found.next()?;
+        found.next().is_none().then_some(first)
     };
 
     let names = [one, &several];

@@ -85,7 +85,9 @@ impl ApiCall {
     }
 
     pub(crate) async fn run(mut self, invocation: &Invocation) -> Result<(), ExitReason> {
-        if let Some(prompt) = self.deletion_prompt.as_ref().filter(|_| self.is_shortcut) {
+        if self.is_shortcut
+            && let Some(prompt) = &self.deletion_prompt
+        {
             prompt.confirm(invocation).await?;
         }
         let changes = ChangeLog::default();
@@ -109,7 +111,7 @@ impl ApiCall {
 }
 
 /// The call and the field that list VLANs when no fabric is given.
-const VLANS_OF_ALL_FABRICS: Option<(&str, &str)> = Some(("Fabrics.list", "vlans"));
+const VLANS_OF_ALL_FABRICS: (&str, &str) = ("Fabrics.list", "vlans");
 
 /// Concatenates the arrays in `field` of all `items`.
 fn concatenate_json_arrays_in_field(
@@ -183,8 +185,8 @@ async fn execute_api_call<A: Api>(
     }
 
     let mut failed = Vec::new();
-    let parts = VLANS_OF_ALL_FABRICS
-        .filter(|_| call.name == "Vlans.list" && !values.contains_key("fabric"));
+    let lists_all_vlans = call.name == "Vlans.list" && !values.contains_key("fabric");
+    let parts = lists_all_vlans.then_some(VLANS_OF_ALL_FABRICS);
     let name = parts.map_or(&*call.name, |(list, _)| list);
     loop {
         let response = invoke(client.clone(), name, given.clone()).await;
@@ -304,8 +306,10 @@ fn parse_global_args(known: &ApiCommand, matches: &ArgMatches) -> GlobalArgs {
         .map(|(field, _)| field.name)
         .collect();
     let one = |name: &str| {
-        let found = matches.try_get_one::<String>(name).ok().flatten();
-        found.filter(|_| !own.contains(&name)).cloned()
+        if own.contains(&name) {
+            return None;
+        }
+        matches.try_get_one::<String>(name).ok().flatten().cloned()
     };
     // The variable must not override a flag that precedes the command.
     let is_timeout_given =

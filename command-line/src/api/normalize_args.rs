@@ -237,9 +237,10 @@ impl CallName {
             return named(name, call, 2);
         }
 
-        let exists = similar.contains(&resource);
-        let nearest = similar.first().copied().filter(|_| !exists);
-        named(nearest.unwrap_or(resource), typed, 2)
+        match similar.first().copied() {
+            Some(nearest) if !similar.contains(&resource) => named(nearest, typed, 2),
+            _ => named(resource, typed, 2),
+        }
     }
 }
 

@@ -162,7 +162,11 @@ async fn run_apply_jobs(
     let manifest = arguments.manifest.as_deref();
     let manifest = manifest.unwrap_or(Path::new(lifecycle_driver::gateway::DEFAULT_MANIFEST));
     let members = jobs.iter().zip(&approval_state.plans).map(|(job, plan)| {
-        let limit = plan.as_ref().filter(|_| approval_state.is_limited_to_plans);
+        let limit = if approval_state.is_limited_to_plans {
+            plan.as_ref()
+        } else {
+            None
+        };
         SetMember {
             document: job.document.clone(),
             driver: job.driver.clone().with_limits(limit, None),
@@ -380,22 +384,22 @@ async fn show_plans_and_get_approval(
     }
 
     // The run starts at once, and reports an exceeded limit as its error.
-    for preview in previews
-        .iter_mut()
-        .flatten()
-        .filter(|_| arguments.yes && !arguments.watch)
-    {
-        let warnings = match preview {
-            AnyPreview::ClusterPreview(preview) if preview.feasible => &mut preview.warnings,
-            AnyPreview::PoolsPreview(preview) if preview.feasible => &mut preview.warnings,
-            _ => continue,
-        };
-        warnings.retain(|warning| warning.code != TOO_MANY_LOST);
+    if arguments.yes && !arguments.watch {
+        for preview in previews.iter_mut().flatten() {
+            let warnings = match preview {
+                AnyPreview::ClusterPreview(preview) if preview.feasible => &mut preview.warnings,
+                AnyPreview::PoolsPreview(preview) if preview.feasible => &mut preview.warnings,
+                _ => continue,
+            };
+            warnings.retain(|warning| warning.code != TOO_MANY_LOST);
+        }
     }
-    for preview in previews.iter_mut().flatten().filter(|_| arguments.watch) {
-        // A watch waits for the window.
-        if let AnyPreview::PoolsPreview(preview) = preview {
-            preview.warnings.retain(|it| it.code != OUTSIDE_WINDOW);
+    if arguments.watch {
+        for preview in previews.iter_mut().flatten() {
+            // A watch waits for the window.
+            if let AnyPreview::PoolsPreview(preview) = preview {
+                preview.warnings.retain(|it| it.code != OUTSIDE_WINDOW);
+            }
         }
     }
 

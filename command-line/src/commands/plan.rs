@@ -103,10 +103,15 @@ pub(crate) async fn run_preflight_checks(
         .await;
     let (mut is_ok, mut found) = (true, Vec::new());
     for (document, checked) in documents.iter().zip(checks) {
-        let shown = checked
-            .iter()
-            .filter(|_| is_human_readable_format(invocation));
-        let shown: Vec<_> = shown.flat_map(Preflight::problems).cloned().collect();
+        let shown: Vec<_> = if is_human_readable_format(invocation) {
+            checked
+                .iter()
+                .flat_map(Preflight::problems)
+                .cloned()
+                .collect()
+        } else {
+            Vec::new()
+        };
         log_document_warnings(document, &shown);
         is_ok &= checked.as_ref().is_ok_and(Preflight::is_ok);
         found.push(DocumentResult::new(document, checked));
@@ -173,7 +178,7 @@ pub(crate) async fn run(
     let is_feasible = previews().all(|result| result.is_ok_and(AnyPreview::feasible));
     let has_work = previews().any(|result| result.is_ok_and(AnyPreview::has_work));
     let code = exit_code(is_feasible, arguments.detailed_exitcode && has_work);
-    if let Some(out) = out.filter(|_| is_feasible) {
+    if is_feasible && let Some(out) = out {
         out.save(&planned)?;
     }
 

@@ -222,8 +222,10 @@ pub(crate) async fn run(
         }
 
         let needs_confirmation = !arguments.yes && !preview.machines.is_empty();
-        let agreement = preview.agreement.iter().filter(|_| needs_confirmation);
-        let agreed = agreement.fold(servers.clone(), Servers::plan);
+        let agreed = match &preview.agreement {
+            Some(plan) if needs_confirmation => servers.clone().plan(plan),
+            _ => servers.clone(),
+        };
         if needs_confirmation {
             let action = if arguments.reboot { "Restart" } else { "Test" };
             let machines = match preview.machines.len() {

@@ -53,9 +53,13 @@ impl ServerOptions {
     pub(crate) fn options_for(&self, arguments: &[&str]) -> String {
         let name = arguments.first().copied().unwrap_or_default();
         // Projects belong to the tenant, and the selected project may be the one that does not exist.
-        let project = self.project.get().filter(|_| {
-            help::uses_palette_project(name) && !arguments.starts_with(&["palette", "projects"])
-        });
+        let takes_project =
+            help::uses_palette_project(name) && !arguments.starts_with(&["palette", "projects"]);
+        let project = if takes_project {
+            self.project.get()
+        } else {
+            None
+        };
         let mut options = vec![("profile", self.profile.as_ref()), ("project", project)];
         if self.backend.iter().any(Option::is_some) && has_backend_options(name) {
             let names = BACKEND_OPTIONS.iter().map(|(name, _)| *name);

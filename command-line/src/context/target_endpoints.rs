@@ -68,7 +68,10 @@ impl TargetEndpoints {
 
     /// Returns the project if exactly one is known.
     fn palette_project_if_only_one(&self) -> Option<&String> {
-        self.projects.first().filter(|_| self.projects.len() == 1)
+        match self.projects.len() {
+            1 => self.projects.first(),
+            _ => None,
+        }
     }
 
     /// Returns the name of each endpoint, in the order in which plans show them.

@@ -66,11 +66,13 @@ pub(crate) fn leading_kind_word<'a>(
     operands: &'a [String],
     files: &FilenameArgs,
 ) -> Option<&'a str> {
+    if operands.len() + files.filename.len() < 2 {
+        return None;
+    }
+
     let is_kind =
         |word: &str| DocumentKind::from_word(word).is_some() || api_of_resource(word).is_some();
-    let first = operands
-        .first()
-        .filter(|_| operands.len() + files.filename.len() > 1)?;
+    let first = operands.first()?;
     first.split(',').all(is_kind).then_some(first)
 }
 

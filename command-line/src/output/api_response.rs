@@ -57,9 +57,11 @@ impl<'a> ResponsePrinter<'a> {
 
         let needs_all_fields =
             is_streaming || output.format.is_some_and(Format::includes_all_fields);
-        let retained_fields = table_writer
-            .fields_needed_to_render()
-            .filter(|_| !needs_all_fields);
+        let retained_fields = if needs_all_fields {
+            None
+        } else {
+            table_writer.fields_needed_to_render()
+        };
 
         Ok(Self {
             retained_fields: retained_fields.map(|fields| {
@@ -258,11 +260,14 @@ fn paginated_items_field(kind: &Type) -> Option<(&'static str, &'static Type)> {
         return None;
     };
     let record = record();
-    let list = record.fields.iter().find_map(|field| match field.kind {
+    if !record.name.ends_with("Page") {
+        return None;
+    }
+
+    record.fields.iter().find_map(|field| match field.kind {
         Type::List(row) => Some((field.name, row)),
         _ => None,
-    });
-    list.filter(|_| record.name.ends_with("Page"))
+    })
 }
 
 /// Removes null fields, and replaces objects that have their own list command with their names.

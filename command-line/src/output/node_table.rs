@@ -71,8 +71,11 @@ impl NodeTable {
             &Type::Json,
         )?;
         table_writer.sort(&mut self.rows);
-        let headline = self.headline.filter(|_| !output_args.no_headers);
-        let headline = headline.map(into_one_line);
+        let headline = if output_args.no_headers {
+            None
+        } else {
+            self.headline.map(into_one_line)
+        };
         let table = (!self.rows.is_empty()).then(|| table_writer.render(&self.rows));
         let shows_repairs = !self.repairs.is_empty() && !output_args.no_headers;
         let repairs = shows_repairs.then(|| render_repairs(self.repairs));

@@ -16,7 +16,10 @@ const PROGRAMS: [&str; 6] = [
 ];
 
 pub(super) fn terminal_width(stream: &Term) -> Option<usize> {
-    let (_, columns) = stream.size_checked().filter(|_| stream.is_term())?;
+    if !stream.is_term() {
+        return None;
+    }
+    let (_, columns) = stream.size_checked()?;
     Some(columns.into())
 }
 

@@ -89,6 +89,10 @@ impl Place {
     /// If the last token is a key, returns the offset of its object.
     pub(crate) fn object_of_key(&self) -> Option<usize> {
         let is_key = self.starts.len() == self.path.0.len();
-        self.starts.last().copied().filter(|_| is_key)
+        if is_key {
+            self.starts.last().copied()
+        } else {
+            None
+        }
     }
 }

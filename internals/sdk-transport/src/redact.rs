@@ -143,8 +143,11 @@ struct SecretPattern {
 impl SecretPattern {
     fn new(text: String) -> Self {
         let finder = |part: &str| Finder::new(part).into_owned();
-        let prefix = text.char_indices().find(|&(at, _)| at >= PREFIX_LEN);
-        let prefix = prefix.filter(|_| text.len() >= 2 * PREFIX_LEN);
+        let prefix = if text.len() >= 2 * PREFIX_LEN {
+            text.char_indices().find(|&(at, _)| at >= PREFIX_LEN)
+        } else {
+            None
+        };
         Self {
             whole: finder(&text),
             prefix: prefix.map(|(end, _)| finder(&text[..end])),

@@ -48,7 +48,11 @@ impl ReqwestTransport {
 
         let tls = options.tls;
         // Do not override the URL's host behind a proxy, because the proxy must connect to the real host.
-        let server_name = tls.server_name.as_ref().filter(|_| proxy.is_none());
+        let server_name = if proxy.is_some() {
+            None
+        } else {
+            tls.server_name.as_ref()
+        };
         builder =
             builder.tls_backend_preconfigured(tls.client_config(options.origin, proxy.is_some())?);
         builder = match proxy {

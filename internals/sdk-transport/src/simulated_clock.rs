@@ -61,8 +61,9 @@ pub fn simulated_clock(
         None => false,
     };
     let file = variable(SIMULATED_CLOCK).filter(|file| !file.trim().is_empty());
-    let Some(file) = file.filter(|_| is_local).map(PathBuf::from) else {
-        return Ok(None);
+    let file = match file {
+        Some(file) if is_local => PathBuf::from(file),
+        _ => return Ok(None),
     };
 
     let first = Reading::read(&file).map_err(|error| {

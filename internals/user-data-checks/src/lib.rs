@@ -283,8 +283,10 @@ pub fn error<P: Platform>(data: &str) -> Option<String> {
     }
     let is_cloud_config =
         data.trim_start().starts_with("#cloud-config") || has_cloud_config_line(data);
-    let problem = problems::<P>(data.as_bytes()).into_iter().next();
-    problem.filter(|_| is_cloud_config)
+    if !is_cloud_config {
+        return None;
+    }
+    problems::<P>(data.as_bytes()).into_iter().next()
 }
 
 /// Returns why MAAS would reject this user data as too large, or `None` if it fits. The returned text continues the phrase "the user data".

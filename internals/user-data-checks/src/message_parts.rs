@@ -41,7 +41,7 @@ fn collect_parts(message: &str, depth: usize, parts: &mut Vec<Part>) {
 
     let content_type = header_value(head, "content-type");
     let is_multipart = content_type.to_ascii_lowercase().starts_with("multipart/");
-    if let Some(boundary) = parse_boundary(&content_type).filter(|_| is_multipart) {
+    if is_multipart && let Some(boundary) = parse_boundary(&content_type) {
         let mut inner: Option<String> = None;
         for line in body.split_inclusive('\n') {
             let rest = line

@@ -101,7 +101,9 @@ impl MachineHandle {
                 StepsOutcome::Failed(error, None) if done.is_empty() => return Err(error),
                 StepsOutcome::Failed(error, step) => {
                     let step = step.as_deref();
-                    if let Some(step) = step.filter(|_| !had_no_effect(&error)) {
+                    if let Some(step) = step
+                        && !had_no_effect(&error)
+                    {
                         self.attribute_uncertain_step(&snapshot, description, step, &mut seen)
                             .await;
                     }

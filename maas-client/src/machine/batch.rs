@@ -872,14 +872,13 @@ impl<'a> Batch<'a> {
         }
 
         let waited = self.options.free_timeout.or(self.wait.timeout);
-        let message = match waited
-            .filter(|_| self.searching_since.is_some() && self.candidates_exhausted != Some(true))
-        {
-            Some(waited) => format!(
+        let was_waiting = self.searching_since.is_some() && self.candidates_exhausted != Some(true);
+        let message = match waited {
+            Some(waited) if was_waiting => format!(
                 "{there}no machine became free within {}",
                 format_duration(waited)
             ),
-            None => format!("{there}no available machine matches the constraints"),
+            _ => format!("{there}no available machine matches the constraints"),
         };
         let error = Error::new(ErrorKind::NoMatchingMachine, message);
 

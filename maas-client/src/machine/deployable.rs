@@ -304,7 +304,11 @@ pub(super) fn check_deployable(
     }
 
     let disks = machine.physicalblockdevice_set.iter();
-    let wiped = disks.filter(|_| !from_memory).map(|disk| disk.name.clone());
+    let wiped_disks = if from_memory {
+        Vec::new()
+    } else {
+        disks.map(|disk| disk.name.clone()).collect()
+    };
     let as_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
     if as_host && facts.lacks_admin_rights {
         problems.add(
@@ -319,7 +323,7 @@ pub(super) fn check_deployable(
         hostname: machine.hostname.clone(),
         deployable: !problems.0.iter().any(|problem| problem.fatal),
         problems: problems.0,
-        wiped_disks: wiped.collect(),
+        wiped_disks,
         ..DeployCheck::default()
     }
 }

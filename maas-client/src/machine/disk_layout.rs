@@ -57,13 +57,15 @@ impl LayoutProblem {
 /// Returns each filesystem with its device. For a partitioned device, only the partitions' filesystems count.
 fn filesystems(machine: &Machine) -> impl Iterator<Item = (&BlockDevice, &Filesystem)> {
     machine.blockdevice_set.iter().flat_map(|device| {
-        let whole = device
-            .filesystem
-            .iter()
-            .filter(|_| device.partitions.is_empty());
+        let whole = if device.partitions.is_empty() {
+            device.filesystem.as_ref()
+        } else {
+            None
+        };
         let partitions = device.partitions.iter();
         let of_partitions = partitions.filter_map(|partition| partition.filesystem.as_ref());
         whole
+            .into_iter()
             .chain(of_partitions)
             .map(move |filesystem| (device, filesystem))
     })

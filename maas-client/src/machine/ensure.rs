@@ -233,8 +233,10 @@ impl EnsureMachine {
     /// The temporary hostname of a machine without MAC addresses. Only MAC addresses and hostnames are unique in MAAS,
     /// so nothing else prevents two processes from adding the same machine.
     fn temporary_hostname(&self) -> Option<String> {
-        let bmc_address = self.bmc_address().filter(|_| self.mac_addresses.is_empty());
-        bmc_address.map(|bmc_address| bmc_address.to_hostname())
+        if !self.mac_addresses.is_empty() {
+            return None;
+        }
+        Some(self.bmc_address()?.to_hostname())
     }
 }
 

@@ -91,7 +91,11 @@ impl InterfaceCondition {
 
     /// The subnet ID and IP address that this condition requests for a new VM.
     pub(crate) fn requested_address(&self, state: &State) -> Option<(u64, String)> {
-        let wanted = self.values.first().filter(|_| self.key == "ip")?;
+        if self.key != "ip" {
+            return None;
+        }
+
+        let wanted = self.values.first()?;
         let subnet = subnet::subnet_containing(state, wanted)?["id"].as_u64()?;
         Some((subnet, wanted.clone()))
     }
@@ -196,9 +200,12 @@ pub(crate) fn parse_interfaces(
     state: &State,
     text: &str,
 ) -> Result<Vec<InterfaceConstraint>, ConstraintError> {
+    if text.len() < 2 {
+        return Ok(Vec::new());
+    }
+
     let mut labels: Vec<&str> = Vec::new();
-    let groups = text.split(';').filter(|_| text.len() > 1);
-    groups
+    text.split(';')
         .map(|group| {
             let malformed = |pair: &str| {
                 ConstraintError::Field(format!("Malformed key/value pair in constraint: '{pair}'"))

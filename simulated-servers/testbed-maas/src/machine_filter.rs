@@ -160,8 +160,10 @@ impl Constraints {
         // The region controller has ID 1.
         let numbered = || nodes.iter().zip(2_usize..);
         let (mut disks, mut interfaces) = (json!({}), json!({}));
-        for (node, number) in numbered().filter(|_| !self.storage.is_empty()) {
-            if let Some(found) = self.match_storage(node) {
+        for (node, number) in numbered() {
+            if !self.storage.is_empty()
+                && let Some(found) = self.match_storage(node)
+            {
                 let found = found.into_iter();
                 let found = found.filter_map(|(label, volume)| {
                     let key = volume_identifier(volume);

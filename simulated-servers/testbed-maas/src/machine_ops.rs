@@ -42,8 +42,12 @@ fn requested_bridge_params(call: &Call) -> Result<Option<Map<String, Value>>, Re
             return Err(Reply::error(400, message));
         }
     };
+    if !wanted && !is_host {
+        return Ok(None);
+    }
+
     let params = json!({ "bridge_type": kind, "bridge_stp": stp, "bridge_fd": delay });
-    Ok(params.as_object().filter(|_| wanted || is_host).cloned())
+    Ok(params.as_object().cloned())
 }
 
 /// Handles `op=allocate`: allocates the free machine with the lowest cost that meets the constraints.

@@ -98,9 +98,8 @@ impl NodeSettings {
         // Non-admins can only create machines, and with fewer fields.
         let is_full = kind != Kind::Machine || call.user.as_ref().is_some_and(|user| user.admin);
 
-        if let Some(name) = fields
-            .trimmed_text("hostname")
-            .filter(|_| !node.is_some_and(Node::is_controller))
+        if let Some(name) = fields.trimmed_text("hostname")
+            && !node.is_some_and(Node::is_controller)
         {
             match hostname::validate_hostname(state, name, node.map(Node::system_id)) {
                 Err(refusal) => fields.reject("hostname", refusal),
@@ -119,12 +118,11 @@ impl NodeSettings {
             }
         }
 
-        if let Some(text) = call.form.get("description").filter(|_| is_full) {
+        if is_full && let Some(text) = call.form.get("description") {
             own("description", text.into());
         }
-        if let Some(parent) = fields
-            .trimmed_text("parent")
-            .filter(|_| kind == Kind::Device)
+        if kind == Kind::Device
+            && let Some(parent) = fields.trimmed_text("parent")
         {
             if state.node_index(parent).is_none() {
                 fields.reject("parent", INVALID_CHOICE);
@@ -181,11 +179,13 @@ impl NodeSettings {
                     fields.reject("__all__", message);
                 }
             }
-            for field in ["cpu_count", "memory"].into_iter().filter(|_| is_full) {
-                match fields.trimmed_text(field).map(str::parse::<u64>) {
-                    Some(Ok(number)) => own(field, number.into()),
-                    Some(Err(_)) => fields.reject(field, "Enter a whole number."),
-                    None => {}
+            if is_full {
+                for field in ["cpu_count", "memory"] {
+                    match fields.trimmed_text(field).map(str::parse::<u64>) {
+                        Some(Ok(number)) => own(field, number.into()),
+                        Some(Err(_)) => fields.reject(field, "Enter a whole number."),
+                        None => {}
+                    }
                 }
             }
         }
@@ -208,7 +208,7 @@ impl NodeSettings {
             ("zone", state.objects_of(&ZONE), &mut this.zone),
             ("pool", state.objects_of(&POOL), &mut this.pool),
         ] {
-            if let Some(name) = fields.trimmed_text(field).filter(|_| is_full) {
+            if is_full && let Some(name) = fields.trimmed_text(field) {
                 *slot = find_id_by_name(known, name);
                 if slot.is_none() {
                     fields.reject(field, INVALID_CHOICE);
@@ -308,8 +308,8 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
         fields.required_text("architecture");
     }
 
-    let kernel = fields.trimmed_text("min_hwe_kernel").filter(|_| is_machine);
-    if kernel.is_some_and(|name| !name.contains("hwe-") && !name.contains("ga-")) {
+    let kernel = fields.trimmed_text("min_hwe_kernel");
+    if is_machine && kernel.is_some_and(|name| !name.contains("hwe-") && !name.contains("ga-")) {
         let message = "min_hwe_kernel must start with \"hwe-\" or \"ga-\"";
         return Err(Reply::error(400, message));
     }
@@ -352,8 +352,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
     );
     if kind == Kind::Device {
         node.set("owner", call.user()?.name.clone());
-        let parent = state.node_index(node.text_field("parent"));
-        if let Some(parent) = parent.filter(|_| !has_domain) {
+        if !has_domain && let Some(parent) = state.node_index(node.text_field("parent")) {
             node.domain = state.nodes[parent].domain;
         }
     }

@@ -90,9 +90,9 @@ impl State {
     pub(crate) fn query_power(&mut self, at: usize) {
         let node = &self.nodes[at];
         let is_queryable = power_type::is_queryable(node.text_field("power_type"));
-        match node.bmc.unreported.filter(|_| is_queryable) {
-            Some(is_on) => self.store_power_state(at, is_on),
-            None => self.nodes[at].bmc.queried = self.now,
+        match node.bmc.unreported {
+            Some(is_on) if is_queryable => self.store_power_state(at, is_on),
+            _ => self.nodes[at].bmc.queried = self.now,
         }
     }
 

@@ -39,7 +39,8 @@ impl Node {
 
     /// Returns the BMC error for a power action. A machine without power control has none.
     pub(crate) fn power_action_error(&self) -> Option<(u16, String)> {
-        self.bmc_error().filter(|_| self.has_power_control())
+        let error = self.bmc_error()?;
+        self.has_power_control().then_some(error)
     }
 }
 

@@ -90,9 +90,10 @@ pub(crate) fn read_type_and_parameters(
         return Ok(Some((name.to_owned(), Value::Object(given))));
     }
 
-    let own = node
-        .filter(|_| now == name)
-        .and_then(|node| node.power_parameters.as_object());
+    let own = match node {
+        Some(node) if now == name => node.power_parameters.as_object(),
+        _ => None,
+    };
     let mut parameters = Map::new();
     let known = array_items(&description["fields"]);
     for field in known {

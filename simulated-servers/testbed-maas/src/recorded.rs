@@ -52,7 +52,7 @@ fn parse_file_system(json: &Value) -> Option<FileSystem> {
 fn parse_file_system_slots(json: &Value, in_use: bool) -> FileSystemSlots {
     let own = parse_file_system(&json["filesystem"]);
     FileSystemSlots {
-        acquired: own.clone().filter(|_| in_use),
+        acquired: if in_use { own.clone() } else { None },
         own,
     }
 }
@@ -125,13 +125,16 @@ fn parse_storage(json: &Map<String, Value>, in_use: bool) -> Storage {
         ),
         ..Storage::default()
     };
+    if !in_use {
+        return storage;
+    }
 
     let boots_by_efi = storage.firmware == Firmware::Uefi;
     let partitions = storage
         .devices
         .iter_mut()
         .flat_map(|disk| disk.table.iter_mut());
-    for (_, partitions) in partitions.filter(|_| in_use) {
+    for (_, partitions) in partitions {
         for (index, partition) in partitions.iter_mut().enumerate() {
             // Any UUID works, because no response has included it yet.
             let own = |fstype: &'static str| FileSystem::new(fstype, partition.uuid.clone());

@@ -130,9 +130,11 @@ impl State {
         let erases =
             requested != Erasure::None || self.erasure_required_by_region() != Erasure::None;
         let needs_bmc = erases || node.text_field("power_state") != "off";
-        let (status, message) = node
-            .power_action_error()
-            .filter(|_| has_failed && needs_bmc)?;
+        if !has_failed || !needs_bmc {
+            return None;
+        }
+
+        let (status, message) = node.power_action_error()?;
         Some(Reply::post_commit_error(status, &message))
     }
 

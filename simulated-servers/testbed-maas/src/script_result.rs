@@ -98,6 +98,11 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
     let seconds = |micros: i64| json!(micros as f64 / 1e6);
     let ended = result.ended.map(format_rfc2822);
     let time = result.ended.map_or_else(|| "".into(), seconds);
+    let revision = if script.name == HARDWARE_SCRIPT {
+        script.version
+    } else {
+        None
+    };
     let mut json = json!({
         "id": result.id, "name": script.name, "status": result.status, "status_name": script_status_name(result.status),
         "created": format_rfc2822(set.created), "updated": format_rfc2822(result.updated), "exit_status": exit_status(result),
@@ -105,7 +110,7 @@ fn result_json(node: &Node, set: &ScriptSet, result: &ScriptResult, with_output:
         "runtime": if result.ended.is_some() { "0:00:00" } else { "" },
         "estimated_runtime": estimated_runtime(node, result), "parameters": script_parameters(node, result),
         "script_id": Some(script.id).filter(|id| *id > 0),
-        "script_revision_id": script.version.filter(|_| script.name == HARDWARE_SCRIPT), "suppressed": result.suppressed,
+        "script_revision_id": revision, "suppressed": result.suppressed,
     });
 
     if with_output {

@@ -130,7 +130,9 @@ async fn main() -> ExitCode {
         .flatten()
     {
         // The URL is already printed above.
-        if let Some(value) = value.as_str().filter(|_| name != "url") {
+        if name != "url"
+            && let Some(value) = value.as_str()
+        {
             println!("PALETTE_{}={value}", name.to_uppercase());
         }
     }

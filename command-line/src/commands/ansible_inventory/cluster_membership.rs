@@ -170,8 +170,10 @@ async fn fetch_node_pools(
 ) -> Result<Vec<Pool>, Error> {
     // A cluster that was just created has no node pools yet.
     let is_pending = matches!(cluster.status.state, Some(ClusterState::Pending) | None);
-    let config = cluster.spec.cloud_config.as_ref();
-    let Some(config) = config.filter(|_| !is_pending) else {
+    if is_pending {
+        return Ok(Vec::new());
+    }
+    let Some(config) = cluster.spec.cloud_config.as_ref() else {
         return Ok(Vec::new());
     };
 

@@ -36,7 +36,11 @@ pub(super) fn mark_jinja_strings_unsafe_in_yaml(mut value: Value) -> Result<Stri
         .split(&placeholder)
         .enumerate()
         .map(|(position, part)| {
-            let index = part.parse::<usize>().ok().filter(|_| position % 2 == 1);
+            let is_between_placeholders = position % 2 == 1;
+            if !is_between_placeholders {
+                return part;
+            }
+            let index = part.parse::<usize>().ok();
             index
                 .and_then(|index| templates.get(index))
                 .map_or(part, String::as_str)

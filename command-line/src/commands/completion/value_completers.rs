@@ -123,7 +123,7 @@ fn complete_output_format(
         };
         let name = format!("{}{prefix}", value.get_name());
         let candidate = CompletionCandidate::new(name).help(value.get_help().cloned());
-        Some(candidate).filter(|_| value.get_name().starts_with(current))
+        value.get_name().starts_with(current).then_some(candidate)
     });
     formats.collect()
 }

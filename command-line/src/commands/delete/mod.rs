@@ -177,10 +177,9 @@ async fn delete_targets(
     if let Some(saved) = saved {
         bind_plans(&mut targets, saved.into_iter().map(Some));
     } else if !arguments.yes && !targets.is_empty() {
-        bind_plans(
-            &mut targets,
-            plans.into_iter().filter(|_| arguments.force.is_none()),
-        );
+        if arguments.force.is_none() {
+            bind_plans(&mut targets, plans.into_iter());
+        }
         let prompt = arguments.confirmation_prompt(&targets, &shown.endpoints);
         prompt_for_plan_approval(&prompt, is_repeat).await?;
     }
@@ -286,9 +285,8 @@ async fn show_plans(
     let (mut shown, mut previews) = (ShownPlans::default(), previews.into_iter());
     for (target, status) in targets.into_iter().zip(statuses) {
         let is_deleted = status.as_ref().is_err_and(is_gone);
-        let preview = previews
-            .next()
-            .filter(|_| arguments.force.is_none() || is_deleted);
+        let has_plan = arguments.force.is_none() || is_deleted;
+        let preview = previews.next().filter(|_| has_plan);
         let heading = describe_target(
             invocation,
             arguments,

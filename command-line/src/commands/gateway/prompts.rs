@@ -68,10 +68,11 @@ fn parse_wizard_answer(question: &GatewayQuestion, answer: &str) -> Reply {
     }
 
     let chosen = |word: &str| {
-        let place = word
-            .parse::<usize>()
-            .ok()
-            .filter(|_| can_select_choice_by_number(question));
+        let place = if can_select_choice_by_number(question) {
+            word.parse::<usize>().ok()
+        } else {
+            None
+        };
         let choices = &question.choices;
         let choice = match place.and_then(|place| place.checked_sub(1)) {
             Some(place) => choices.get(place),

@@ -78,7 +78,9 @@ async fn fetch_machine_pool_names_in_use(
             count => format!("{count} machines"),
         };
         let mut description = format!("machine pools \"{found}\" already exist with {machines}");
-        if let Some(machine) = snapshot.machines.first().filter(|_| found == name) {
+        if found == name
+            && let Some(machine) = snapshot.machines.first()
+        {
             let machine = maas.machine(&machine.system_id).get().await?;
             let user = machine.owner.unwrap_or_default();
             // The annotation has the format `TIME HOST/PROCESS`.

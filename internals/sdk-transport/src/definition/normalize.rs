@@ -297,8 +297,11 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
             Type::Choice(choices) => {
                 let choices = choices();
                 let numbered = choices.values.iter().any(|choice| choice.number.is_some());
-                let exact = choices.values.iter().find(|choice| choice.name == text);
-                match exact.or_else(|| choices.find(text).filter(|_| numbered)) {
+                let found = match choices.values.iter().find(|choice| choice.name == text) {
+                    None if numbered => choices.find(text),
+                    exact => exact,
+                };
+                match found {
                     Some(choice) => self.write_value(choice.label),
                     None if numbered => {
                         Err(E::invalid_value(Unexpected::Str(text), &"a known name"))

@@ -160,10 +160,11 @@ pub(super) fn address_assignments(interface: &Interface) -> Vec<(Address, i64)> 
     let address = |link: &crate::Link| Address {
         mode: link.mode.clone(),
         subnet: link.subnet.as_ref().map(|subnet| subnet.id),
-        ip: link
-            .ip_address
-            .clone()
-            .filter(|_| link.mode == LinkMode::Static),
+        ip: if link.mode == LinkMode::Static {
+            link.ip_address.clone()
+        } else {
+            None
+        },
         is_discovered: link.mode == LinkMode::Dhcp && !interface.discovered.is_empty(),
     };
     let mut links: Vec<_> = chosen.map(|link| (address(link), link.id)).collect();

@@ -171,7 +171,7 @@ impl Network {
             let links = nic.links.as_deref().unwrap_or_default();
             // The subnets determine the VLAN.
             let is_implied = links.iter().any(|link| link.subnet.is_some());
-            nic.vlan = nic.vlan.filter(|_| !is_implied).map(tag);
+            nic.vlan = if is_implied { None } else { nic.vlan.map(tag) };
         }
         for vlan in &mut description.vlans {
             vlan.vlan = tag(vlan.vlan);
@@ -213,7 +213,10 @@ impl Network {
         });
         let is_shown = |subnet: &&Subnet| Some(subnet.id) == address.subnet;
         let shown = possible.clone().find(is_shown);
-        let described = shown.or_else(|| possible.next().filter(|_| !families.is_empty()));
+        let described = match shown {
+            None if !families.is_empty() => possible.next(),
+            shown => shown,
+        };
         described.map(|subnet| subnet.id)
     }
 

@@ -326,7 +326,15 @@ impl Network {
     }
 }
 
-impl Planner<'_> {
+impl<'a> Planner<'a> {
+    /// Returns an existing interface, unless the plan deletes it.
+    fn kept_interface(&self, name: &str) -> Option<&'a Interface> {
+        if self.to_delete.contains(name) {
+            return None;
+        }
+        self.network.find_interface(name)
+    }
+
     fn push_step(&mut self, name: &str, what: String, action: Action) {
         let is = self
             .network
@@ -342,10 +350,7 @@ impl Planner<'_> {
             )
         });
         let should = should.or_else(|| {
-            let stays = self
-                .network
-                .find_interface(name)
-                .filter(|_| !self.to_delete.contains(name))?;
+            let stays = self.kept_interface(name)?;
             let vlan = self.vlans.get(name).copied().flatten();
             Some(format_interface(&interface_kind(stays), vlan, None, &[]))
         });
@@ -389,10 +394,7 @@ impl Planner<'_> {
     /// Moves the members of an interface to its VLAN, creates it, and configures it.
     fn plan_interface_setup(&mut self, wanted: &DesiredInterface) {
         let name = wanted.name.as_str();
-        let is = self
-            .network
-            .find_interface(name)
-            .filter(|_| !self.to_delete.contains(name));
+        let is = self.kept_interface(name);
 
         for parent in wanted.kind.parent_names() {
             let is_new = is.is_none() && wanted.kind.uses_parents_exclusively();
@@ -431,7 +433,7 @@ impl Planner<'_> {
         }
 
         // A recreated interface keeps the settings that the description omits.
-        let old = before.filter(|_| is.is_none());
+        let old = if is.is_none() { before } else { None };
         let old_mtu = old.and_then(configured_mtu);
         let mtu = wanted.mtu.or_else(|| u32::try_from(old_mtu?).ok());
         if let Some(mtu) = mtu
@@ -501,8 +503,7 @@ impl Planner<'_> {
         let of_vlan = vlan.and_then(|vlan| self.network.vlan_by_id(vlan));
         let own = own.or(of_vlan.map(|vlan| vlan.mtu)).unwrap_or(DEFAULT_MTU);
         let is_on_it = |other: &&String| {
-            let is = self.network.find_interface(other);
-            let is = is.filter(|_| !self.to_delete.contains(other.as_str()));
+            let is = self.kept_interface(other);
             let wanted = self.wanted.get(other.as_str());
             let kind = wanted
                 .map(|it| it.kind.clone())

@@ -160,7 +160,10 @@ impl Network {
 
         let tagged: Vec<_> = self.vlans.iter().filter(|vlan| vlan.vid == given).collect();
         let in_fabric = tagged.iter().find(|vlan| Some(vlan.fabric_id) == fabric);
-        if let Some(found) = in_fabric.or(tagged.first().filter(|_| tagged.len() == 1)) {
+        if let Some(found) = in_fabric {
+            return Ok(found);
+        }
+        if let [found] = tagged[..] {
             return Ok(found);
         }
 

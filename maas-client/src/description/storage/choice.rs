@@ -218,7 +218,7 @@ impl Storage {
         let say = if let Some(serial) = text(&disk.serial).filter(|it| serial.is_some() && only(it))
         {
             format!("use `serial: {serial:?}`")
-        } else if let Some(path) = text(&disk.id_path).filter(|_| is_persistent) {
+        } else if is_persistent && let Some(path) = text(&disk.id_path) {
             format!("use `id_path: {path:?}`")
         } else {
             "select it by size or tags, because MAAS has no serial number or persistent path for it"

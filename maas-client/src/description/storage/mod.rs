@@ -345,7 +345,7 @@ impl Storage {
         let partitions = found.into_iter().map(|(index, bootable, device)| {
             let fills = is_full && index + 1 == count;
             PartitionDescription {
-                size: Some(device.size).filter(|_| !fills),
+                size: (!fills).then_some(device.size),
                 bootable: *bootable,
                 filesystem: device.filesystem.clone(),
                 ..PartitionDescription::default()
@@ -363,13 +363,14 @@ impl Storage {
             )
             .collect();
         let (count, is_full) = (found.len(), self.free_bytes(name) < ALIGNMENT);
+        let fills = |index: usize| is_full && index + 1 == count;
         let volumes = found.into_iter().enumerate();
         let volumes = volumes.map(|(index, (volume, device))| VolumeDescription {
             name: volume
                 .strip_prefix(&format!("{name}-"))
                 .unwrap_or(volume)
                 .to_owned(),
-            size: Some(device.size).filter(|_| !(is_full && index + 1 == count)),
+            size: (!fills(index)).then_some(device.size),
             filesystem: device.filesystem.clone(),
             ..VolumeDescription::default()
         });

@@ -398,13 +398,17 @@ impl<'a> Planner<'a> {
         )))
     }
 
+    /// Returns an existing device, unless the plan deletes it.
+    fn kept_device(&self, name: &str) -> Option<&'a Device> {
+        if self.to_delete.contains(name) {
+            return None;
+        }
+        self.storage.devices.get(name)
+    }
+
     /// Returns the final filesystem of a device.
     fn final_filesystem(&self, name: &str) -> Option<FilesystemDescription> {
-        let is = self
-            .storage
-            .devices
-            .get(name)
-            .filter(|_| !self.to_delete.contains(name));
+        let is = self.kept_device(name);
         let is = is.and_then(|device| device.filesystem.as_ref());
         let is_exact = self.unwanted.contains(name);
 
@@ -414,7 +418,7 @@ impl<'a> Planner<'a> {
             .and_then(|device| device.filesystem.as_ref());
         let Some(should) = described else {
             let stays = !is_exact && !self.uses.contains_key(name);
-            return is.filter(|_| stays).cloned();
+            return if stays { is.cloned() } else { None };
         };
 
         let mut filesystem = should.clone();
@@ -478,8 +482,7 @@ impl<'a> Planner<'a> {
                 .then_some("memory");
             if let Some(other) = mount_points.insert(place.clone(), name).or(special) {
                 let is_silent = !self.described.contains_key(other);
-                let hint = if let Some((disk, _)) = other.split_once("-part").filter(|_| is_silent)
-                {
+                let hint = if is_silent && let Some((disk, _)) = other.split_once("-part") {
                     format!(
                         "add \"{disk}\" to the description with the partitions that it should have"
                     )
@@ -518,13 +521,7 @@ impl<'a> Planner<'a> {
     fn build_step(&self, name: &str, what: &str, action: Action) -> Step {
         let is = self.storage.devices.get(name).map(ToString::to_string);
         let should = self.described.get(name).copied();
-        let stays = || {
-            self.storage
-                .devices
-                .get(name)
-                .filter(|_| !self.to_delete.contains(name))
-        };
-        let should = should.or_else(stays).map(|device| {
+        let should = should.or_else(|| self.kept_device(name)).map(|device| {
             let device = device.with_filesystem(self.final_filesystem(name));
             device.to_string()
         });
@@ -539,11 +536,10 @@ impl<'a> Planner<'a> {
     fn plan_filesystem_removals(&self) -> Vec<Step> {
         let mut steps = Vec::new();
         for (name, device) in &self.storage.devices {
-            let Some(is) = device
-                .filesystem
-                .as_ref()
-                .filter(|_| !self.to_delete.contains(name.as_str()))
-            else {
+            if self.to_delete.contains(name.as_str()) {
+                continue;
+            }
+            let Some(is) = &device.filesystem else {
                 continue;
             };
             let should = self.final_filesystem(name);
@@ -606,11 +602,7 @@ impl<'a> Planner<'a> {
         }
 
         for (name, device) in self.wanted {
-            let is = self
-                .storage
-                .devices
-                .get(name)
-                .filter(|_| !self.to_delete.contains(name.as_str()));
+            let is = self.kept_device(name);
             if is.is_none() {
                 capacity.add_new(name, &device.kind)?;
                 let what = format!("create {name}: {}", device.kind);

@@ -170,7 +170,7 @@ impl Network {
             let is_off = self
                 .interface(*child)
                 .is_some_and(|child| !self.is_enabled(child));
-            if let Some(child) = self.interface_mut(*child).filter(|_| is_off) {
+            if is_off && let Some(child) = self.interface_mut(*child) {
                 child.links.clear();
                 child.discovered.clear();
             }

@@ -141,7 +141,11 @@ pub(super) fn read_mac_address(
         fields.reject("mac_address", mac_address::invalid_mac_message(text));
         return None;
     }
-    for node in state.nodes.iter().filter(|_| kind == Kind::Physical) {
+    if kind != Kind::Physical {
+        return Some(text.to_owned());
+    }
+
+    for node in &state.nodes {
         let same = |interface: &&Interface| {
             interface.mac_address == text
                 && interface.kind == Kind::Physical
@@ -236,11 +240,13 @@ pub(super) fn read_nic_settings(fields: &mut FormValidator<'_>, old: Option<&Nic
 
 /// Returns the last value of `parent`, or else all values of `parents`.
 pub(super) fn submitted_parents(form: &Form, kind: Kind) -> Option<Vec<&str>> {
-    let one = form.get("parent").filter(|_| kind != Kind::Bond);
-    one.map(|parent| vec![parent]).or_else(|| {
-        let all = form.get_all("parents");
-        (!all.is_empty()).then_some(all)
-    })
+    if kind != Kind::Bond
+        && let Some(parent) = form.get("parent")
+    {
+        return Some(vec![parent]);
+    }
+    let all = form.get_all("parents");
+    (!all.is_empty()).then_some(all)
 }
 
 /// Validates the submitted parents and returns their IDs, or `None` if they are invalid.

@@ -197,8 +197,10 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         }
     }
 
-    let given_mac = read_mac_address(state, &mut fields, kind, None).filter(|_| kind != Kind::Vlan);
-    let mac = given_mac.or_else(|| first.map(|parent| parent.mac_address.clone()));
+    let mac = match read_mac_address(state, &mut fields, kind, None) {
+        Some(given) if kind != Kind::Vlan => Some(given),
+        _ => first.map(|parent| parent.mac_address.clone()),
+    };
     let mut interface = Interface::new(0, name.unwrap_or_default(), kind, mac.unwrap_or_default());
     read_params(&mut fields, kind, true, &mut interface.params);
     interface.tags = parse_tags(fields.trimmed_text("tags").unwrap_or_default());
@@ -315,8 +317,8 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
             Kind::Vlan => {}
         }
     }
-    let own_mac =
-        read_mac_address(state, &mut fields, kind, Some(id)).filter(|_| kind != Kind::Vlan);
+    let given_mac = read_mac_address(state, &mut fields, kind, Some(id));
+    let own_mac = if kind == Kind::Vlan { None } else { given_mac };
 
     match kind {
         Kind::Vlan if !fields.has_field_error(parent_field) && !fields.has_field_error("vlan") => {

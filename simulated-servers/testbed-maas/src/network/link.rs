@@ -235,7 +235,8 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
         interface.into_iter().for_each(|own| own.links.clear());
     }
     let facts = subnet_id.and_then(|id| subnets.get(&id));
-    if let Some(facts) = facts.filter(|_| force || interface.vlan.is_none())
+    if let Some(facts) = facts
+        && (force || interface.vlan.is_none())
         && let Some(mut moved) = state.nodes[at].network.interface(id).cloned()
     {
         moved.vlan = Some(facts.vlan);

@@ -77,8 +77,11 @@ impl<'a> NetworkView<'a> {
 
     /// Renders a link. A DHCP link shows the latest discovered address and subnet, not the requested subnet.
     fn render_link(&self, interface: &'a Interface, link: &'a Link) -> LinkView<'a> {
-        let seen = interface.discovered.iter().max_by_key(|seen| seen.id);
-        let seen = seen.filter(|_| link.mode == LinkMode::Dhcp);
+        let seen = if link.mode == LinkMode::Dhcp {
+            interface.discovered.iter().max_by_key(|seen| seen.id)
+        } else {
+            None
+        };
         let subnet = seen.map(|seen| seen.subnet).or(link.subnet);
         LinkView {
             id: link.id,

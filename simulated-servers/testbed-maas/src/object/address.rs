@@ -143,9 +143,9 @@ pub(crate) fn summarize_addresses(
                 "system_id": machine.system_id(), "node_type": machine.kind.code(), "fqdn": state.fqdn(machine),
                 "hostname": machine.hostname(), "is_container": false, "via": address.interface.name,
             });
-            if let Some(owner) = machine
-                .owner()
-                .filter(|_| with_username && !address.discovered)
+            if with_username
+                && !address.discovered
+                && let Some(owner) = machine.owner()
             {
                 json["user"] = owner.into();
             }

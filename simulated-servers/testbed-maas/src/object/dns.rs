@@ -388,7 +388,7 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
                 if (place == 0) != is_first || !is_asked(label, domain) {
                     continue;
                 }
-                let owner = machine.owner().filter(|_| !is_first);
+                let owner = if is_first { None } else { machine.owner() };
                 names.push(json!({
                     "id": -1, "fqdn": format!("{label}.{domain}"), "address_ttl": null, "ip_addresses": null,
                     "resource_uri": "/MAAS/api/2.0/dnsresources/-1/",

@@ -159,8 +159,9 @@ impl ObjectDraft<'_> {
 
     fn check_unique(&mut self, state: &State, kind: &Kind) {
         for field in kind.fields {
-            let Some(name) = field.unique.filter(|_| !self.is_invalid(field.name)) else {
-                continue;
+            let name = match field.unique {
+                Some(name) if !self.is_invalid(field.name) => name,
+                _ => continue,
             };
             let value = &self.object[field.name];
             let taken = |other: &Value| other[field.name] == *value && self.is_other_object(other);

@@ -143,7 +143,12 @@ fn with_upload_as_field(call: &Call) -> Call {
     let mut call = call.clone();
     let files = &call.form.files;
     let own = files.iter().find(|(name, _)| name == "script");
-    if let Some((name, content)) = own.or(files.first().filter(|_| files.len() == 1)) {
+    let only_file = if files.len() == 1 {
+        files.first()
+    } else {
+        None
+    };
+    if let Some((name, content)) = own.or(only_file) {
         let text = String::from_utf8_lossy(content).into_owned();
         if own.is_none() {
             call.form.fields.push(("name".to_owned(), name.clone()));
@@ -218,9 +223,11 @@ fn merge_embedded_metadata(_state: &State, draft: &mut ObjectDraft) -> Result<()
             _ => {
                 let submitted_value = draft.submitted_value(field).unwrap_or_default();
                 let code = ENUM_FIELDS.iter().find(|code| code.field == field);
-                let same = match code.filter(|_| field == "type") {
-                    Some(code) => code.parse_code(submitted_value) == code.parse_code(&value_text),
-                    None => submitted_value == value_text,
+                let same = match code {
+                    Some(code) if field == "type" => {
+                        code.parse_code(submitted_value) == code.parse_code(&value_text)
+                    }
+                    _ => submitted_value == value_text,
                 };
                 if !same {
                     draft.reject(name, "May not override values defined in embedded YAML.");

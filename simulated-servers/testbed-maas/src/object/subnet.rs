@@ -171,7 +171,10 @@ pub(crate) fn validate_subnet(state: &State, draft: &mut ObjectDraft) {
     check_boot_architectures(draft);
     draft.object["space"] = draft.object["vlan"]["space"].clone();
 
-    let Some(cidr) = parse(draft.text_field("cidr")).filter(|_| !draft.is_invalid("cidr")) else {
+    if draft.is_invalid("cidr") {
+        return;
+    }
+    let Some(cidr) = parse(draft.text_field("cidr")) else {
         return;
     };
     let cidr = cidr.trunc();
@@ -432,10 +435,12 @@ fn suggest_gateway_and_range(
         IpNet::V4(_) if is_free(last) => Some(last),
         IpNet::V4(_) => free.first().map(|range| range.start),
     };
+    if has("dynamic") {
+        return (gateway, None);
+    }
 
     // On a tie, the last range wins.
-    let largest = free.iter().max_by_key(|range| range.size());
-    let Some(largest) = largest.filter(|_| !has("dynamic")) else {
+    let Some(largest) = free.iter().max_by_key(|range| range.size()) else {
         return (gateway, None);
     };
     let (mut start, mut end) = (largest.start, largest.end);

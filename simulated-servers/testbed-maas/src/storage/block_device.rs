@@ -15,7 +15,7 @@ use crate::state::State;
 /// The device that the path names, by ID or name.
 pub(crate) fn device_id(node: &Node, call: &Call) -> Result<u64, Reply> {
     let named = call.path_argument(1);
-    match node.storage_view().find_volume(named, false) {
+    match node.storage_view().find_device(named) {
         Some(Volume::Device(id)) => Ok(id),
         _ => Err(Reply::not_found("BlockDevice")),
     }
@@ -27,7 +27,7 @@ pub(crate) fn volume_from_path(node: &Node, call: &Call) -> Result<Volume, Reply
     if call.arguments.len() < 3 {
         return Ok(Volume::Device(id));
     }
-    let found = node.storage_view().find_volume(call.path_argument(2), true);
+    let found = node.storage_view().find_partition(call.path_argument(2));
     found.ok_or_else(|| Reply::plain_text(404, ""))
 }
 

@@ -366,7 +366,9 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
 
     storage.check_group(id)?;
     let own = storage.virtual_devices(id).next().map(|device| device.id);
-    if let Some(name) = name.filter(|_| noun != "VolumeGroup") {
+    if noun != "VolumeGroup"
+        && let Some(name) = name
+    {
         storage.check_name(name, own)?;
     }
     storage.sync_virtual_device(id, sequences);

@@ -42,7 +42,11 @@ impl FormValidator<'_> {
         view: &StorageView<'_>,
         may_be_chosen: &impl Fn(Volume) -> bool,
     ) -> Option<Volume> {
-        let found = view.find_volume(value, field.contains("partition"));
+        let found = if field.contains("partition") {
+            view.find_partition(value)
+        } else {
+            view.find_device(value)
+        };
         let found = found.filter(|volume| may_be_chosen(*volume));
         if found.is_none() {
             self.reject_invalid_choice(field, value);
@@ -52,17 +56,22 @@ impl FormValidator<'_> {
 }
 
 impl StorageView<'_> {
-    /// The disk or partition with this ID or name.
-    pub(crate) fn find_volume(&self, value: &str, partition: bool) -> Option<Volume> {
+    /// The block device with this ID or name.
+    pub(crate) fn find_device(&self, value: &str) -> Option<Volume> {
+        let number = value.parse::<u64>().ok();
+        let mut devices = self.storage.devices.iter();
+        let found = devices.find(|device| number == Some(device.id) || device.name == value)?;
+        Some(Volume::Device(found.id))
+    }
+
+    /// The partition with this ID or name.
+    pub(crate) fn find_partition(&self, value: &str) -> Option<Volume> {
         let number = value.parse::<u64>().ok();
         for device in &self.storage.devices {
-            if !partition && (number == Some(device.id) || device.name == value) {
-                return Some(Volume::Device(device.id));
-            }
             let own_name = value
                 .strip_prefix(&*device.name)
                 .and_then(|rest| rest.strip_prefix("-part"));
-            for found in device.partitions().iter().filter(|_| partition) {
+            for found in device.partitions() {
                 if number == Some(found.id) || own_name == Some(&found.index.to_string()) {
                     return Some(Volume::Partition(found.id));
                 }

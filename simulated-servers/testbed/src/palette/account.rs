@@ -185,9 +185,12 @@ pub(crate) fn list_metadata(state: &State, call: &Call) -> HandlerResult {
         .is_none_or(|environment| environment == "maas");
     let entry =
         |account: &Account| json!({"kind": "maas", "metadata": account.to_json(state)["metadata"]});
-    Ok(Reply::ok(
-        json!({"items": visible_accounts(state, call).filter(|_| is_maas).map(entry).collect::<Vec<_>>()}),
-    ))
+    let items: Vec<_> = if is_maas {
+        visible_accounts(state, call).map(entry).collect()
+    } else {
+        Vec::new()
+    };
+    Ok(Reply::ok(json!({"items": items})))
 }
 
 /// Handles `POST /v1/cloudaccounts/maas`.

@@ -114,7 +114,9 @@ impl State {
                 if let Some(host) = self.edge_hosts.get_mut(system_id) {
                     host.install(now_ms, fails);
                 } else {
-                    if let Some(machine) = region.machine(system_id).filter(|_| fails) {
+                    if let Some(machine) = region.machine(system_id)
+                        && fails
+                    {
                         region.fail_next_deploy(
                             &machine.hostname,
                             "the machine does not boot from the network",
@@ -198,7 +200,9 @@ impl State {
 
                 let mut nodes = self.nodes.iter_mut();
                 let its = nodes.find(|n| n.cluster == uid && n.system_id == *system_id);
-                if let Some(node) = its.filter(|_| self.planner == Planner::ClusterApi) {
+                if self.planner == Planner::ClusterApi
+                    && let Some(node) = its
+                {
                     node.released_ms = Some(now_ms);
                 }
                 self.target_cluster(uid)?.record_event(

@@ -385,7 +385,7 @@ impl Cluster {
         for profile in &self.profiles {
             for pack in &profile.packs {
                 let has_failed = self.failed_pack(state.now_ms) == Some(&pack.name);
-                let done_ms = ready_ms.filter(|_| !has_failed);
+                let done_ms = if has_failed { None } else { ready_ms };
                 let reason = match done_ms {
                     Some(_) => "Deployed",
                     None if has_failed => "Failed",
@@ -417,13 +417,16 @@ impl Cluster {
 
     /// Returns the pack that an injected `FailedPack` fault affects, which is the last pack.
     pub(crate) fn failed_pack(&self, now_ms: i64) -> Option<&String> {
+        if !self.has_trouble(Trouble::FailedPack, now_ms) {
+            return None;
+        }
+
         let pack = self
             .profiles
             .iter()
             .flat_map(|profile| &profile.packs)
             .next_back();
         pack.map(|pack| &pack.name)
-            .filter(|_| self.has_trouble(Trouble::FailedPack, now_ms))
     }
 
     fn status_json(&self, state: &State) -> Value {

@@ -305,8 +305,13 @@ pub(crate) fn detach(state: &mut State, call: &Call) -> HandlerResult {
 impl State {
     /// The cluster's profiles that were republished after the cluster applied them.
     pub(crate) fn republished_profiles<'s>(&'s self, cluster: &Cluster) -> Vec<&'s Profile> {
-        let known = cluster.profiles.iter().filter(|_| !cluster.is_deleted());
-        known
+        if cluster.is_deleted() {
+            return Vec::new();
+        }
+
+        cluster
+            .profiles
+            .iter()
             .filter_map(|taken| {
                 let published = self.profile(&taken.uid).ok()?;
                 (published.revision > taken.revision).then_some(published)

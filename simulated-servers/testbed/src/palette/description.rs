@@ -31,7 +31,7 @@ pub(crate) fn parse(text: &str) -> Result<Vec<Entry<'_>>, String> {
             line,
         };
         let indent = text.len() - content.len();
-        let mut siblings = Some(&mut entries).filter(|_| indent % 2 == 0);
+        let mut siblings = (indent % 2 == 0).then_some(&mut entries);
         for _ in 0..indent / 2 {
             siblings = siblings.and_then(|outer| Some(&mut outer.last_mut()?.children));
         }

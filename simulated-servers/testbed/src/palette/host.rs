@@ -219,6 +219,10 @@ impl State {
 
     /// Returns the time of the cluster's next timer, excluding node timers.
     fn next_cluster_timer_ms(&self, cluster: &Cluster) -> Option<i64> {
+        if cluster.is_deleted() {
+            return None;
+        }
+
         let takes_on_ms = (!cluster.is_started).then_some(cluster.created_ms + START_DELAY_MS);
         let complete_ms = cluster
             .provisioned_ms
@@ -226,15 +230,14 @@ impl State {
             .flat_map(|at| [at + ADD_ON_DEPLOY_MS, at + TIME_TO_HEALTHY_MS]);
         let troubles = cluster.troubles.iter().filter_map(|active| active.until_ms);
         let reports_ms = cluster.import.as_ref().and_then(Import::first_report_at_ms);
-        let due = takes_on_ms
+        takes_on_ms
             .into_iter()
             .chain(complete_ms)
             .chain(troubles)
             .chain(reports_ms)
             .chain(cluster.next_scheduled_ms())
             .filter(|at| *at > self.now_ms)
-            .min();
-        due.filter(|_| !cluster.is_deleted())
+            .min()
     }
 
     /// Advances all nodes to the current time, and returns the time of the next transition.
@@ -497,16 +500,17 @@ fn to_cluster_spec(cluster: &Cluster) -> ClusterSpec {
 
 /// Converts the cluster's recorded progress to the engine's type.
 fn to_cluster_observation(cluster: &Cluster) -> ClusterObs {
+    let (deletion_started_ms, abort_started_ms) = if cluster.is_deletion_started {
+        (cluster.delete_requested_ms, cluster.abort_requested_ms)
+    } else {
+        (None, None)
+    };
     ClusterObs {
         initialized: cluster.is_initialized,
         provisioned_ms: cluster.provisioned_ms,
         update_started_ms: cluster.update_started_ms,
-        deletion_started_ms: cluster
-            .delete_requested_ms
-            .filter(|_| cluster.is_deletion_started),
-        abort_started_ms: cluster
-            .abort_requested_ms
-            .filter(|_| cluster.is_deletion_started),
+        deletion_started_ms,
+        abort_started_ms,
         ..ClusterObs::default()
     }
 }

@@ -214,9 +214,11 @@ fn profile_settings(profile: &Profile) -> Value {
 fn summarize_node(cluster: &Cluster, node: &Node) -> NodeSummary {
     let is_current = |pool: &Pool| {
         let spec = pool.to_pool_spec(cluster);
-        let approved = spec
-            .approved_revision
-            .filter(|_| cluster.repave.is_pending());
+        let approved = if cluster.repave.is_pending() {
+            spec.approved_revision
+        } else {
+            None
+        };
         node.revision
             .as_ref()
             .is_none_or(|it| *it == spec.revision || Some(it) == approved.as_ref())

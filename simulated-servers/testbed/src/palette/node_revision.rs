@@ -37,9 +37,9 @@ impl NodeRevision {
     fn from_pack((is_kubernetes, only_node_values, pack, written): &CacheKey) -> Self {
         let mut values =
             yaml::parse_json_or_yaml(written).unwrap_or_else(|| written.as_str().into());
-        if let Some(sections) = values
-            .as_object_mut()
-            .filter(|_| *is_kubernetes && *only_node_values)
+        if *is_kubernetes
+            && *only_node_values
+            && let Some(sections) = values.as_object_mut()
         {
             sections.retain(|name, _| name == "pack" || name == "kubeadmconfig");
         }

@@ -318,7 +318,11 @@ fn create(state: &mut State, kind: &Kind, call: &Call) -> HandlerResult {
             .parent
             .map_or("", |parent| call.path_param(parent))
             .to_owned(),
-        project: call.project.clone().filter(|_| !kind.is_tenant_scoped),
+        project: if kind.is_tenant_scoped {
+            None
+        } else {
+            call.project.clone()
+        },
         created_ms: state.now_ms,
         modified_ms: state.now_ms,
         is_builtin: false,
@@ -556,10 +560,8 @@ pub(crate) fn serve_document(state: &mut State, call: &Call) -> Option<HandlerRe
         .unwrap_or_default()
         .to_owned();
     // If the path has no scope, the document belongs to the request's project.
-    if let Some(project) = call
-        .project
-        .as_ref()
-        .filter(|_| is_per_scope(&call.operation.template))
+    if let Some(project) = &call.project
+        && is_per_scope(&call.operation.template)
     {
         key.push_str(&format!("?project={project}"));
     }

@@ -429,7 +429,11 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
 
     let mut fresh = Pool::from_request_json(&call.body, "")?;
     let old = &cluster.pools[at];
-    fresh.held = old.held.clone().filter(|_| fresh.skips_upgrades());
+    fresh.held = if fresh.skips_upgrades() {
+        old.held.clone()
+    } else {
+        None
+    };
     if fresh.name != old.name || fresh.is_control_plane != old.is_control_plane {
         return Err(ApiError::new(
             400,

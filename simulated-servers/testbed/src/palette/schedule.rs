@@ -22,7 +22,11 @@ const MAX_SEARCH_DAYS: i32 = 1500;
 fn field_matches(field: &str, (most, names): (i8, &str), value: i8) -> bool {
     let number = |text: &str| {
         let word = text.to_lowercase();
-        let named = names.find(&word).filter(|_| word.len() == 3);
+        let named = if word.len() == 3 {
+            names.find(&word)
+        } else {
+            None
+        };
         let named = named.and_then(|at| i8::try_from(at.div_ceil(3)).ok());
         text.parse().ok().or(named)
     };
@@ -120,8 +124,10 @@ impl State {
     pub(crate) fn run_schedules(&mut self) {
         let now_ms = self.now_ms;
         for cluster in &mut self.clusters {
-            let since_ms = cluster.scheduled_ms.or(cluster.provisioned_ms);
-            let Some(since_ms) = since_ms.filter(|_| cluster.state() == "Running") else {
+            if cluster.state() != "Running" {
+                continue;
+            }
+            let Some(since_ms) = cluster.scheduled_ms.or(cluster.provisioned_ms) else {
                 continue;
             };
             for (task, expression, config) in cluster.scheduled_tasks() {

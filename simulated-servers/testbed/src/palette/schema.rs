@@ -258,8 +258,12 @@ pub(super) fn conform_to_schema(
                 };
             };
 
-            let uid = value.as_str().filter(|_| known.contains_key("uid"));
-            let named = uid.map(|uid| serde_json::json!({"uid": uid, "name": name_of(uid)}));
+            let named = match value.as_str() {
+                Some(uid) if known.contains_key("uid") => {
+                    Some(serde_json::json!({"uid": uid, "name": name_of(uid)}))
+                }
+                _ => None,
+            };
             let full = named.as_ref().unwrap_or(value);
             let required = schema["required"].as_array().into_iter().flatten();
             let required: Vec<&str> = required.filter_map(Value::as_str).collect();

@@ -120,12 +120,12 @@ pub(crate) fn log_in(state: &mut State, call: &Call) -> HandlerResult {
             && user.spec["password"].is_string()
     };
     let user = state.objects_of_kind("user").find(has_credentials);
-    match user.filter(|_| org.is_empty() || org == ORGANIZATION_NAME) {
-        Some(user) => {
+    match user {
+        Some(user) if org.is_empty() || org == ORGANIZATION_NAME => {
             let uid = user.uid.clone();
             Ok(state.begin_session(uid))
         }
-        None => Err(unauthorized(
+        _ => Err(unauthorized(
             "e-mail address, password or organisation is wrong",
         )),
     }

@@ -294,7 +294,11 @@ impl Operation {
 
         let responses = object_entries(&operation["responses"])
             .filter_map(|(status, answer)| {
-                let schema = answer.get("schema").filter(|_| status != "204").cloned();
+                let schema = if status == "204" {
+                    None
+                } else {
+                    answer.get("schema").cloned()
+                };
                 let has_audit_uid = answer["headers"]["AuditUid"].is_object();
                 Some((
                     status.parse().ok()?,

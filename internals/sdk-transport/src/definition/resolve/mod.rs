@@ -480,11 +480,8 @@ impl NameResolver {
 
     /// Returns the name of a deletion's object, if the name matches no object.
     pub fn unknown_name_to_delete(&self) -> Option<&str> {
-        let unknown = self
-            .unknown
-            .first()
-            .filter(|_| is_deletion(self.definition))?;
-        Some(&unknown.name)
+        let unknown = self.unknown.first()?;
+        is_deletion(self.definition).then_some(unknown.name.as_str())
     }
 
     /// Returns whether a client with another scope finds the first name that matches no object. Caches nothing.
