@@ -61,7 +61,9 @@ pub(crate) fn redirect_hint(target: &str) -> String {
     {
         return format!("set the MAAS URL to `{base}`");
     }
-    if target.contains("?next=") || target.ends_with("/r/") || target.ends_with("/MAAS/") {
+    let is_web_ui =
+        target.contains("?next=") || target.ends_with("/r/") || target.ends_with("/MAAS/");
+    if is_web_ui {
         return "use a URL that ends with `/MAAS`, such as `http://10.11.12.13:5240/MAAS`, instead of a web UI page"
             .to_owned();
     }

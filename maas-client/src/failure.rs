@@ -307,7 +307,8 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
         ErrorBody::Html(_) | ErrorBody::Form(_) => false,
     };
 
-    if !is_from_maas || always_there && !is_endpoint && !names_object {
+    let lacks_api = always_there && !is_endpoint && !names_object;
+    if !is_from_maas || lacks_api {
         let url = call.request.uri().to_string();
         let server = url.split("/api/2.0").next().unwrap_or_default();
         let message = body.to_failure(ErrorKind::NotFound, "").message;

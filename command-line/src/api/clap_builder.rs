@@ -386,7 +386,8 @@ mod tests {
     fn collect_help_problems(path: &str, command: &Command, problems: &mut Vec<String>) {
         let summary = command.get_about().unwrap().to_string();
         let verb = summary.split([' ', ',']).next().unwrap();
-        if summary.chars().count() > 60 || verb.ends_with('s') && verb != "Dismiss" {
+        let is_third_person = verb.ends_with('s') && verb != "Dismiss";
+        if summary.chars().count() > 60 || is_third_person {
             problems.push(format!("{path}: not a short imperative summary: {summary}"));
         }
         for argument in command.get_arguments() {

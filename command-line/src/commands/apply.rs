@@ -440,8 +440,8 @@ async fn show_plans_and_get_approval(
 
     let planned = || previews.iter().flatten();
     let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
-    // `--ignore-blockers` and `--watch` wait for missing resources.
-    if !is_feasible && !arguments.despite_blockers && !arguments.watch {
+    let waits_for_resources = arguments.despite_blockers || arguments.watch;
+    if !is_feasible && !waits_for_resources {
         if jobs.len() > 1 {
             log!(
                 "Nothing was changed. Fix the errors above, or omit the documents that have errors."

@@ -173,13 +173,10 @@ async fn list_clusters(
     }
 
     // Scripts expect one kind of row, and `--sort-by` names a column of the clusters.
+    let allows_pool_rows =
+        is_for_people && !output.output_args.no_headers && output.output_args.sort_by.is_none();
     let mut pools = Vec::new();
-    if is_for_people
-        && !output.output_args.no_headers
-        && output.output_args.sort_by.is_none()
-        && backend.through.is_none()
-        && servers.has_maas_url()
-    {
+    if allows_pool_rows && backend.through.is_none() && servers.has_maas_url() {
         match async { pools::read_pool_rows(&PoolDriver::new(servers.maas_client()?)).await }.await
         {
             Ok(rows) => pools = rows,

@@ -54,7 +54,8 @@ fn wrap_line(line: &str, width: usize) -> String {
 pub(super) fn append_wrapped(out: &mut String, text: &str, indent: usize, width: usize) {
     let mut column = measure_text_width(out);
     for word in split_at_line_breaks(text) {
-        if column > indent && word != " " && column + measure_text_width(word.trim_end()) > width {
+        let can_break = column > indent && word != " ";
+        if can_break && column + measure_text_width(word.trim_end()) > width {
             out.truncate(out.trim_end().len());
             *out += &format!("\n{:indent$}", "");
             column = indent;

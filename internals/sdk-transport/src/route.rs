@@ -161,8 +161,8 @@ fn parse_url(text: &str) -> Option<Url> {
     let is_in_host = |it: char| it.is_ascii_alphanumeric() || "-._[]:".contains(it);
     let host = url.host_str()?;
     // `http:/proxy` and `http//proxy` would otherwise name the host "http".
-    if !SCHEMES.contains(&url.scheme()) || SCHEMES.contains(&host) || !host.chars().all(is_in_host)
-    {
+    let is_valid_host = !SCHEMES.contains(&host) && host.chars().all(is_in_host);
+    if !SCHEMES.contains(&url.scheme()) || !is_valid_host {
         return None;
     }
 

@@ -51,7 +51,8 @@ impl TlsOptions {
     ) -> Result<ClientConfig, Error> {
         let provider = crypto_provider()?;
         let mut given = self.configured_certificates()?;
-        if origin.scheme() == "https" && !self.only_these_ca && !self.accept_any_certificate {
+        let verifies_certificate = origin.scheme() == "https" && !self.accept_any_certificate;
+        if verifies_certificate && !self.only_these_ca {
             given.extend(self.certificates_from_environment()?);
         }
 

@@ -124,7 +124,8 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
     {
         return Some(fault);
     }
-    if beginning.starts_with("#include") && !before.is_empty() && !before.ends_with('\n') {
+    let is_indented = !before.is_empty() && !before.ends_with('\n');
+    if beginning.starts_with("#include") && is_indented {
         return Some(
             "has spaces before `#include`, so cloud-init will misread the URL; remove the spaces",
         );
@@ -141,12 +142,15 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
             "has whitespace between `## template: jinja` and `#!`, so the script will not run; start the second line with `#!`",
         );
     }
+
+    let starts_with_header = |text: &str| {
+        let text = text.trim_start();
+        text.starts_with("#cloud-config") || text.starts_with("#!") || text.starts_with('{')
+    };
     if let Some((_, template)) = beginning
         .strip_prefix("## template: jinja")
         .and_then(|rest| rest.split_once('\n'))
-        && !template.trim_start().starts_with("#cloud-config")
-        && !template.trim_start().starts_with("#!")
-        && !template.trim_start().starts_with('{')
+        && !starts_with_header(template)
         && has_cloud_config_line(template)
     {
         return Some(MISPLACED_HEADER);

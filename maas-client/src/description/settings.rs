@@ -114,7 +114,9 @@ impl RegionObjects {
             }
         }
 
-        if wanted.tags.is_some() || wanted.kernel_opts.is_some() || !wanted.remove_tags.is_empty() {
+        let affects_tags =
+            wanted.tags.is_some() || wanted.kernel_opts.is_some() || !wanted.remove_tags.is_empty();
+        if affects_tags {
             let tags = client.tags().list().await?.complete()?;
             let tags = tags
                 .into_iter()
@@ -161,11 +163,11 @@ impl RegionObjects {
 fn check_hostname(name: &str) -> Result<(), Error> {
     let label = name.split('.').next().unwrap_or_default();
     let is_fine = |letter: char| letter.is_ascii_alphanumeric() || letter == '-';
-    if (1..=63).contains(&label.len())
+    let is_dns_label = (1..=63).contains(&label.len())
         && label.chars().all(is_fine)
         && !label.starts_with('-')
-        && !label.ends_with('-')
-    {
+        && !label.ends_with('-');
+    if is_dns_label {
         return Ok(());
     }
     Err(

@@ -261,7 +261,8 @@ impl<'a> Batch<'a> {
             }
         }
 
-        if self.deployed.len() == self.count || self.active.is_empty() && !self.can_continue() {
+        let is_stuck = || self.active.is_empty() && !self.can_continue();
+        if self.deployed.len() == self.count || is_stuck() {
             return Ok(Observation::Reached(()));
         }
 

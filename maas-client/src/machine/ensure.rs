@@ -213,7 +213,8 @@ impl EnsureMachine {
     /// Rejects a machine that was found only by its BMC or serial number and is in use under another hostname, because
     /// the inventory row may have been copied.
     fn reject_rename_if_in_use(&self, found: Machine) -> Result<Machine, Error> {
-        if self.hostname.is_none() || self.matches_hostname(&found) || !is_in_use(&found) {
+        let is_rename = self.hostname.is_some() && !self.matches_hostname(&found);
+        if !is_rename || !is_in_use(&found) {
             return Ok(found);
         }
         let names = format_machines(std::slice::from_ref(&found));

@@ -51,10 +51,9 @@ impl PowerAddress {
                 && long.split_once('.').is_some_and(|(name, _)| name == short)
         };
         let is_one_host = self.host == other.host;
-        if !is_one_host
-            && !is_short_for(&self.host, &other.host)
-            && !is_short_for(&other.host, &self.host)
-        {
+        let is_abbreviated =
+            is_short_for(&self.host, &other.host) || is_short_for(&other.host, &self.host);
+        if !is_one_host && !is_abbreviated {
             return AddressMatch::Other;
         }
         match (self.port, other.port) {

@@ -394,7 +394,8 @@ fn check_action_available(
     let has_nics = !node.network.interfaces.is_empty();
     let can_discover_nics =
         when == COMMISSIONABLE_STATUSES && node.text_field("power_type") == "ipmi";
-    if (!node.is_machine() || when.contains(&node.status())) && (has_nics || can_discover_nics) {
+    let is_status_allowed = !node.is_machine() || when.contains(&node.status());
+    if is_status_allowed && (has_nics || can_discover_nics) {
         return Ok(());
     }
     let message = format!("{act} is not available because of the current state of the node.");

@@ -295,10 +295,9 @@ impl NodeEndpoint {
             return Err(Reply::forbidden());
         }
 
-        if node.is_machine()
-            && !self.allowed_in.is_empty()
-            && !self.allowed_in.contains(&node.status())
-        {
+        let is_status_allowed =
+            || self.allowed_in.is_empty() || self.allowed_in.contains(&node.status());
+        if node.is_machine() && !is_status_allowed() {
             return Err(Reply::error(409, self.error_message));
         }
 

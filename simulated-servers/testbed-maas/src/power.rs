@@ -108,7 +108,8 @@ impl State {
         };
         node.set("power_state", state);
         (node.bmc.unreported, node.bmc.queried) = (None, self.now);
-        if !was_off && state == "off" && !node.status().keeps_addresses_when_off() {
+        let has_powered_off = !was_off && state == "off";
+        if has_powered_off && !node.status().keeps_addresses_when_off() {
             node.network.undo_allocation();
         }
     }

@@ -295,12 +295,9 @@ fn quote_yaml(text: &str) -> String {
         |character: char| character.is_ascii_alphanumeric() || "-_./:".contains(character);
     let begins_plain = text.starts_with(|character: char| character.is_ascii_alphabetic());
     let keywords = ["true", "false", "yes", "no", "null", "on", "off", "y", "n"];
-    if text.contains('/') && text.chars().all(is_plain) && !text.ends_with(':')
-        || begins_plain
-            && text.chars().all(is_plain)
-            && !text.ends_with(':')
-            && !keywords.contains(&&*text.to_ascii_lowercase())
-    {
+    let has_plain_syntax = text.chars().all(is_plain) && !text.ends_with(':');
+    let is_ordinary_word = begins_plain && !keywords.contains(&&*text.to_ascii_lowercase());
+    if has_plain_syntax && (text.contains('/') || is_ordinary_word) {
         text.to_owned()
     } else {
         serde_json::Value::from(text).to_string()

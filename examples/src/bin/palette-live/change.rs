@@ -124,7 +124,9 @@ impl ChangeTest {
         }
         let document = self.driver.describe(&self.cluster).await?;
         let preview = self.driver.preview(&document).await?;
-        if !preview.changes.is_empty() || !preview.feasible || preview.needs_approval {
+        let is_restorable =
+            preview.changes.is_empty() && preview.feasible && !preview.needs_approval;
+        if !is_restorable {
             let why = format!(
                 "could not be restored afterwards: applying its own description would change it\n{preview}"
             );
@@ -143,7 +145,8 @@ impl ChangeTest {
 
     async fn apply_and_record_step(&self, uid: &str, step: &Step) -> Result<UpdatedCluster, Error> {
         let preview = self.driver.preview(&step.document).await?;
-        if !self.may_replace_nodes && (preview.needs_approval || !preview.replaces.is_empty()) {
+        let replaces_nodes = preview.needs_approval || !preview.replaces.is_empty();
+        if replaces_nodes && !self.may_replace_nodes {
             let message = format!(
                 "this change replaces nodes; pass --replace-nodes to allow that\n{preview}"
             );

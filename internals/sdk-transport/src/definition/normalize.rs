@@ -348,7 +348,9 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
             }
             let written = list.next_element_seed(Normalizer::for_nested_value(element, out))?;
             // Skip `null` elements in a typed list.
-            if written != Some(true) && !(written.is_some() && matches!(element, Type::Json)) {
+            let is_kept =
+                written.is_some_and(|has_value| has_value || matches!(element, Type::Json));
+            if !is_kept {
                 out.truncate(before);
             }
             if written.is_none() {

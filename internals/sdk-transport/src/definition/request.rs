@@ -369,7 +369,8 @@ impl RequestWriter {
             Some(value) => {
                 // The list acts as a filter: without it, the call applies to all objects.
                 let is_list = matches!(argument.kind.required().0, Type::List(_));
-                if optional && is_list && !argument.of.is_empty() {
+                let is_filter = optional && is_list && !argument.of.is_empty();
+                if is_filter {
                     check_filter(&argument.kind, Some(&value), &place)?;
                 }
 

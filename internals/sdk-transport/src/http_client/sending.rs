@@ -226,10 +226,10 @@ impl HttpClient {
                 Err(failed) => failed,
             };
 
-            if change.in_doubt
+            let is_deleted_by_earlier_attempt = change.in_doubt
                 && call.request.method() == Method::DELETE
-                && failed.status == Some(StatusCode::NOT_FOUND)
-            {
+                && failed.status == Some(StatusCode::NOT_FOUND);
+            if is_deleted_by_earlier_attempt {
                 receiver.begin();
                 let mut done = Response::new(());
                 *done.status_mut() = StatusCode::NO_CONTENT;

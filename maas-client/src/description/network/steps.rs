@@ -451,10 +451,11 @@ impl<'a> Planner<'a> {
             // MAAS keeps the MTU of an interface at or below that of its parent.
             let mtu = i64::from(mtu);
             let related = self.network.interfaces.iter().filter(|other| {
-                configured_mtu(other).is_none_or(|own| own < mtu)
-                    && self.network.depends_on(&wanted.kind, &other.name)
-                    || configured_mtu(other).is_some_and(|own| own > mtu)
-                        && self.network.depends_on(&interface_kind(other), name)
+                let is_smaller_parent = configured_mtu(other).is_none_or(|own| own < mtu)
+                    && self.network.depends_on(&wanted.kind, &other.name);
+                let is_larger_child = configured_mtu(other).is_some_and(|own| own > mtu)
+                    && self.network.depends_on(&interface_kind(other), name);
+                is_smaller_parent || is_larger_child
             });
             self.record_side_effects(related, &format!("MTU {mtu}, same as {name}"));
         }

@@ -449,7 +449,8 @@ impl<'a> Planner<'a> {
         };
         let used = self.uses.get(disk);
         let is_whole = matches!(used, Some(DeviceUsage::Filesystem | DeviceUsage::PartOf(_)));
-        if is_whole || is_new && used.is_none() && self.final_filesystem(disk).is_some() {
+        let keeps_filesystem = is_new && used.is_none() && self.final_filesystem(disk).is_some();
+        if is_whole || keeps_filesystem {
             return Err(Error::invalid_input(format!(
                 "the boot disk \"{disk}\" must be partitioned and cannot be used as a whole"
             ))

@@ -254,9 +254,8 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
 
     // MAAS saves the interface only in these cases. Saving also saves a child bridge, which clears the interface's
     // links.
-    if (mode == LinkMode::LinkUp || (mode == LinkMode::Static && is_given))
-        && let Some(linked) = state.nodes[at].network.interface(id).cloned()
-    {
+    let is_saved = mode == LinkMode::LinkUp || (mode == LinkMode::Static && is_given);
+    if is_saved && let Some(linked) = state.nodes[at].network.interface(id).cloned() {
         state.store_interface(at, linked)?;
     }
     interface_response(state, at, id)

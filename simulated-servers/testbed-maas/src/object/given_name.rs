@@ -14,7 +14,9 @@ pub(crate) fn reject_reserved_name(draft: &mut ObjectDraft, noun: &str) {
         .and_then(|rest| rest.strip_prefix('-'))
         .filter(|digits| !digits.is_empty() && digits.chars().all(|c| c.is_ascii_digit()));
     let is_own = number.is_some_and(|number| equals_parsed_integer(&draft.object["id"], number));
-    if (number.is_some() && !is_own) || (noun == "space" && name == "undefined") {
+    let is_default_of_another = number.is_some() && !is_own;
+    let is_undefined_space = noun == "space" && name == "undefined";
+    if is_default_of_another || is_undefined_space {
         draft.reject("name", &format!("Reserved {noun} name."));
     }
 }

@@ -165,7 +165,8 @@ impl ObjectDraft<'_> {
             };
             let value = &self.object[field.name];
             let taken = |other: &Value| other[field.name] == *value && self.is_other_object(other);
-            if !value.is_null() && *value != "" && state.objects_of(kind).iter().any(taken) {
+            let is_set = !value.is_null() && *value != "";
+            if is_set && state.objects_of(kind).iter().any(taken) {
                 let message = format!("{} with this {name} already exists.", kind.title);
                 self.reject(field.name, &message);
             }

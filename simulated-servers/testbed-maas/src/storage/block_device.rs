@@ -103,7 +103,8 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult
     check_numa_node(&mut fields);
     let text = |field: &str| fields.trimmed_text(field).unwrap_or_default().to_owned();
     let (model, serial) = (text("model"), text("serial"));
-    if id_path.is_empty() && (model.is_empty() || serial.is_empty()) {
+    let has_model_and_serial = !model.is_empty() && !serial.is_empty();
+    if id_path.is_empty() && !has_model_and_serial {
         fields.reject(
             "__all__",
             "serial/model are required if id_path is not provided.",

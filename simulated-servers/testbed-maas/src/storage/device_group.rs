@@ -172,10 +172,9 @@ pub(crate) fn create_raid(state: &mut State, call: &Call, at: usize) -> HandlerR
         .unwrap_or_default();
     let view = node.storage_view();
     let active = read_member_volumes(&mut fields, &view, ["block_devices", "partitions"]);
-    if active.is_empty()
-        && !fields.has_field_error("block_devices")
-        && !fields.has_field_error("partitions")
-    {
+    let has_invalid_member =
+        fields.has_field_error("block_devices") || fields.has_field_error("partitions");
+    if active.is_empty() && !has_invalid_member {
         fields.reject(
             "__all__",
             "At least one block device or partition must be added to the array.",

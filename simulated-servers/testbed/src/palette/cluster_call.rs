@@ -37,11 +37,10 @@ impl Cluster {
 
 /// Rejects a name that is invalid or already used in the project.
 pub(crate) fn check_name(state: &State, call: &Call, name: &str) -> Result<(), ApiError> {
-    if !lifecycle_core::is_id(name)
-        || name.starts_with('-')
-        || name.ends_with('-')
-        || !name.starts_with(|c: char| c.is_ascii_lowercase())
-    {
+    let is_valid = lifecycle_core::is_id(name)
+        && name.starts_with(|c: char| c.is_ascii_lowercase())
+        && !name.ends_with('-');
+    if !is_valid {
         let message = format!(
             "metadata.name: '{name}' must start with a letter and contain only lowercase letters, digits and '-'"
         );

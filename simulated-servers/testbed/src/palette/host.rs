@@ -315,7 +315,8 @@ impl State {
             let status = machine.map_or("not allocated to the cluster", |machine| {
                 machine.status.as_str()
             });
-            if status != node.machine_status || node.is_ready() && status != "Deployed" {
+            let is_ready_but_not_deployed = node.is_ready() && status != "Deployed";
+            if status != node.machine_status || is_ready_but_not_deployed {
                 let (name, seen) = (&node.hostname, node.instance_state());
                 found.push(format!(
                     "machine '{name}' is {seen} in Palette and {status} in MAAS"

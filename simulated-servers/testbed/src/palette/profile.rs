@@ -291,7 +291,8 @@ pub(super) fn check_layers(rules: Rules, kind: &str, packs: &[Pack]) -> Result<(
         let is_core = CORE_LAYERS.contains(&pack.layer.as_str());
         let suits_addon = !is_core
             || rules.addons_hold_network_and_storage && ["cni", "csi"].contains(&&*pack.layer);
-        if kind == "add-on" && !suits_addon || kind == "infra" && !is_core {
+        let is_misplaced = (kind == "add-on" && !suits_addon) || (kind == "infra" && !is_core);
+        if is_misplaced {
             return wrong(
                 "ClusterProfilePackNotAllowed",
                 format!(
@@ -375,10 +376,9 @@ pub(crate) fn check_variables(
 /// Returns a variable's definition as responses show it.
 pub(super) fn variable_definition_json(state: &State, definition: &Value) -> Value {
     let mut shown = definition.clone();
-    if state.rules.masks_defaults
-        && shown["isSensitive"] == true
-        && !string_field(definition, "defaultValue").is_empty()
-    {
+    let has_sensitive_default =
+        shown["isSensitive"] == true && !string_field(definition, "defaultValue").is_empty();
+    if state.rules.masks_defaults && has_sensitive_default {
         shown["defaultValue"] = super::object::SECRET_MASK.into();
     }
     shown
