@@ -28,7 +28,7 @@ use crate::output::document_results::{self, DocumentResult, is_human_readable_fo
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
 use crate::output::progress::{LogArgs, finish_restoring, run_with_progress_and_event_callback};
-use crate::output::{can_prompt, prompt_for_plan_approval};
+use crate::output::{Attempt, can_prompt, prompt_for_plan_approval};
 
 const CLUSTER_OPTIONS: &str = "Cluster and gateway options";
 const POOL_OPTIONS: &str = "Machine pool options";
@@ -126,7 +126,7 @@ pub(crate) async fn apply_documents(
         .await?;
 
     let mut approval_state =
-        show_plans_and_get_approval(invocation, &jobs, &arguments, false).await?;
+        show_plans_and_get_approval(invocation, &jobs, &arguments, Attempt::First).await?;
     let mut report = RunReport::create(arguments.report.clone())?;
     if let (true, [job]) = (arguments.watch, &*jobs) {
         report.record_document_start(job.document.name(), None);
@@ -145,7 +145,9 @@ pub(crate) async fn apply_documents(
             }
             return document_results::print_results(invocation, applied, 0);
         }
-        approval_state = show_plans_and_get_approval(invocation, &jobs, &arguments, true).await?;
+        approval_state =
+            show_plans_and_get_approval(invocation, &jobs, &arguments, Attempt::AfterPlanChange)
+                .await?;
     }
 }
 
@@ -355,7 +357,7 @@ async fn show_plans_and_get_approval(
     invocation: &Invocation,
     jobs: &[SetMember],
     arguments: &ApplyArguments,
-    is_repeat: bool,
+    attempt: Attempt,
 ) -> Result<Approval, ExitReason> {
     let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
     if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
@@ -467,7 +469,7 @@ async fn show_plans_and_get_approval(
         true => "Apply these changes and approve replacing nodes?",
         false => "Apply these changes?",
     };
-    prompt_for_plan_approval(prompt, is_repeat).await?;
+    prompt_for_plan_approval(prompt, attempt).await?;
     Ok(Approval {
         approves_repave: needs_approval,
         was_prompted: true,

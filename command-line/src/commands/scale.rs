@@ -15,7 +15,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
 use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::prompt_for_plan_approval;
+use crate::output::{Attempt, prompt_for_plan_approval};
 
 #[derive(Args, Debug)]
 pub(crate) struct ScaleArguments {
@@ -112,7 +112,7 @@ pub(crate) async fn run(
         }
 
         if preview.has_work() && !arguments.yes {
-            prompt_for_plan_approval("Apply these changes?", false).await?;
+            prompt_for_plan_approval("Apply these changes?", Attempt::First).await?;
             driver = driver.with_limits(preview.agreement(), None);
         }
 

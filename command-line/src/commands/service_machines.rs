@@ -22,7 +22,7 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plan, shows_all};
 use crate::output::progress::{LogArgs, finish_restoring, run_with_progress};
-use crate::output::prompt_for_plan_approval;
+use crate::output::{Attempt, prompt_for_plan_approval};
 
 const ACTION: &str = "Action options";
 const ROLLOUT: &str = "Rollout options";
@@ -213,7 +213,7 @@ pub(crate) async fn run(
         return invocation.output.print_value(&serviced.name, &serviced);
     }
 
-    let (mut preview, mut is_repeat) = (preview, false);
+    let (mut preview, mut attempt) = (preview, Attempt::First);
     loop {
         invocation.remember_printed_plan_warnings(&preview.warnings);
         log_plan(&on_targets(preview.view(shows_all)));
@@ -233,14 +233,14 @@ pub(crate) async fn run(
                 count => format!("{count} machines"),
             };
             let prompt = format!("{action} {machines} {targets}?");
-            prompt_for_plan_approval(&prompt, is_repeat).await?;
+            prompt_for_plan_approval(&prompt, attempt).await?;
         }
 
         match run_with_progress(invocation, agreed.service(&options)).await {
             Err(error) if needs_confirmation && error.code() == PLAN_CHANGED => {
                 log_lines!("{}\n\nUpdated plan:", error.report());
                 preview = servers.preview_service(&options).await?;
-                is_repeat = true;
+                attempt = Attempt::AfterPlanChange;
             }
             serviced => {
                 let serviced = serviced?;

@@ -205,8 +205,14 @@ fn reject_empty_env_variables<'a>(names: impl Iterator<Item = &'a &'a str>) -> R
 /// Whether the API itself reports that an object does not exist, as opposed to a 404 from a wrong URL.
 pub(crate) fn is_object_not_found_error(error: &Error, is_maas: bool) -> bool {
     if is_maas {
-        return maas_client::is_gone(error);
+        maas_client::is_gone(error)
+    } else {
+        is_palette_object_not_found_error(error)
     }
+}
+
+/// Like [`is_object_not_found_error`], for an error that is not from MAAS.
+pub(crate) fn is_palette_object_not_found_error(error: &Error) -> bool {
     // Palette's error codes are words, whereas routers repeat the HTTP status.
     let code = error.server_code();
     let is_from_palette = code.is_some_and(|code| code.parse::<u16>().is_err());

@@ -237,12 +237,20 @@ pub(crate) async fn prompt_for_confirmation(prompt: &str) -> Result<(), ExitReas
 /// Maximum time to wait at a repeated prompt. The user may have left after confirming the first one.
 const RECONFIRM_TIMEOUT: Duration = Duration::from_secs(300);
 
-/// Prompts for approval of a plan. `is_repeat` means that the plan changed after an earlier approval.
+/// Whether the user has already approved an earlier version of a plan.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Attempt {
+    First,
+    /// The plan changed after its approval.
+    AfterPlanChange,
+}
+
+/// Prompts for approval of a plan.
 pub(crate) async fn prompt_for_plan_approval(
     prompt: &str,
-    is_repeat: bool,
+    attempt: Attempt,
 ) -> Result<(), ExitReason> {
-    if !is_repeat {
+    if attempt == Attempt::First {
         return prompt_for_confirmation(prompt).await;
     }
     match timeout(RECONFIRM_TIMEOUT, prompt_for_confirmation(prompt)).await {

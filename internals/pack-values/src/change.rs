@@ -137,19 +137,28 @@ impl fmt::Display for Change {
     }
 }
 
+/// How a diff reports a map that is added or removed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Granularity {
+    /// One change for the whole map.
+    Subtrees,
+    /// One change for each value.
+    Leaves,
+}
+
 /// Returns the differences. A map that is added or removed is one change.
 pub(crate) fn diff_subtrees(old: &Map, new: &Map) -> Vec<Change> {
-    diff_maps(&Path::default(), old, new, false)
+    diff_maps(&Path::default(), old, new, Granularity::Subtrees)
 }
 
 /// Returns the differences. A map that is added or removed has one change for each of its values.
 pub(crate) fn diff_leaves(old: &Map, new: &Map) -> Vec<Change> {
-    diff_maps(&Path::default(), old, new, true)
+    diff_maps(&Path::default(), old, new, Granularity::Leaves)
 }
 
-fn diff_maps(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Change> {
+fn diff_maps(parent: &Path, old: &Map, new: &Map, granularity: Granularity) -> Vec<Change> {
     let empty = Map::new();
-    let splits = |map: &Map| splits_maps && !map.is_empty();
+    let splits = |map: &Map| granularity == Granularity::Leaves && !map.is_empty();
     let keys = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
     let changes = keys
         .filter(|key| old.get(*key) != new.get(*key))
@@ -157,13 +166,13 @@ fn diff_maps(parent: &Path, old: &Map, new: &Map, splits_maps: bool) -> Vec<Chan
             let path = parent.join(key);
             match (old.get(key), new.get(key)) {
                 (Some(Value::Map(old)), Some(Value::Map(new))) => {
-                    diff_maps(&path, old, new, splits_maps)
+                    diff_maps(&path, old, new, granularity)
                 }
                 (None | Some(Value::Null), Some(Value::Map(new))) if splits(new) => {
-                    diff_maps(&path, &empty, new, true)
+                    diff_maps(&path, &empty, new, granularity)
                 }
                 (Some(Value::Map(old)), None | Some(Value::Null)) if splits(old) => {
-                    diff_maps(&path, old, &empty, true)
+                    diff_maps(&path, old, &empty, granularity)
                 }
                 (old, new) => vec![Change {
                     path,

@@ -9,7 +9,8 @@ use sdk_transport::{
 };
 
 use super::{
-    DeployAny, DeployOptions, Machine, Machines, NodeStatus, PowerState, disk_layout,
+    DeployAny, DeployOptions, Machine, Machines, NodeStatus, PowerState,
+    disk_layout::{self, Severity},
     user_data_problems,
 };
 use crate::{BootResource, Client, Interface, LinkMode, User};
@@ -61,11 +62,11 @@ pub struct DeployFacts {
 struct Problems(Vec<DeployProblem>);
 
 impl Problems {
-    fn add(&mut self, fatal: bool, code: &str, message: impl Into<String>) {
+    fn add(&mut self, severity: Severity, code: &str, message: impl Into<String>) {
         self.0.push(DeployProblem {
             code: code.to_owned(),
             message: message.into(),
-            fatal,
+            fatal: severity == Severity::Fatal,
             ..DeployProblem::default()
         });
     }
@@ -114,7 +115,7 @@ fn check_image(
         let known = known.into_iter().collect::<Vec<_>>().join(", ");
         let message =
             format!("MAAS has no image \"{series}\" for {wanted}; available images: {known}");
-        return problems.add(true, "image", message);
+        return problems.add(Severity::Fatal, "image", message);
     }
 
     let kernels = available_kernels(fitting.iter().map(|image| **image), &wanted);
@@ -125,7 +126,7 @@ fn check_image(
         let message = format!(
             "image \"{series}\" has no kernel, which MAAS requires for Ubuntu; upload the image under `custom/`"
         );
-        return problems.add(true, "kernel", message);
+        return problems.add(Severity::Fatal, "kernel", message);
     }
 
     // MAAS chooses the kernel if the name is not a specific kernel, such as `generic`.
@@ -148,7 +149,7 @@ fn check_image(
         let offered = offered.join(", ");
         let message =
             format!("image \"{series}\" has no kernel \"{kernel}\"; available kernels: {offered}");
-        problems.add(true, "kernel", message);
+        problems.add(Severity::Fatal, "kernel", message);
     }
 
     let oldest = machine
@@ -165,7 +166,7 @@ fn check_image(
             "all kernels of image \"{series}\" are older than the machine's minimum kernel \"{}\"",
             machine.min_hwe_kernel.as_deref().unwrap_or_default()
         );
-        problems.add(true, "kernel", message);
+        problems.add(Severity::Fatal, "kernel", message);
     }
 }
 
@@ -187,7 +188,7 @@ fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems
     };
     if !machine.interface_set.iter().any(is_linked) {
         return problems.add(
-            true,
+            Severity::Fatal,
             "network",
             format!(
                 "no interface is linked to a subnet; link one with {}",
@@ -199,7 +200,7 @@ fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems
     match &machine.boot_interface {
         Some(boot) if boot.vlan.is_some() => {}
         _ => problems.add(
-            true,
+            Severity::Fatal,
             "network",
             "the boot interface is not connected to a VLAN",
         ),
@@ -208,7 +209,7 @@ fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems
     for subnet in auto_assign_subnets(machine).collect::<BTreeSet<_>>() {
         if facts.free.get(&subnet).is_some_and(|free| *free < 1.0) {
             let message = format!("subnet {subnet} has no free IP addresses");
-            problems.add(true, "addresses", message);
+            problems.add(Severity::Fatal, "addresses", message);
         }
     }
 }
@@ -216,17 +217,17 @@ fn check_network(machine: &Machine, facts: &DeployFacts, problems: &mut Problems
 fn check_power(machine: &Machine, problems: &mut Problems) {
     match machine.power_type.as_str() {
         "" => problems.add(
-            true,
+            Severity::Fatal,
             "power",
             "no power type is set, so MAAS cannot power on the machine",
         ),
         "manual" => problems.add(
-            false,
+            Severity::Warning,
             "power",
             "the power type is `manual`, so you must power on the machine when the deployment starts",
         ),
         _ if machine.power_state == PowerState::Error => problems.add(
-            false,
+            Severity::Warning,
             "power",
             "the last BMC query failed; check the BMC address and credentials",
         ),
@@ -244,21 +245,25 @@ fn check_state(machine: &Machine, facts: &DeployFacts, problems: &mut Problems) 
                 "the machine is allocated to {}",
                 owner.unwrap_or("another user")
             );
-            problems.add(true, "owner", message);
+            problems.add(Severity::Fatal, "owner", message);
         }
         _ => {
             let message = format!(
                 "the machine is {}, but must be Ready or Allocated",
                 machine.status_name
             );
-            problems.add(true, "status", message);
+            problems.add(Severity::Fatal, "status", message);
         }
     }
     if machine.locked {
-        problems.add(true, "locked", "the machine is locked");
+        problems.add(Severity::Fatal, "locked", "the machine is locked");
     }
     if machine.testing_status.is_failed() {
-        problems.add(false, "tests", "the machine failed its last hardware tests");
+        problems.add(
+            Severity::Warning,
+            "tests",
+            "the machine failed its last hardware tests",
+        );
     }
 }
 
@@ -289,7 +294,7 @@ pub(super) fn check_deployable(
             .into_iter()
             .chain(indistinguishable_disks)
         {
-            problems.add(found.fatal, found.code, found.message);
+            problems.add(found.severity, found.code, found.message);
         }
     }
 
@@ -300,7 +305,11 @@ pub(super) fn check_deployable(
     };
     let user_data: Option<Vec<u8>> = plain.or_else(encoded);
     for problem in user_data.map(user_data_problems).unwrap_or_default() {
-        problems.add(false, "user_data", format!("the user data {problem}"));
+        problems.add(
+            Severity::Warning,
+            "user_data",
+            format!("the user data {problem}"),
+        );
     }
 
     let disks = machine.physicalblockdevice_set.iter();
@@ -312,7 +321,7 @@ pub(super) fn check_deployable(
     let as_host = [options.install_kvm, options.register_vmhost].contains(&Some(true));
     if as_host && facts.lacks_admin_rights {
         problems.add(
-            true,
+            Severity::Fatal,
             "right",
             "only administrators can deploy a machine as a VM host",
         );
@@ -389,7 +398,7 @@ impl Machines {
             .map(|machine| check_deployable(machine, &options.deployment, &facts));
         let odd = machines.unreadable().iter().map(|error| {
             let mut problems = Problems(Vec::new());
-            problems.add(true, "unreadable", error.message());
+            problems.add(Severity::Fatal, "unreadable", error.message());
             DeployCheck {
                 problems: problems.0,
                 ..DeployCheck::default()

@@ -36,18 +36,36 @@ const ESXI_LAYOUTS: [&[Option<u64>]; 3] = [
     ],
 ];
 
+/// How a problem affects a deployment.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Severity {
+    /// The deployment is certain to fail.
+    Fatal,
+    /// The deployment might still succeed.
+    Warning,
+}
+
+impl Severity {
+    fn fatal_if(is_certain: bool) -> Self {
+        if is_certain {
+            Self::Fatal
+        } else {
+            Self::Warning
+        }
+    }
+}
+
 /// A problem that can prevent an installation.
 pub(super) struct LayoutProblem {
-    /// Whether MAAS is certain to reject the deployment.
-    pub(super) fatal: bool,
+    pub(super) severity: Severity,
     pub(super) code: &'static str,
     pub(super) message: String,
 }
 
 impl LayoutProblem {
-    fn new(fatal: bool, message: impl Into<String>) -> Self {
+    fn new(severity: Severity, message: impl Into<String>) -> Self {
         Self {
-            fatal,
+            severity,
             code: "storage",
             message: message.into(),
         }
@@ -103,7 +121,7 @@ fn problems_for_esxi(machine: &Machine) -> Option<LayoutProblem> {
     let is_laid_out = machine.blockdevice_set.iter().any(has_esxi_partitions);
     (is_laid_out && !has_datastore).then(|| {
         LayoutProblem::new(
-            true,
+            Severity::Fatal,
             "the storage layout is for VMware ESXi but has no datastore; create one, or set the storage layout again",
         )
     })
@@ -127,7 +145,7 @@ pub(super) fn indistinguishable_disks(machine: &Machine) -> Option<LayoutProblem
             "the OS may be installed on the wrong disk, because {} have the same model and serial number",
             names.join(" and ")
         );
-        LayoutProblem::new(false, message)
+        LayoutProblem::new(Severity::Warning, message)
     })
 }
 
@@ -155,7 +173,7 @@ pub(super) fn find_layout_problems(
         problems.push(LayoutProblem {
             code: "root_filesystem",
             ..LayoutProblem::new(
-                true,
+                Severity::Fatal,
                 "no filesystem is mounted at `/`; set a storage layout",
             )
         });
@@ -164,7 +182,7 @@ pub(super) fn find_layout_problems(
     let boots_elsewhere = mounted_at("/boot").any(|on_bcache| on_bcache != Some(true));
     if !boots_elsewhere && root_on_bcache.is_some_and(|on_bcache| on_bcache != Some(false)) {
         problems.push(LayoutProblem::new(
-            root_on_bcache == Some(Some(true)),
+            Severity::fatal_if(root_on_bcache == Some(Some(true))),
             "the machine cannot boot from a bcache device; mount `/boot` on another device",
         ));
     }
@@ -175,7 +193,7 @@ pub(super) fn find_layout_problems(
         // If the boot method is unknown, MAAS uses the machine's IPMI setting, which is not visible here.
         let is_certain = !boot_method.is_empty() || machine.power_type != "ipmi";
         problems.push(LayoutProblem::new(
-            is_certain,
+            Severity::fatal_if(is_certain),
             "an ARM machine without UEFI needs a `/boot` partition; set a storage layout",
         ));
     }
@@ -200,7 +218,7 @@ pub(super) fn find_layout_problems(
     for (kind, _) in unknown_to_system.iter().filter(|(_, is_there)| *is_there) {
         let message =
             format!("{system} {release} does not support {kind}; set a different storage layout");
-        problems.push(LayoutProblem::new(true, message));
+        problems.push(LayoutProblem::new(Severity::Fatal, message));
     }
     problems
 }

@@ -35,6 +35,14 @@ pub(crate) struct TestSelection {
     disks: Option<Vec<u64>>,
 }
 
+/// Whether an operation can run without tests.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Testing {
+    /// The name `none` selects no tests.
+    Optional,
+    Required,
+}
+
 impl TestSelection {
     /// The tests that MAAS runs by default.
     pub(crate) fn default_selection(state: &State) -> Self {
@@ -47,12 +55,12 @@ impl TestSelection {
         }
     }
 
-    /// Reads the tests that a form selects by name or tag. With `may_be_none`, `none` selects no tests.
+    /// Reads the tests that a form selects by name or tag.
     pub(crate) fn from_fields(
         state: &State,
         at: Option<usize>,
         fields: &mut FormValidator<'_>,
-        may_be_none: bool,
+        testing: Testing,
     ) -> Self {
         let Some(wanted) = fields.form.get("testing_scripts").map(str::trim) else {
             return Self::default_selection(state);
@@ -63,7 +71,9 @@ impl TestSelection {
 
         let mut this = Self::default();
         let scripts = state.scripts();
-        for name in split_script_names(wanted).filter(|name| !may_be_none || *name != "none") {
+        for name in split_script_names(wanted)
+            .filter(|name| testing == Testing::Required || *name != "none")
+        {
             let tests = scripts.iter().filter(|script| script.kind == TESTING);
             let found: Vec<_> = tests
                 .filter(|script| script.matches_selector(name))

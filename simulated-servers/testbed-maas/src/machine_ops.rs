@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::call::{Call, parse_checkbox};
-use super::commissioning::{SkippedSteps, TestSelection, unknown_commissioning_script};
+use super::commissioning::{SkippedSteps, TestSelection, Testing, unknown_commissioning_script};
 use super::fields::FormValidator;
 use super::lifecycle::DeployOptions;
 use super::machine_filter::{ConstraintPurpose, Constraints};
@@ -417,7 +417,7 @@ pub(crate) fn commission(state: &mut State, call: &Call, at: usize) -> HandlerRe
     ) {
         fields.reject_invalid_choice("commissioning_scripts", bad);
     }
-    let tests = TestSelection::from_fields(state, Some(at), &mut fields, true);
+    let tests = TestSelection::from_fields(state, Some(at), &mut fields, Testing::Optional);
     fields.finish()?;
     let skip = SkippedSteps {
         networking: is_checkbox_set(call, "skip_networking"),
@@ -441,7 +441,7 @@ pub(crate) fn test_machine(state: &mut State, call: &Call, at: usize) -> Handler
     let user = call.user()?.name.clone();
     check_action_available(state, at, "Test", TESTABLE_STATUSES)?;
     let mut fields = FormValidator::new(&call.form)?;
-    let tests = TestSelection::from_fields(state, Some(at), &mut fields, false);
+    let tests = TestSelection::from_fields(state, Some(at), &mut fields, Testing::Required);
     fields.finish()?;
     let node = &state.nodes[at];
     if node.is_machine() && node.text_field("power_type").is_empty() {

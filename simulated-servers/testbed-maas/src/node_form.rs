@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use super::call::{Call, parse_checkbox};
-use super::commissioning::{SkippedSteps, TestSelection};
+use super::commissioning::{SkippedSteps, TestSelection, Testing};
 use super::fields::FormValidator;
 use super::network::{self, Interface, Nic};
 use super::node::{Kind, Node};
@@ -323,7 +323,7 @@ pub(crate) fn create(state: &mut State, call: &Call, kind: Kind) -> HandlerResul
 
     // Invalid testing scripts prevent commissioning, but the machine is still created.
     let mut of_commissioning = FormValidator::new(&call.form)?;
-    let tests = TestSelection::from_fields(state, None, &mut of_commissioning, true);
+    let tests = TestSelection::from_fields(state, None, &mut of_commissioning, Testing::Optional);
     let admin = call.user.as_ref().is_some_and(|user| user.admin);
     let is_deployed = is_machine && admin && is_deployed;
     let wants_commissioning =

@@ -21,10 +21,17 @@ const TEXT_CONTENT_TYPE: &str = "text/plain";
 const HTML_CONTENT_TYPE: &str = "text/html; charset=utf-8";
 const UTF8_TEXT_CONTENT_TYPE: &str = "text/plain; charset=utf-8";
 
+/// Whether a response has the `x-maas-api-hash` header.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ApiHash {
+    Included,
+    Omitted,
+}
+
 fn build(
     status: u16,
     content_type: &'static str,
-    hash: bool,
+    hash: ApiHash,
     vary: Option<&'static str>,
     body: Bytes,
 ) -> Reply {
@@ -37,7 +44,7 @@ fn build(
     if let Some(vary) = vary {
         headers.insert(header::VARY, HeaderValue::from_static(vary));
     }
-    if hash {
+    if hash == ApiHash::Included {
         headers.insert(
             HeaderName::from_static("x-maas-api-hash"),
             HeaderValue::from_static(API_HASH),
@@ -62,7 +69,7 @@ impl Reply {
         build(
             200,
             JSON_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             to_bytes(value),
         )
@@ -73,7 +80,7 @@ impl Reply {
         build(
             200,
             JSON_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             text.into(),
         )
@@ -84,7 +91,7 @@ impl Reply {
         build(
             status,
             JSON_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             to_bytes(value),
         )
@@ -95,7 +102,7 @@ impl Reply {
         build(
             200,
             JSON_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some("Authorization"),
             to_bytes(value),
         )
@@ -106,7 +113,7 @@ impl Reply {
         build(
             status,
             TEXT_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             Bytes::copy_from_slice(text.as_bytes()),
         )
@@ -118,7 +125,7 @@ impl Reply {
         build(
             status,
             UTF8_TEXT_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             body,
         )
@@ -129,7 +136,7 @@ impl Reply {
         build(
             status,
             HTML_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             body.into(),
         )
@@ -137,7 +144,13 @@ impl Reply {
 
     /// A 200 response with the given content type.
     pub(crate) fn with_content_type(content_type: &'static str, body: Bytes) -> Self {
-        build(200, content_type, true, Some(VARY_AUTH_AND_COOKIE), body)
+        build(
+            200,
+            content_type,
+            ApiHash::Included,
+            Some(VARY_AUTH_AND_COOKIE),
+            body,
+        )
     }
 
     /// 204 for a successful deletion.
@@ -160,7 +173,7 @@ impl Reply {
         build(
             status,
             UTF8_TEXT_CONTENT_TYPE,
-            false,
+            ApiHash::Omitted,
             Some("Cookie"),
             Bytes::copy_from_slice(text.as_bytes()),
         )
@@ -191,7 +204,7 @@ impl Reply {
         let mut reply = build(
             status,
             UTF8_TEXT_CONTENT_TYPE,
-            false,
+            ApiHash::Omitted,
             None,
             Bytes::copy_from_slice(text.as_bytes()),
         );
@@ -204,7 +217,7 @@ impl Reply {
         build(
             400,
             JSON_CONTENT_TYPE,
-            false,
+            ApiHash::Omitted,
             Some("Cookie"),
             to_bytes(errors),
         )
@@ -228,7 +241,13 @@ impl Reply {
     /// A model validation error with several messages for one field.
     pub(crate) fn model_field_errors(field: &str, messages: &[impl Serialize]) -> Self {
         let body = to_bytes(&serde_json::json!({ field: messages }));
-        build(400, "application/json", false, Some("Cookie"), body)
+        build(
+            400,
+            "application/json",
+            ApiHash::Omitted,
+            Some("Cookie"),
+            body,
+        )
     }
 
     /// 400 with one message for one field.
@@ -241,7 +260,7 @@ impl Reply {
         build(
             404,
             UTF8_TEXT_CONTENT_TYPE,
-            false,
+            ApiHash::Omitted,
             None,
             Bytes::from(format!("Unknown API endpoint: {path}.")),
         )
@@ -252,7 +271,7 @@ impl Reply {
         let mut reply = build(
             405,
             HTML_CONTENT_TYPE,
-            true,
+            ApiHash::Included,
             Some(VARY_AUTH_AND_COOKIE),
             Bytes::new(),
         );
@@ -268,7 +287,7 @@ impl Reply {
         let mut reply = build(
             401,
             HTML_CONTENT_TYPE,
-            false,
+            ApiHash::Omitted,
             Some("Cookie"),
             Bytes::from(text),
         );
@@ -283,7 +302,7 @@ impl Reply {
     pub(crate) fn conflict() -> Self {
         let page = "<html><head><title>Error: Conflict Error</title></head><body><h2>Conflict error. Try your request again, as it will most likely succeed.</h2></body></html>";
         let body = Bytes::from_static(page.as_bytes());
-        let mut reply = build(409, HTML_CONTENT_TYPE, false, None, body);
+        let mut reply = build(409, HTML_CONTENT_TYPE, ApiHash::Omitted, None, body);
         reply.0.headers_mut().remove("x-frame-options");
         reply
             .0
@@ -294,7 +313,13 @@ impl Reply {
 
     /// 302 to the user interface, which is where MAAS sends everything outside its API.
     pub(crate) fn redirect_to_ui(path: &str) -> Self {
-        let mut reply = build(302, HTML_CONTENT_TYPE, false, Some("Cookie"), Bytes::new());
+        let mut reply = build(
+            302,
+            HTML_CONTENT_TYPE,
+            ApiHash::Omitted,
+            Some("Cookie"),
+            Bytes::new(),
+        );
         let headers = reply.0.headers_mut();
         headers.remove("x-frame-options");
         let next: String = url::form_urlencoded::byte_serialize(path.as_bytes()).collect();
@@ -309,7 +334,7 @@ impl Reply {
         build(
             410,
             TEXT_CONTENT_TYPE,
-            false,
+            ApiHash::Omitted,
             None,
             Bytes::from_static(text.as_bytes()),
         )
@@ -320,7 +345,13 @@ impl Reply {
         let page = format!(
             "<html>\r\n<head><title>{title}</title></head>\r\n<body>\r\n<center><h1>{title}</h1></center>\r\n<hr><center>nginx/1.22.1</center>\r\n</body>\r\n</html>\r\n"
         );
-        let mut reply = build(status, "text/html", false, None, Bytes::from(page));
+        let mut reply = build(
+            status,
+            "text/html",
+            ApiHash::Omitted,
+            None,
+            Bytes::from(page),
+        );
         reply.0.headers_mut().remove("x-frame-options");
         reply
     }
@@ -339,7 +370,7 @@ impl Reply {
     /// A response from a view outside the API handlers. It is the same for all users, so it has no `Vary` header.
     pub(crate) fn non_api_text(content_type: &'static str, text: &str) -> Self {
         let body = Bytes::copy_from_slice(text.as_bytes());
-        build(200, content_type, false, None, body)
+        build(200, content_type, ApiHash::Omitted, None, body)
     }
 
     /// Wraps the body in a JSONP callback.

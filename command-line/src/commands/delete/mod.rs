@@ -26,7 +26,7 @@ use crate::output::node_table::NodeTable;
 use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plans, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
-use crate::output::prompt_for_plan_approval;
+use crate::output::{Attempt, prompt_for_plan_approval};
 
 const DELETION: &str = "Deletion options";
 
@@ -68,15 +68,15 @@ pub(crate) async fn run(
     if arguments.dry_run {
         return print_dry_run(invocation, &arguments, requested).await;
     }
-    let mut is_repeat = false;
+    let mut attempt = Attempt::First;
     while let Some((deleted, is_complete)) =
-        delete_targets(invocation, &arguments, &requested, is_repeat).await?
+        delete_targets(invocation, &arguments, &requested, attempt).await?
     {
         let was_prompted = !arguments.yes && !arguments.plan.has_plan_file();
         if !was_prompted || !document_results::log_plans_changed_since_approval(&deleted) {
             return document_results::print_results(invocation, deleted, u8::from(!is_complete));
         }
-        is_repeat = true;
+        attempt = Attempt::AfterPlanChange;
     }
     Ok(())
 }
@@ -129,7 +129,7 @@ async fn delete_targets(
     invocation: &Invocation,
     arguments: &DeleteArguments,
     requested: &[RequestedDeletion],
-    is_repeat: bool,
+    attempt: Attempt,
 ) -> Result<Option<DeletionResults>, ExitReason> {
     let is_single = requested.len() == 1;
     let mut found = Vec::new();
@@ -142,7 +142,8 @@ async fn delete_targets(
     }
 
     // After a changed plan or an interruption, an earlier attempt may have deleted some of the targets.
-    let is_resumed = !is_single && (is_repeat || arguments.plan.has_plan_file());
+    let is_resumed =
+        !is_single && (attempt == Attempt::AfterPlanChange || arguments.plan.has_plan_file());
     let skips_missing = arguments.ignore_not_found || is_resumed;
     if !is_single
         && let Some(failures) =
@@ -181,7 +182,7 @@ async fn delete_targets(
             bind_plans(&mut targets, plans.into_iter());
         }
         let prompt = arguments.confirmation_prompt(&targets, &shown.endpoints);
-        prompt_for_plan_approval(&prompt, is_repeat).await?;
+        prompt_for_plan_approval(&prompt, attempt).await?;
     }
 
     let mut is_complete = true;

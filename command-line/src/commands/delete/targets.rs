@@ -62,7 +62,7 @@ pub(super) async fn reject_unresolved_targets(
 }
 
 pub(super) fn is_gone(error: &Error) -> bool {
-    api_clients::is_object_not_found_error(error, false)
+    api_clients::is_palette_object_not_found_error(error)
 }
 
 fn pool_driver(invocation: &Invocation) -> Result<PoolDriver, Error> {

@@ -42,13 +42,13 @@ pub fn normal(kind: &Type, text: &[u8]) -> Result<String, Error> {
         Type::Secrets => &Type::Json,
         kind => kind,
     };
-    normalize_json(kind, text, false).map_err(|error| {
+    normalize_json(kind, text, FieldOrder::AsReceived).map_err(|error| {
         lenient::body_decode_error(
             text,
             Normalizer {
                 kind,
                 out: &mut Vec::new(),
-                object_lists_last: false,
+                field_order: FieldOrder::AsReceived,
             },
             error,
         )
@@ -66,29 +66,37 @@ pub fn normal_element(
     text: &[u8],
 ) -> Result<Box<str>, Error> {
     // Copy to an exact-size allocation. Shrinking the buffer of thousands of elements would fragment the heap.
-    normalize_json(kind, text, true)
+    normalize_json(kind, text, FieldOrder::ObjectListsLast)
         .map(|element| element.as_str().into())
         .map_err(|error| {
             let seed = Normalizer {
                 kind,
                 out: &mut Vec::new(),
-                object_lists_last: true,
+                field_order: FieldOrder::ObjectListsLast,
             };
             lenient::element_decode_error(path, index, text, seed, error)
         })
 }
 
+/// The order in which an object's fields are written.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FieldOrder {
+    AsReceived,
+    /// Lists of objects follow the other fields.
+    ObjectListsLast,
+}
+
 fn normalize_json(
     kind: &Type,
     text: &[u8],
-    object_lists_last: bool,
+    field_order: FieldOrder,
 ) -> Result<String, serde_json::Error> {
     let mut out = Vec::with_capacity(text.len() + text.len() / 4);
     let mut deserializer = serde_json::Deserializer::from_str(lenient::validate_utf8(text)?);
     Normalizer {
         kind,
         out: &mut out,
-        object_lists_last,
+        field_order,
     }
     .deserialize(&mut deserializer)?;
     deserializer.end()?;
@@ -155,8 +163,8 @@ impl<'de> Visitor<'de> for FieldFinder<'_, 'de> {
 struct Normalizer<'a> {
     kind: &'a Type,
     out: &'a mut Vec<u8>,
-    /// Whether to write lists of objects after the other fields. Does not apply to nested objects.
-    object_lists_last: bool,
+    /// Does not apply to nested objects.
+    field_order: FieldOrder,
 }
 
 impl<'a> Normalizer<'a> {
@@ -165,7 +173,7 @@ impl<'a> Normalizer<'a> {
         Self {
             kind,
             out,
-            object_lists_last: false,
+            field_order: FieldOrder::AsReceived,
         }
     }
 
@@ -180,9 +188,9 @@ impl<'a> Normalizer<'a> {
         Ok(false)
     }
 
-    fn write_integer<E: de::Error>(self, value: i128, negative: bool) -> Result<bool, E> {
+    fn write_integer<E: de::Error>(self, value: i128) -> Result<bool, E> {
         match self.kind.required().0 {
-            Type::Count if negative => Err(E::custom(format!("{value} is out of range"))),
+            Type::Count if value < 0 => Err(E::custom(format!("{value} is out of range"))),
             Type::Integer | Type::Count | Type::Number | Type::Duration | Type::Json => {
                 // Formatting 128 bits is much slower.
                 match i64::try_from(value) {
@@ -252,16 +260,16 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
     }
 
     fn visit_i64<E: de::Error>(self, value: i64) -> Result<bool, E> {
-        self.write_integer(value.into(), value < 0)
+        self.write_integer(value.into())
     }
 
     fn visit_u64<E: de::Error>(self, value: u64) -> Result<bool, E> {
-        self.write_integer(value.into(), false)
+        self.write_integer(value.into())
     }
 
     fn visit_f64<E: de::Error>(self, value: f64) -> Result<bool, E> {
         match (self.kind.required().0, to_integer(value)) {
-            (_, Some(whole)) => self.write_integer(whole.into(), whole < 0),
+            (_, Some(whole)) => self.write_integer(whole.into()),
             (Type::Json | Type::Number | Type::Duration, None) => self.write_value(&value),
             _ => Err(E::invalid_value(Unexpected::Float(value), &self)),
         }
@@ -315,7 +323,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                 Err(_) => Err(E::invalid_value(Unexpected::Str(text), &self)),
             },
             Type::Integer | Type::Count => match text.parse::<i128>() {
-                Ok(number) => self.write_integer(number, number < 0),
+                Ok(number) => self.write_integer(number),
                 Err(_) => Err(E::invalid_value(Unexpected::Str(text), &self)),
             },
             Type::Record(record) => match record().text {
@@ -375,11 +383,8 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
         let out = self.out;
         out.push(b'{');
         let start = out.len();
-        let mut object_lists = Vec::with_capacity(if self.object_lists_last {
-            out.capacity()
-        } else {
-            0
-        });
+        let defers_lists = self.field_order == FieldOrder::ObjectListsLast;
+        let mut object_lists = Vec::with_capacity(if defers_lists { out.capacity() } else { 0 });
 
         let mut present = 0_u128;
         while let Some(BorrowedName(name)) = map.next_key()? {
@@ -387,7 +392,7 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                 Some(index) => {
                     present |= 1 << index;
                     let kind = &fields[index].kind;
-                    let (out, start) = match self.object_lists_last && is_object_list(kind) {
+                    let (out, start) = match defers_lists && is_object_list(kind) {
                         true => (&mut object_lists, 0),
                         false => (&mut *out, start),
                     };

@@ -15,6 +15,15 @@ const RAID_METADATA_BYTES: u64 = 128 * 1024;
 /// Maximum size of a partition in an MBR table, in bytes.
 const MAX_MBR_PARTITION_BYTES: u64 = (((1 << 32) - 1) * 512 - 1024 * 1024) / ALIGNMENT * ALIGNMENT;
 
+/// The kind of device whose space is divided.
+#[derive(Clone, Copy)]
+enum ParentKind {
+    /// Holds partitions, and reserves space for their table.
+    Disk,
+    /// Holds logical volumes.
+    VolumeGroup,
+}
+
 impl Storage {
     /// Returns the free space on a disk or in a volume group.
     pub(super) fn free_bytes(&self, name: &str) -> u64 {
@@ -52,17 +61,20 @@ impl<'a> Capacity<'a> {
     }
 
     fn free_bytes(&self, name: &str) -> u64 {
-        let is_group = matches!(
-            self.storage.devices.get(name).map(|device| &device.kind),
-            Some(Kind::VolumeGroup { .. })
-        );
-        self.aligned_free_bytes(name, is_group)
+        let kind = match self.storage.devices.get(name).map(|device| &device.kind) {
+            Some(Kind::VolumeGroup { .. }) => ParentKind::VolumeGroup,
+            _ => ParentKind::Disk,
+        };
+        self.aligned_free_bytes(name, kind)
     }
 
-    fn aligned_free_bytes(&self, parent: &str, is_group: bool) -> u64 {
+    fn aligned_free_bytes(&self, parent: &str, kind: ParentKind) -> u64 {
         let size = self.sizes.get(parent).copied().unwrap_or_default();
         let used = self.used.get(parent).copied().unwrap_or_default();
-        let reserved = if is_group { 0 } else { self.storage.reserved };
+        let reserved = match kind {
+            ParentKind::Disk => self.storage.reserved,
+            ParentKind::VolumeGroup => 0,
+        };
         size.saturating_sub(used + reserved) / ALIGNMENT * ALIGNMENT
     }
 
@@ -78,10 +90,10 @@ impl<'a> Capacity<'a> {
                 } else {
                     u64::MAX
                 };
-                self.resolve_child_size(name, disk, *size, largest, false)?
+                self.resolve_child_size(name, disk, *size, largest, ParentKind::Disk)?
             }
             Kind::Volume { group, size } => {
-                self.resolve_child_size(name, group, *size, u64::MAX, true)?
+                self.resolve_child_size(name, group, *size, u64::MAX, ParentKind::VolumeGroup)?
             }
             Kind::VolumeGroup { devices } => {
                 let total: u64 = devices.iter().map(|device| self.device_size(device)).sum();
@@ -142,9 +154,9 @@ impl<'a> Capacity<'a> {
         parent: &str,
         wanted: Option<u64>,
         largest: u64,
-        is_group: bool,
+        kind: ParentKind,
     ) -> Result<u64, Error> {
-        let free = self.aligned_free_bytes(parent, is_group);
+        let free = self.aligned_free_bytes(parent, kind);
         let size = wanted.map_or(free.min(largest), |size| size / ALIGNMENT * ALIGNMENT);
 
         if size < ALIGNMENT {
@@ -158,7 +170,10 @@ impl<'a> Capacity<'a> {
         }
 
         if size > free || size > largest {
-            let parts = if is_group { "volumes" } else { "partitions" };
+            let parts = match kind {
+                ParentKind::Disk => "partitions",
+                ParentKind::VolumeGroup => "volumes",
+            };
             let free = free.min(largest);
             return Err(Error::invalid_input(format!(
                 "the {parts} do not fit on \"{parent}\": \"{name}\" needs {size} bytes ({}), but only {free} bytes ({}) are free",

@@ -66,11 +66,18 @@ pub(super) fn parse_nullable_bool(text: &str) -> Option<bool> {
     }
 }
 
+/// Whether a form describes a new interface or changes an existing one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum FormPurpose {
+    Create,
+    Update,
+}
+
 /// Reads an interface's parameters from the form, and applies the defaults if the interface is new.
 pub(super) fn read_params(
     fields: &mut FormValidator<'_>,
     kind: Kind,
-    is_new: bool,
+    purpose: FormPurpose,
     params: &mut Map<String, Value>,
 ) {
     let mtu = read_integer(fields, "mtu", 552, u64::MAX).map(Value::from);
@@ -106,7 +113,7 @@ pub(super) fn read_params(
             ParamType::Flag(flag) => (*flag).into(),
             ParamType::Choice(known) => known[0].into(),
         };
-        if let Some(value) = given.or_else(|| is_new.then(default)) {
+        if let Some(value) = given.or_else(|| (purpose == FormPurpose::Create).then(default)) {
             params.insert((*name).to_owned(), value);
         }
     }

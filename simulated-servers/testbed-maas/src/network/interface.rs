@@ -1,9 +1,9 @@
 //! `nodes/{system_id}/interfaces/…`: physical interfaces, and interfaces built on others, such as bonds and bridges.
 
 use super::form::{
-    check_name, check_name_unused, check_parents_unused, parse_nullable_bool, parse_tags,
-    read_mac_address, read_nic_settings, read_params, read_vlan_id_and_vid, resolve_parent_ids,
-    submitted_parents,
+    FormPurpose, check_name, check_name_unused, check_parents_unused, parse_nullable_bool,
+    parse_tags, read_mac_address, read_nic_settings, read_params, read_vlan_id_and_vid,
+    resolve_parent_ids, submitted_parents,
 };
 use super::{Interface, Kind, Nic, PropagationContext};
 use crate::call::Call;
@@ -91,7 +91,12 @@ pub(crate) fn create_physical(state: &mut State, call: &Call, at: usize) -> Hand
     let vlan = read_vlan_id_and_vid(state, &mut fields);
 
     let mut interface = Interface::new(0, name, Kind::Physical, mac);
-    read_params(&mut fields, Kind::Physical, true, &mut interface.params);
+    read_params(
+        &mut fields,
+        Kind::Physical,
+        FormPurpose::Create,
+        &mut interface.params,
+    );
     interface.nic = Nic {
         numa_node: node.is_machine().then_some(0),
         ..read_nic_settings(&mut fields, None)
@@ -202,7 +207,12 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         _ => first.map(|parent| parent.mac_address.clone()),
     };
     let mut interface = Interface::new(0, name.unwrap_or_default(), kind, mac.unwrap_or_default());
-    read_params(&mut fields, kind, true, &mut interface.params);
+    read_params(
+        &mut fields,
+        kind,
+        FormPurpose::Create,
+        &mut interface.params,
+    );
     interface.tags = parse_tags(fields.trimmed_text("tags").unwrap_or_default());
     interface.vlan = wanted.map(|(id, _)| id).or(of_first);
     interface.nic = read_nic_settings(&mut fields, None);
@@ -365,7 +375,7 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize) -> HandlerResult
         changed.enabled = enabled;
     }
     let mut params = changed.params.clone();
-    read_params(&mut fields, kind, false, &mut params);
+    read_params(&mut fields, kind, FormPurpose::Update, &mut params);
     fields.finish()?;
 
     // Save the interface first, then its parents and parameters.

@@ -17,20 +17,18 @@ pub(crate) static DISCOVERY: Kind = Kind {
     keys: &["discovery_id"],
     numbered: false,
     operations: &[
-        collection_op("GET", "", Permission::AnyUser, |state, _| {
-            list(state, false, false)
-        }),
+        collection_op("GET", "", Permission::AnyUser, |state, _| list(state, &[])),
         collection_op("GET", "by_unknown_mac", Permission::AnyUser, |state, _| {
-            list(state, true, false)
+            list(state, &[Address::Mac])
         }),
         collection_op("GET", "by_unknown_ip", Permission::AnyUser, |state, _| {
-            list(state, false, true)
+            list(state, &[Address::Ip])
         }),
         collection_op(
             "GET",
             "by_unknown_ip_and_mac",
             Permission::AnyUser,
-            |state, _| list(state, true, true),
+            |state, _| list(state, &[Address::Mac, Address::Ip]),
         ),
         collection_op("POST", "clear", Permission::AnyUser, clear),
         collection_op(
@@ -49,18 +47,25 @@ pub(crate) static DISCOVERY: Kind = Kind {
     )
 };
 
-/// Lists discoveries, newest first. Optionally omits those whose MAC or IP address belongs to a node.
-fn list(state: &State, unknown_mac: bool, unknown_ip: bool) -> HandlerResult {
+/// An address of a discovered device.
+enum Address {
+    Mac,
+    Ip,
+}
+
+/// Lists discoveries, newest first. Omits a discovery if one of its `unknown` addresses belongs to a node.
+fn list(state: &State, unknown: &[Address]) -> HandlerResult {
     let is_known = |found: &Value| {
         let text = |field: &str| found[field].as_str().unwrap_or_default();
         let mut nodes = state.nodes.iter();
         nodes.any(|node| {
-            (unknown_mac && node.has_mac(text("mac_address")))
-                || (unknown_ip
-                    && node
-                        .network
-                        .links()
-                        .any(|link| link.address.as_deref() == Some(text("ip"))))
+            unknown.iter().any(|address| match address {
+                Address::Mac => node.has_mac(text("mac_address")),
+                Address::Ip => node
+                    .network
+                    .links()
+                    .any(|link| link.address.as_deref() == Some(text("ip"))),
+            })
         })
     };
     let mut found: Vec<&Value> = state

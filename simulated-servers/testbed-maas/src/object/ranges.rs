@@ -220,14 +220,16 @@ pub(crate) fn address_count_json(addresses: u128) -> Value {
     u64::try_from(addresses).unwrap_or(u64::MAX).into()
 }
 
-pub(crate) fn render(network: &IpNet, range: &Range, with_purpose: bool) -> Value {
-    let mut json = json!({
+pub(crate) fn render(network: &IpNet, range: &Range) -> Value {
+    json!({
         "start": to_ip(range.start, network).to_string(),
         "end": to_ip(range.end, network).to_string(),
         "num_addresses": address_count_json(range.size()),
-    });
-    if with_purpose {
-        json["purpose"] = json!(range.purpose);
-    }
+    })
+}
+
+pub(crate) fn render_with_purpose(network: &IpNet, range: &Range) -> Value {
+    let mut json = render(network, range);
+    json["purpose"] = json!(range.purpose);
     json
 }

@@ -361,7 +361,7 @@ fn reserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerResu
     let taken = ranges::used_ranges(state, subnet, UsageScope::All, &Value::Null);
     let taken = taken
         .iter()
-        .map(|range| ranges::render(&network, range, true));
+        .map(|range| ranges::render_with_purpose(&network, range));
     Ok(Reply::json(&taken.collect::<Vec<_>>()))
 }
 
@@ -369,9 +369,7 @@ fn unreserved_ranges(state: &mut State, _call: &Call, place: usize) -> HandlerRe
     let (subnet, network) = subnet_at(state, place)?;
     let taken = ranges::used_ranges(state, subnet, UsageScope::All, &Value::Null);
     let free = ranges::free_ranges(&network, &taken);
-    let free = free
-        .iter()
-        .map(|range| ranges::render(&network, range, false));
+    let free = free.iter().map(|range| ranges::render(&network, range));
     Ok(Reply::json(&free.collect::<Vec<_>>()))
 }
 
@@ -404,14 +402,14 @@ fn statistics(state: &mut State, call: &Call, place: usize) -> HandlerResult {
         all.sort_by_key(|range| range.start);
         let all = all
             .iter()
-            .map(|range| ranges::render(&network, range, true));
+            .map(|range| ranges::render_with_purpose(&network, range));
         statistics["ranges"] = all.collect();
     }
     if call.query_flag("include_suggestions")? {
         let (gateway, dynamic) = suggest_gateway_and_range(&network, &taken, &free);
         statistics["suggested_gateway"] = gateway.map(|ip| to_ip(ip, &network).to_string()).into();
         statistics["suggested_dynamic_range"] = dynamic
-            .map(|range| ranges::render(&network, &range, true))
+            .map(|range| ranges::render_with_purpose(&network, &range))
             .into();
     }
 

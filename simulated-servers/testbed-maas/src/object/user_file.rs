@@ -26,16 +26,18 @@ pub(crate) static FILE: Kind = Kind {
     ..Kind::new("files/", &["files/{filename}/"], "FileStorage", "File")
 };
 
-/// Renders a file for an API response.
-fn render(file: &Value, with_content: bool) -> Value {
+/// Renders a file for an API response, without its content.
+fn render(file: &Value) -> Value {
     let key = file["_key"].as_str().unwrap_or_default();
-    let mut rendered = json!({
+    json!({
         "filename": file["filename"], "resource_uri": file["resource_uri"],
         "anon_resource_uri": format!("/MAAS/api/2.0/files/?op=get_by_key&key={key}"),
-    });
-    if with_content {
-        rendered["content"] = file["_content"].clone();
-    }
+    })
+}
+
+fn render_with_content(file: &Value) -> Value {
+    let mut rendered = render(file);
+    rendered["content"] = file["_content"].clone();
     rendered
 }
 
@@ -56,7 +58,7 @@ fn list(state: &mut State, call: &Call) -> HandlerResult {
         .filter(|file| file["_user"] == user.name.as_str() && name(file).starts_with(prefix))
         .collect();
     files.sort_by_key(|file| name(file));
-    let files: Vec<Value> = files.into_iter().map(|file| render(file, false)).collect();
+    let files: Vec<Value> = files.into_iter().map(render).collect();
     Ok(Reply::json(&files))
 }
 
@@ -91,7 +93,9 @@ fn file_not_found() -> Reply {
 
 fn read(state: &mut State, call: &Call) -> HandlerResult {
     let at = find_own_file(state, call, call.path_id())?.ok_or_else(file_not_found)?;
-    Ok(Reply::json(&render(&state.objects_of(&FILE)[at], true)))
+    Ok(Reply::json(&render_with_content(
+        &state.objects_of(&FILE)[at],
+    )))
 }
 
 fn delete(state: &mut State, call: &Call) -> HandlerResult {

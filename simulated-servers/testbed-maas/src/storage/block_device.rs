@@ -3,8 +3,8 @@
 use serde_json::json;
 
 use super::{
-    BlockDevice, DeviceBacking, DeviceGroup, FileSystem, FileSystemSlots, GroupKind, Membership,
-    Partition, Storage, Volume, size,
+    BlockDevice, Bootable, DeviceBacking, DeviceGroup, FileSystem, FileSystemSlots, GroupKind,
+    Membership, Partition, Storage, Volume, size,
 };
 use crate::call::{Call, parse_checkbox};
 use crate::fields::FormValidator;
@@ -395,7 +395,7 @@ pub(crate) fn create_partition(state: &mut State, call: &Call, at: usize) -> Han
         return Err(Reply::model_field_error("size", refusal));
     }
 
-    let partition = storage.add_partition(id, size, bootable, &mut state.sequences);
+    let partition = storage.add_partition(id, size, Bootable::from(bootable), &mut state.sequences);
     let tables = storage
         .devices
         .iter_mut()

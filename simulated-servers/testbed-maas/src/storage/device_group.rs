@@ -5,7 +5,9 @@ use serde_json::{Value, json};
 
 use super::cache::{read_backing_volume, requested_cache_set};
 use super::size::MIN_DEVICE_SIZE;
-use super::{DeviceBacking, DeviceGroup, GroupKind, Membership, Storage, StorageView, Volume};
+use super::{
+    Bootable, DeviceBacking, DeviceGroup, GroupKind, Membership, Storage, StorageView, Volume,
+};
 use crate::call::Call;
 use crate::fields::FormValidator;
 use crate::node::Node;
@@ -97,7 +99,7 @@ pub(super) fn prepare_member_volume(
 ) -> Volume {
     match volume {
         Volume::Device(id) if storage.is_boot_disk(id) => storage
-            .add_partition(id, None, false, sequences)
+            .add_partition(id, None, Bootable::No, sequences)
             .map_or(volume, Volume::Partition),
         _ => volume,
     }
@@ -111,7 +113,7 @@ pub(super) fn whole_device_partition(
 ) -> Volume {
     match volume {
         Volume::Device(id) => storage
-            .add_partition(id, None, false, sequences)
+            .add_partition(id, None, Bootable::No, sequences)
             .map_or(volume, Volume::Partition),
         Volume::Partition(_) => volume,
     }

@@ -4,8 +4,8 @@ use serde_json::{Map, json};
 
 use super::size::{self, MIN_DEVICE_SIZE};
 use super::{
-    CacheSet, DeviceGroup, EsxiLayout, FileSystem, Firmware, GroupKind, Membership, Partition,
-    Storage, Volume,
+    Bootable, CacheSet, DeviceGroup, EsxiLayout, FileSystem, Firmware, GroupKind, Membership,
+    Partition, Storage, Volume,
 };
 use crate::call::parse_checkbox;
 use crate::form::Form;
@@ -281,17 +281,22 @@ impl Storage {
         let boot_disk = self.boot_disk()?.id;
         self.clear();
         if self.firmware == Firmware::Uefi {
-            let efi = self.add_partition(boot_disk, Some(EFI_PARTITION_SIZE), true, sequences)?;
+            let efi = self.add_partition(
+                boot_disk,
+                Some(EFI_PARTITION_SIZE),
+                Bootable::Yes,
+                sequences,
+            )?;
             self.format_and_mount(efi, "fat32", "efi", "/boot/efi", sequences);
         }
         let needs_boot = self.firmware == Firmware::Other;
         let boot_size = boot_size.or_else(|| needs_boot.then_some(MIN_BOOT_SIZE));
         if let Some(size) = boot_size {
-            let boot = self.add_partition(boot_disk, Some(size), true, sequences)?;
+            let boot = self.add_partition(boot_disk, Some(size), Bootable::Yes, sequences)?;
             self.format_and_mount(boot, "ext4", "boot", "/boot", sequences);
         }
         let root_disk = options.root_disk.unwrap_or(boot_disk);
-        self.add_partition(root_disk, options.root_size, false, sequences)
+        self.add_partition(root_disk, options.root_size, Bootable::No, sequences)
     }
 
     fn lay_out_flat(&mut self, options: &LayoutOptions, sequences: &mut Sequences) {
@@ -380,7 +385,7 @@ impl Storage {
         let cache = if options.cache_no_part {
             Volume::Device(cache)
         } else {
-            match self.add_partition(cache, options.cache_size, false, sequences) {
+            match self.add_partition(cache, options.cache_size, Bootable::No, sequences) {
                 Some(partition) => Volume::Partition(partition),
                 None => return,
             }
@@ -441,7 +446,7 @@ impl Storage {
         self.clear();
         let mut datastore = None;
         for (index, size) in image.partitions {
-            let added = self.add_partition(disk, Some(0), *index == 1, sequences);
+            let added = self.add_partition(disk, Some(0), Bootable::from(*index == 1), sequences);
             if *size == 0 {
                 datastore = added;
             }

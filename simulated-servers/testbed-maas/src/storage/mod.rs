@@ -106,6 +106,19 @@ impl FileSystemSlots {
     }
 }
 
+/// Whether a new partition has the boot flag.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Bootable {
+    Yes,
+    No,
+}
+
+impl From<bool> for Bootable {
+    fn from(is_bootable: bool) -> Self {
+        if is_bootable { Self::Yes } else { Self::No }
+    }
+}
+
 /// A partition.
 #[derive(Clone, Debug)]
 pub(crate) struct Partition {
@@ -508,7 +521,7 @@ impl Storage {
         &mut self,
         device: u64,
         size: Option<u64>,
-        bootable: bool,
+        bootable: Bootable,
         sequences: &mut Sequences,
     ) -> Option<u64> {
         let found = self.device(device)?;
@@ -523,7 +536,7 @@ impl Storage {
             index,
             uuid: sequences.uuid(),
             size: size::align_down(size.unwrap_or(free)),
-            bootable,
+            bootable: bootable == Bootable::Yes,
             tags: Vec::new(),
             formatted: FileSystemSlots::default(),
         };

@@ -63,6 +63,13 @@ pub(crate) struct PartitionView<'a> {
     resource_uri: String,
 }
 
+/// The role of a group's member. Only a RAID has spares.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Active,
+    Spare,
+}
+
 impl<'a> StorageView<'a> {
     fn uri(&self, rest: &str) -> String {
         format!("/MAAS/api/2.0/nodes/{}/{rest}", self.system_id)
@@ -251,7 +258,8 @@ impl<'a> StorageView<'a> {
         Value::Null
     }
 
-    fn render_members(&self, of: Membership, spare: bool) -> Vec<Value> {
+    fn render_members(&self, of: Membership, role: Role) -> Vec<Value> {
+        let spare = role == Role::Spare;
         self.storage
             .members_with_sizes(of)
             .filter(|(_, _, file_system)| (file_system.fstype == "raid-spare") == spare)
@@ -262,7 +270,7 @@ impl<'a> StorageView<'a> {
     pub(crate) fn render_cache_set(&self, id: u64) -> Value {
         json!({
             "id": id, "name": self.storage.cache_set_name(id), "system_id": self.system_id,
-            "cache_device": self.render_members(Membership::CacheSet(id), false).pop(),
+            "cache_device": self.render_members(Membership::CacheSet(id), Role::Active).pop(),
             "resource_uri": self.uri(&format!("bcache-cache-set/{id}/")),
         })
     }
@@ -282,7 +290,7 @@ impl<'a> StorageView<'a> {
             GroupKind::Raid(level) => (
                 "raid",
                 json!({
-                    "level": level, "devices": self.render_members(of, false), "spare_devices": self.render_members(of, true),
+                    "level": level, "devices": self.render_members(of, Role::Active), "spare_devices": self.render_members(of, Role::Spare),
                     "virtual_device": virtual_devices().pop(),
                 }),
             ),
@@ -292,7 +300,7 @@ impl<'a> StorageView<'a> {
                 (
                     "volume-group",
                     json!({
-                        "devices": self.render_members(of, false), "logical_volumes": virtual_devices(),
+                        "devices": self.render_members(of, Role::Active), "logical_volumes": virtual_devices(),
                         "used_size": used, "human_used_size": size::format_size(used),
                         "available_size": available, "human_available_size": size::format_size(available),
                     }),
@@ -304,7 +312,7 @@ impl<'a> StorageView<'a> {
             } => (
                 "bcache",
                 json!({
-                    "backing_device": self.render_members(of, false).pop(), "virtual_device": virtual_devices().pop(),
+                    "backing_device": self.render_members(of, Role::Active).pop(), "virtual_device": virtual_devices().pop(),
                     "cache_mode": cache_mode, "cache_set": self.render_cache_set(*cache_set),
                 }),
             ),
@@ -317,7 +325,7 @@ impl<'a> StorageView<'a> {
                 (
                     "vmfs-datastore",
                     json!({
-                        "devices": self.render_members(of, false),
+                        "devices": self.render_members(of, Role::Active),
                         "filesystem": filesystem.map(|own| json!({ "fstype": own.fstype, "mount_point": own.mount_point })),
                     }),
                 )

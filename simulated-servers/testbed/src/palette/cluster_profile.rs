@@ -74,17 +74,23 @@ pub(crate) fn ensure_one_infra_profile(profiles: &[Profile], place: &str) -> Res
     ))
 }
 
+/// What happens to a cluster's profiles that a request omits.
+#[derive(Clone, Copy)]
+pub(crate) enum OmittedProfiles {
+    Keep,
+    Remove,
+}
+
 /// Returns a cluster's profiles after a request. `PUT` replaces the existing profiles, and `PATCH` merges with them.
 pub(crate) fn merge_profiles(
     state: &State,
     cluster: &Cluster,
     wanted: &Value,
-    only: bool,
+    omitted: OmittedProfiles,
 ) -> Result<Vec<Profile>, ApiError> {
-    let mut profiles = if only {
-        Vec::new()
-    } else {
-        cluster.profiles.clone()
+    let mut profiles = match omitted {
+        OmittedProfiles::Keep => cluster.profiles.clone(),
+        OmittedProfiles::Remove => Vec::new(),
     };
     for (at, wanted) in array_items(wanted).iter().enumerate() {
         let place = format!("profiles[{at}]");
@@ -279,8 +285,12 @@ fn apply_or_defer_profiles(
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
-    let only = call.operation.method == "PUT";
-    let profiles = merge_profiles(state, cluster, &call.body["profiles"], only)?;
+    let omitted = if call.operation.method == "PUT" {
+        OmittedProfiles::Remove
+    } else {
+        OmittedProfiles::Keep
+    };
+    let profiles = merge_profiles(state, cluster, &call.body["profiles"], omitted)?;
     apply_or_defer_profiles(state, call, profiles)
 }
 

@@ -249,7 +249,12 @@ pub(crate) fn approve(state: &mut State, call: &Call) -> HandlerResult {
 /// Handles `POST /v1/spectroclusters/{uid}/validate/repave`.
 pub(crate) fn validate(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.path_param("uid"))?;
-    let wanted = cluster_profile::merge_profiles(state, cluster, &call.body["profiles"], false)?;
+    let wanted = cluster_profile::merge_profiles(
+        state,
+        cluster,
+        &call.body["profiles"],
+        cluster_profile::OmittedProfiles::Keep,
+    )?;
     let infra = wanted
         .iter()
         .find(|profile| profile.pack_for_layer("k8s").is_some());
