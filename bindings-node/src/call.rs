@@ -168,7 +168,7 @@ pub(crate) struct CallContext {
     /// The per-call options as JSON text.
     pub(crate) options: String,
     pub(crate) wanted: Wanted,
-    pub(crate) tell: MessageSender,
+    pub(crate) sender: MessageSender,
     elements: Shared<Vec<Box<str>>>,
 }
 
@@ -238,17 +238,17 @@ where
     R: Future<Output = JsonResult> + Send + 'static,
 {
     let (token, environment) = (handle.token.clone(), shutdown_token(env)?);
-    let tell = MessageSender {
+    let sender = MessageSender {
         messages: handle.messages.clone(),
         listener,
     };
-    let records = handle.wanted.records.is_some().then(|| tell.clone());
-    let warnings = tell.clone();
+    let records = handle.wanted.records.is_some().then(|| sender.clone());
+    let warnings = sender.clone();
     let context = CallContext {
         arguments,
         options,
         wanted: handle.wanted.clone(),
-        tell,
+        sender,
         elements: handle.elements.clone(),
     };
 
@@ -265,8 +265,8 @@ where
         let call = warning::heard(move |message| warnings.send_message("warning", &message), call);
         let call = suggestion::scope(render_suggestion, call);
         let answer = match records {
-            Some(tell) => {
-                let dispatch = record::tell(move |record| tell.send_message("record", &record));
+            Some(sender) => {
+                let dispatch = record::tell(move |record| sender.send_message("record", &record));
                 call.with_subscriber(dispatch).await
             }
             None => call.await,

@@ -264,8 +264,8 @@ fn take_string_option(options: &mut CallArgs, name: &str) -> Result<Option<Strin
 /// Runs one call with its per-call options.
 async fn run_call(mut client: Client, name: &str, context: &CallContext) -> JsonResult {
     let mut arguments: Map<String, Value> = context.parse_arguments()?;
-    let looks = context.wanted.looks.is_some();
-    if looks {
+    let wants_progress = context.wanted.looks.is_some();
+    if wants_progress {
         arguments.extend(settings::parse_wait_options(&context.options)?);
     } else if let Some(timeout) = settings::parse_call_timeout(&context.options)? {
         client = map_client!(client, client => client.with_timeout(timeout));
@@ -299,9 +299,11 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
         settings::convert_durations_to_seconds(definition, &mut arguments)?;
         let mut given = CallArgs::from(arguments);
         given.page.clone_from(&context.wanted.page);
-        if looks {
-            let tell = context.tell.clone();
-            given.progress = Some(Arc::new(move |look| tell.send_message("progress", look)));
+        if wants_progress {
+            let sender = context.sender.clone();
+            given.progress = Some(Arc::new(move |progress| {
+                sender.send_message("progress", progress);
+            }));
         }
 
         let response = match client {
@@ -313,7 +315,7 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
 
     let heads = context.wanted.heads.map(|_| log.all());
     for head in heads.into_iter().flatten() {
-        context.tell.send_message(
+        context.sender.send_message(
             "head",
             &json!({
                 "operation": head.operation,

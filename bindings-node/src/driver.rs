@@ -255,13 +255,13 @@ impl NativeOperation {
                     while let Some(item) = operation.next().await {
                         match item {
                             OperationItem::Event(event) => {
-                                context.tell.send_message(
+                                context.sender.send_message(
                                     "event",
                                     &(&event, operation.progress_line(&event)),
                                 );
                             }
                             OperationItem::Question(question) => {
-                                context.tell.send_message("question", &question);
+                                context.sender.send_message("question", &question);
                             }
                         }
                     }

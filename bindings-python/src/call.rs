@@ -295,7 +295,7 @@ fn forward_warnings<T: Send + 'static>(
     call: BoxFuture<'static, T>,
 ) -> BoxFuture<'static, T> {
     let progress = progress.clone();
-    let tell = move |message: &str| {
+    let on_warning = move |message: &str| {
         let message = message.to_owned();
         progress.run_on_caller(move |py| {
             static WARN: PyOnceLock<Py<PyAny>> = PyOnceLock::new();
@@ -304,7 +304,7 @@ fn forward_warnings<T: Send + 'static>(
             Ok(())
         });
     };
-    Box::pin(warning::heard(tell, call))
+    Box::pin(warning::heard(on_warning, call))
 }
 
 /// Adds a note about an interrupted call's possible side effects to the exception that interrupted it.

@@ -24,9 +24,9 @@ use crate::{
         IntoPython, argument_to_json, extract_duration, extract_string, kwargs_to_json,
         python_to_json, type_name,
     },
-    elsewhere,
     error::to_py_err,
     list::new_list,
+    method_hints,
     model::JsonSlice,
     pages::Pages,
     response::{Response, ResponseLog},
@@ -383,8 +383,8 @@ impl Client {
             }
 
             let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
-            given.progress = Some(Arc::new(move |look| {
-                progress.report_wait_progress(&callback, look);
+            given.progress = Some(Arc::new(move |update| {
+                progress.report_wait_progress(&callback, update);
             }));
         }
 
@@ -434,8 +434,8 @@ impl Client {
     /// Suggests the correct call if a related class, rather than this class, has the method.
     fn elsewhere(&self, class: &str, function: &str) -> Option<String> {
         match self.is_maas {
-            true => elsewhere::suggest_for_class::<maas_client::Client>(class, function),
-            false => elsewhere::suggest_for_class::<palette_client::Client>(class, function),
+            true => method_hints::suggest_for_class::<maas_client::Client>(class, function),
+            false => method_hints::suggest_for_class::<palette_client::Client>(class, function),
         }
     }
 

@@ -6,18 +6,18 @@
 //! - [`model`], [`places`], [`list`], [`secret`]: expose responses as Python objects.
 //! - [`data`]: converts plain values between Python and Rust.
 //! - [`call`], [`runtime`]: handle blocking and asyncio calls, cancellation and forks.
-//! - [`error`], [`elsewhere`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
+//! - [`error`], [`method_hints`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
 //! - [`lifecycle`], [`driver`], [`testbed`]: bind the engine, the driver and the simulator.
 
 mod call;
 mod client;
 mod data;
 mod driver;
-mod elsewhere;
 mod error;
 mod lifecycle;
 mod list;
 mod logging;
+mod method_hints;
 mod model;
 mod pages;
 mod places;

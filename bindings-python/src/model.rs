@@ -31,8 +31,8 @@ use serde_json::{Map, Value, value::RawValue};
 
 use crate::{
     data::{python_to_json, to_datetime, to_python},
-    elsewhere,
     error::to_py_err,
+    method_hints,
     places::FieldRanges,
 };
 
@@ -380,9 +380,9 @@ impl Model {
     fn _elsewhere(&self, function: &str) -> Option<String> {
         let record = (self.record)();
         if record.module.starts_with("maas") {
-            elsewhere::suggest_for_model::<maas_client::Client>(record, function)
+            method_hints::suggest_for_model::<maas_client::Client>(record, function)
         } else {
-            elsewhere::suggest_for_model::<palette_client::Client>(record, function)
+            method_hints::suggest_for_model::<palette_client::Client>(record, function)
         }
     }
 

@@ -669,13 +669,13 @@ impl Api for Client {
             "RackController",
             "RegionController",
         ];
-        let said = error.message().strip_prefix("No ");
+        let subject = error.message().strip_prefix("No ");
         missing_nodes::is_unknown_nodes_error(error)
             || error.message().starts_with("Unknown machine(s)")
-            || said.is_some_and(|said| {
+            || subject.is_some_and(|subject| {
                 kinds
                     .iter()
-                    .any(|kind| said.starts_with(&format!("{kind} matches")))
+                    .any(|kind| subject.starts_with(&format!("{kind} matches")))
             })
     }
 

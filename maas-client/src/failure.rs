@@ -115,7 +115,7 @@ impl ErrorBody {
         match serde_json::from_str(text) {
             Ok(Value::Object(form)) => Self::Form(
                 form.into_iter()
-                    .map(|(field, said)| (field, flatten_messages(said)))
+                    .map(|(field, messages)| (field, flatten_messages(messages)))
                     .collect(),
             ),
             Ok(Value::String(text)) => Self::Text(text),
@@ -168,8 +168,8 @@ impl ErrorBody {
     }
 }
 
-fn flatten_messages(said: Value) -> Vec<String> {
-    match said {
+fn flatten_messages(messages: Value) -> Vec<String> {
+    match messages {
         Value::Array(several) => several.into_iter().flat_map(flatten_messages).collect(),
         Value::String(text) => vec![text],
         other => vec![other.to_string()],
@@ -296,8 +296,8 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
     // matches the given query.`
     let names_object = ["No ", "File not found"]
         .iter()
-        .any(|said| text.starts_with(said));
-    let always_there = *call.request.method() == Method::GET
+        .any(|prefix| text.starts_with(prefix));
+    let always_exists = *call.request.method() == Method::GET
         && call.operation != RAW_CALL_OPERATION
         && !call.template.contains('{');
     // A 404 from MAAS has a plain-text body, which may be empty.
@@ -307,14 +307,14 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
         ErrorBody::Html(_) | ErrorBody::Form(_) => false,
     };
 
-    let lacks_api = always_there && !is_endpoint && !names_object;
+    let lacks_api = always_exists && !is_endpoint && !names_object;
     if !is_from_maas || lacks_api {
         let url = call.request.uri().to_string();
         let server = url.split("/api/2.0").next().unwrap_or_default();
         let message = body.to_failure(ErrorKind::NotFound, "").message;
-        let said = message.trim_start_matches(": ");
-        let separator = if said.is_empty() { "" } else { ": " };
-        let message = format!("{NOT_MAAS_MESSAGE_PREFIX}{server}{separator}{said}");
+        let detail = message.trim_start_matches(": ");
+        let separator = if detail.is_empty() { "" } else { ": " };
+        let message = format!("{NOT_MAAS_MESSAGE_PREFIX}{server}{separator}{detail}");
         return with_hint(Failure::new(ErrorKind::NotFound, message), URL_HINT);
     }
 

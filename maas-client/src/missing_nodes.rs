@@ -101,9 +101,10 @@ pub(crate) fn system_ids_in_arguments(
 
 /// Whether MAAS rejected the whole call because of unknown nodes, without naming them.
 pub(crate) fn is_unknown_nodes_error(error: &Error) -> bool {
-    let said = error.fields().get("system_id").into_iter().flatten();
-    said.into_iter()
-        .any(|said| said.contains("invalid system ids"))
+    let messages = error.fields().get("system_id").into_iter().flatten();
+    messages
+        .into_iter()
+        .any(|message| message.contains("invalid system ids"))
 }
 
 /// Adds a hint that lists the missing nodes to the error.

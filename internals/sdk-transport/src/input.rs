@@ -145,7 +145,7 @@ pub(crate) fn suggest_name<'a>(
         .iter()
         .copied()
         .find(|known| to_snake_case(known) == name);
-    let elsewhere = || {
+    let by_alias = || {
         let mut others = others.iter();
         let other = others
             .find(|(other, _)| to_snake_case(other.rsplit('/').next().unwrap_or(other)) == name);
@@ -159,7 +159,7 @@ pub(crate) fn suggest_name<'a>(
                 .is_some_and(|before| before.ends_with('_'))
         })
     };
-    same.or_else(elsewhere)
+    same.or_else(by_alias)
         .or_else(|| nearest_name(given, known).or_else(|| nearest_name(&name, known)))
         .or_else(shorter)
 }

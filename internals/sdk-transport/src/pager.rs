@@ -191,14 +191,14 @@ mod tests {
 
     #[tokio::test]
     async fn next_page_is_prefetched() {
-        let asked = std::sync::Arc::new(std::sync::atomic::AtomicU32::new(0));
-        let count = asked.clone();
+        let requests = std::sync::Arc::new(std::sync::atomic::AtomicU32::new(0));
+        let count = requests.clone();
         let mut pager = Pager::new(move |token| {
             count.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
             fetch_test_page(token)
         });
         pager.next().await.unwrap().unwrap();
-        assert_eq!(asked.load(std::sync::atomic::Ordering::SeqCst), 2);
+        assert_eq!(requests.load(std::sync::atomic::Ordering::SeqCst), 2);
     }
 
     #[tokio::test]

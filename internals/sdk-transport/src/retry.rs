@@ -197,8 +197,8 @@ mod tests {
                 prop_assert!(at_least <= at_most);
                 prop_assert!(elapsed + at_most <= policy.max_elapsed);
                 prop_assert!(at_most <= policy.max_delay.max(policy.max_retry_after));
-                if let Outcome::NotCarriedOut { retry_after: Some(asked) } | Outcome::Unknown { retry_after: Some(asked) } = outcome {
-                    prop_assert!(at_least >= asked.min(policy.max_retry_after), "the server's wish is honoured");
+                if let Outcome::NotCarriedOut { retry_after: Some(requested) } | Outcome::Unknown { retry_after: Some(requested) } = outcome {
+                    prop_assert!(at_least >= requested.min(policy.max_retry_after), "the server's wish is honoured");
                 }
             }
         }

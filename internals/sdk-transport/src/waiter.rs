@@ -355,11 +355,11 @@ mod tests {
             "timed out after 1h waiting for the thing; last state: Deploying"
         );
 
-        let said_once = Observation::Failed {
+        let failure = Observation::Failed {
             state: "Ready".into(),
             reason: "Ready".into(),
         };
-        let error = wait_with_observations(&options, vec![Ok(said_once)])
+        let error = wait_with_observations(&options, vec![Ok(failure)])
             .await
             .unwrap_err();
         assert_eq!(

@@ -248,7 +248,7 @@ impl<'a> Batch<'a> {
 
     async fn poll_progress(&mut self) -> Result<Observation<()>, Error> {
         let client = &self.machines.client;
-        let (now, silent) = (
+        let (now, outage) = (
             client.clock().now(),
             client.clock().since(self.last_response_at),
         );
@@ -256,8 +256,8 @@ impl<'a> Batch<'a> {
             Ok(()) => self.last_response_at = now,
             // Deployments survive a MAAS restart, so keep polling after a transient error.
             Err(error) => {
-                let passes = is_transient_error(&error) && silent < self.deploy_timeout();
-                return Err(error.with_retryable(passes));
+                let is_retryable = is_transient_error(&error) && outage < self.deploy_timeout();
+                return Err(error.with_retryable(is_retryable));
             }
         }
 
@@ -840,7 +840,7 @@ impl<'a> Batch<'a> {
             return fatal_error;
         }
 
-        let there = match self.count {
+        let prefix = match self.count {
             1 => String::new(),
             count => format!(
                 "deployed only {} of {count} machines: ",
@@ -858,9 +858,9 @@ impl<'a> Batch<'a> {
             let last = format!("{}: {diagnosis}", diagnosis.hostname);
             let message = match self.failures.len() {
                 1 => format!(
-                    "{there}the deployment {what} and no other machine is available: {last}"
+                    "{prefix}the deployment {what} and no other machine is available: {last}"
                 ),
-                count => format!("{there}{count} deployments {what}, most recently {last}"),
+                count => format!("{prefix}{count} deployments {what}, most recently {last}"),
             };
             return Error::new(kind, message);
         }
@@ -868,7 +868,7 @@ impl<'a> Batch<'a> {
         if !self.skipped.is_empty() {
             let reasons: Vec<_> = self.skipped.iter().map(format_fatal_problems).collect();
             let reasons = format_names(reasons.iter().map(String::as_str));
-            let message = format!("{there}no other free machine can be deployed: {reasons}");
+            let message = format!("{prefix}no other free machine can be deployed: {reasons}");
             return Error::new(self.error_kind_for_skipped(), message);
         }
 
@@ -876,10 +876,10 @@ impl<'a> Batch<'a> {
         let was_waiting = self.searching_since.is_some() && self.candidates_exhausted != Some(true);
         let message = match waited {
             Some(waited) if was_waiting => format!(
-                "{there}no machine became free within {}",
+                "{prefix}no machine became free within {}",
                 format_duration(waited)
             ),
-            _ => format!("{there}no available machine matches the constraints"),
+            _ => format!("{prefix}no available machine matches the constraints"),
         };
         let error = Error::new(ErrorKind::NoMatchingMachine, message);
 

@@ -179,8 +179,8 @@ pub(super) fn find_layout_problems(
         });
     }
 
-    let boots_elsewhere = mounted_at("/boot").any(|on_bcache| on_bcache != Some(true));
-    if !boots_elsewhere && root_on_bcache.is_some_and(|on_bcache| on_bcache != Some(false)) {
+    let has_separate_boot = mounted_at("/boot").any(|on_bcache| on_bcache != Some(true));
+    if !has_separate_boot && root_on_bcache.is_some_and(|on_bcache| on_bcache != Some(false)) {
         problems.push(LayoutProblem::new(
             Severity::fatal_if(root_on_bcache == Some(Some(true))),
             "the machine cannot boot from a bcache device; mount `/boot` on another device",
@@ -189,7 +189,7 @@ pub(super) fn find_layout_problems(
 
     let is_arm = machine.architecture.starts_with("arm64/");
     let boot_method = machine.bios_boot_method.as_deref().unwrap_or_default();
-    if !boots_elsewhere && is_arm && boot_method != "uefi" {
+    if !has_separate_boot && is_arm && boot_method != "uefi" {
         // If the boot method is unknown, MAAS uses the machine's IPMI setting, which is not visible here.
         let is_certain = !boot_method.is_empty() || machine.power_type != "ipmi";
         problems.push(LayoutProblem::new(
@@ -215,7 +215,7 @@ pub(super) fn find_layout_problems(
         ),
         ("VMFS", has(&["vmfs6"])),
     ];
-    for (kind, _) in unknown_to_system.iter().filter(|(_, is_there)| *is_there) {
+    for (kind, _) in unknown_to_system.iter().filter(|(_, is_used)| *is_used) {
         let message =
             format!("{system} {release} does not support {kind}; set a different storage layout");
         problems.push(LayoutProblem::new(Severity::Fatal, message));

@@ -488,7 +488,7 @@ impl Machines {
 
         let all = self.power_parameters(None).await?;
         let (mut same, mut unclear) = (Vec::new(), Vec::new());
-        let mut has_name_there = false;
+        let mut is_named_at_bmc = false;
         for (system_id, present) in all.expose_all() {
             let (likeness, is_named) = present
                 .as_object()
@@ -498,7 +498,7 @@ impl Machines {
             match likeness {
                 AddressMatch::Same => {
                     same.push(system_id.clone());
-                    has_name_there = is_named;
+                    is_named_at_bmc = is_named;
                 }
                 AddressMatch::Ambiguous => unclear.push(system_id.clone()),
                 AddressMatch::Other => {}
@@ -528,7 +528,7 @@ impl Machines {
         {
             let is_meant = machine.has_compatible_macs(&only)
                 || machine.matches_hostname(&only)
-                || has_name_there && machine.hostname.is_none();
+                || is_named_at_bmc && machine.hostname.is_none();
             if is_meant {
                 return Ok(BmcLookup::Found(Box::new(only)));
             }
@@ -651,13 +651,13 @@ fn match_power_parameters(
         let value = parameters.get(name).map(power_parameter_to_string);
         value.filter(|value| !value.is_empty())
     };
-    let Some(there) =
+    let Some(present_address) =
         of(present, "power_address").and_then(|text| PowerAddress::parse_address(&text))
     else {
         return (AddressMatch::Other, false);
     };
 
-    let (mut likeness, mut is_named) = (address.compare_with(&there), false);
+    let (mut likeness, mut is_named) = (address.compare_with(&present_address), false);
     for name in MACHINE_SELECTOR_PARAMETERS {
         if let (Some(present), Some(wanted)) = (of(present, name), of(wanted, name)) {
             if !present.trim().eq_ignore_ascii_case(wanted.trim()) {

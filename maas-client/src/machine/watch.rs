@@ -116,17 +116,17 @@ fn fingerprint(machine: &Machine) -> u64 {
 }
 
 impl WatchState {
-    /// Compares machines with their last known state. `asked` are the requested IDs, which are absent if they no longer
-    /// match the filter.
+    /// Compares machines with their last known state. A `requested` ID is absent from `machines` if it no longer
+    /// matches the filter.
     fn detect_changes(
         &mut self,
         machines: List<Machine>,
-        asked: &HashSet<String>,
+        requested: &HashSet<String>,
     ) -> Vec<MachineChange> {
         let mut changes = Vec::new();
         // Do not report a machine as removed just because it could not be parsed.
         let mut gone = match machines.unreadable() {
-            [] => asked.clone(),
+            [] => requested.clone(),
             _ => HashSet::new(),
         };
 

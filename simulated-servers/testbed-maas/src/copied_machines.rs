@@ -41,7 +41,7 @@ impl State {
 
         let sequences = &mut self.sequences;
         let [.., a, b, c] = number.to_be_bytes();
-        for (card, interface) in (1..=u8::MAX).zip(&mut node.network.interfaces) {
+        for (nic_number, interface) in (1..=u8::MAX).zip(&mut node.network.interfaces) {
             let id = sequences.next("interface");
             for device in &mut node.devices {
                 if device.interface == interface.id {
@@ -52,7 +52,7 @@ impl State {
                 node.network.boot_interface = Some(id);
             }
             interface.id = id;
-            interface.mac_address = format!("52:55:{a:02x}:{b:02x}:{c:02x}:{card:02x}");
+            interface.mac_address = format!("52:55:{a:02x}:{b:02x}:{c:02x}:{nic_number:02x}");
             // Copies have no discovered addresses, because the subnets are too small for them.
             interface.discovered.clear();
             *interface = interface.clone().mark_commissioned();

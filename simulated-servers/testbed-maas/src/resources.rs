@@ -33,7 +33,7 @@ pub(crate) fn hardware_script_output(node: &Node) -> String {
         _ => "x86_64",
     };
     let found = node.network.interfaces.iter();
-    let cards: Vec<_> = found.filter(|card| card.found.is_some()).collect();
+    let nics: Vec<_> = found.filter(|nic| nic.found.is_some()).collect();
     let environment = format!(
         r#"{{"kernel": "Linux", "kernel_architecture": "{architecture}", "kernel_version": "5.4.0-67-generic", "os_name": "ubuntu", "os_version": "20.04", "server": "maas-machine-resources", "server_name": {}, "server_version": "4.11"}}"#,
         json_string(node.hostname())
@@ -46,23 +46,23 @@ pub(crate) fn hardware_script_output(node: &Node) -> String {
         ),
         ("api_version", "\"1.0\"".to_owned()),
         ("environment", environment),
-        ("resources", hardware_components_json(node, architecture, cards.len())),
+        ("resources", hardware_components_json(node, architecture, nics.len())),
         (
             "networks",
             json_object(
-                &cards
+                &nics
                     .iter()
-                    .map(|card| {
-                        let addresses = json_array(card.discovered.iter().map(|seen| {
+                    .map(|nic| {
+                        let addresses = json_array(nic.discovered.iter().map(|seen| {
                             let address = json_string(&seen.address);
                             format!(r#"{{"address": {address}, "netmask": 24, "family": "inet", "scope": "global"}}"#)
                         }));
                         let rendered = format!(
                             r#"{{"name": {}, "hwaddr": {}, "type": "broadcast", "state": "up", "addresses": {addresses}, "vlan": null, "bridge": null, "bond": null}}"#,
-                            json_string(&card.name),
-                            json_string(&card.mac_address)
+                            json_string(&nic.name),
+                            json_string(&nic.mac_address)
                         );
-                        (card.name.as_str(), rendered)
+                        (nic.name.as_str(), rendered)
                     })
                     .collect::<Vec<_>>(),
             ),
@@ -71,7 +71,7 @@ pub(crate) fn hardware_script_output(node: &Node) -> String {
 }
 
 /// Formats the machine's CPUs, memory, NICs and disks as JSON.
-fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> String {
+fn hardware_components_json(node: &Node, architecture: &str, nic_count: usize) -> String {
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let whole = |field: &str| node.number_field(field) as u64;
     let (cores, memory) = (whole("cpu_count"), whole("memory") << 20);
@@ -92,14 +92,14 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
     );
 
     let interfaces = node.network.interfaces.iter();
-    let interfaces = interfaces.filter(|card| card.found.is_some());
-    let ports = (1..).zip(interfaces).map(|(slot, card)| {
-        let (name, mac) = (json_string(&card.name), json_string(&card.mac_address));
+    let interfaces = interfaces.filter(|nic| nic.found.is_some());
+    let ports = (1..).zip(interfaces).map(|(slot, nic)| {
+        let (name, mac) = (json_string(&nic.name), json_string(&nic.mac_address));
         format!(
             r#"{{"pci_address": "0000:{slot:04}:00.0", {NIC_VENDOR_JSON}, "firmware_version": "1.63, 0x800009fa", "numa_node": 0, "driver": "mydriver", "driver_version": "1.2.3", "ports": [{{"id": {name}, "port": 0, "address": {mac}, {NIC_PORT_JSON}}}]}}"#
         )
     });
-    let devices = (1..=cards).map(|slot| {
+    let devices = (1..=nic_count).map(|slot| {
         format!(r#"{{"pci_address": "0000:{slot:04}:00.0", {PCI_VENDOR_JSON}, "driver": "mydriver", "driver_version": "1.2.3", "vpd": {{}}}}"#)
     });
 
@@ -117,7 +117,10 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
         ("gpu", r#"{"cards": [], "total": 0}"#.to_owned()),
         (
             "network",
-            format!(r#"{{"cards": {}, "total": {cards}}}"#, json_array(ports)),
+            format!(
+                r#"{{"cards": {}, "total": {nic_count}}}"#,
+                json_array(ports)
+            ),
         ),
         (
             "storage",
@@ -131,7 +134,7 @@ fn hardware_components_json(node: &Node, architecture: &str, cards: usize) -> St
         (
             "pci",
             format!(
-                r#"{{"devices": {}, "total": {cards}}}"#,
+                r#"{{"devices": {}, "total": {nic_count}}}"#,
                 json_array(devices)
             ),
         ),

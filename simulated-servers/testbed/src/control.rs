@@ -90,7 +90,7 @@ pub(crate) async fn handle_request(
         ("GET", ["history"]) => Ok(json_response(&shared.history.requests())),
         ("DELETE", ["history"]) => no_content_after(|| shared.history.clear()),
         ("POST", ["reset"]) => no_content_after(|| shared.reset()),
-        ("POST", ["stop"]) => no_content_after(|| shared.asked_to_stop.cancel()),
+        ("POST", ["stop"]) => no_content_after(|| shared.stop_requested.cancel()),
         ("GET", ["leftovers"]) => Ok(json_response(&shared.leftovers())),
         ("GET", ["inventory"]) => Ok(json_response(&shared.region.machines())),
         ("PUT", ["machines", hostname, "deploy"]) => set_deploy_behavior(shared, hostname, body),

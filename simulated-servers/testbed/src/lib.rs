@@ -277,7 +277,7 @@ impl TestbedBuilder {
                 region,
                 palette,
                 origin,
-                asked_to_stop: CancellationToken::new(),
+                stop_requested: CancellationToken::new(),
             };
             if let Some((listener, _)) = listener {
                 let serving = server::accept_connections(
@@ -456,7 +456,7 @@ impl Testbed {
 
     /// Waits for a `POST /_testbed/stop` request. The servers keep running until you call [`Testbed::stop`].
     pub async fn asked_to_stop(&self) {
-        self.shared.asked_to_stop.cancelled().await;
+        self.shared.stop_requested.cancelled().await;
     }
 
     /// Stops the servers and waits until every connection is closed.

@@ -48,7 +48,7 @@ pub(crate) struct ServerState {
     pub(crate) palette: Palette,
     pub(crate) origin: Arc<str>,
     /// Cancelled when another process requests a stop through the control API.
-    pub(crate) asked_to_stop: CancellationToken,
+    pub(crate) stop_requested: CancellationToken,
 }
 
 impl ServerState {

@@ -119,10 +119,10 @@ async fn run(
         && !arguments.dry_run
         && !arguments.yes
     {
-        let asked = interrupt
+        let confirmed = interrupt
             .run_cancellable(confirm_real_changes(real, document.name()))
             .await;
-        asked.map_err(untouched)?;
+        confirmed.map_err(untouched)?;
     }
     let servers = interrupt
         .run_cancellable(Servers::connect_or_simulate(
@@ -164,7 +164,7 @@ async fn confirm_real_changes(real: &ConnectionSettings, cluster: &str) -> Resul
 /// Prompts in the terminal. Returns `true` only for `y` or `yes`.
 pub(crate) async fn prompt_yes_no(question: &str) -> Result<bool, ExitReason> {
     eprint!("{question} [y/N] ");
-    let (sender, asked) = tokio::sync::oneshot::channel();
+    let (sender, receiver) = tokio::sync::oneshot::channel();
     // Read on a separate thread, so that the process can exit while it waits for input.
     std::thread::spawn(move || {
         let mut answer = String::new();
@@ -173,7 +173,7 @@ pub(crate) async fn prompt_yes_no(question: &str) -> Result<bool, ExitReason> {
             .and_then(|()| std::io::stdin().read_line(&mut answer));
         let _ = sender.send(read.map(|_| answer));
     });
-    match asked.await {
+    match receiver.await {
         Ok(Ok(answer)) => Ok(matches!(
             answer.trim().to_ascii_lowercase().as_str(),
             "y" | "yes"

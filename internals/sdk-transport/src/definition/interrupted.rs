@@ -23,9 +23,9 @@ pub fn interrupted<A: Api>(name: &str, changes: &ChangeLog) -> Option<Error> {
     }
     let mut sent = changes.unanswered();
     sent.extend(changes.carried_out());
-    let look = sent.iter().find_map(|sent| A::where_to_look(sent));
+    let specific_hint = sent.iter().find_map(|sent| A::where_to_look(sent));
     let listed = || sent.iter().find_map(|sent| list_hint::<A>(sent));
-    let hint = look
+    let hint = specific_hint
         .or_else(listed)
         .unwrap_or_else(|| "check the current state before you retry".into());
     Some(error.with_hint(hint))

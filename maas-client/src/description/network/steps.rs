@@ -147,11 +147,11 @@ impl Network {
         wanted: &[DesiredInterface],
         to_delete: &BTreeSet<&str>,
     ) -> Result<BTreeMap<String, Option<i64>>, Error> {
-        let there = self
+        let existing = self
             .interfaces
             .iter()
             .map(|it| (it.name.clone(), it.vlan.as_ref().map(|vlan| vlan.id)));
-        let mut vlans: BTreeMap<String, Option<i64>> = there.collect();
+        let mut vlans: BTreeMap<String, Option<i64>> = existing.collect();
         let mut chosen: BTreeSet<&str> = BTreeSet::new();
 
         for interface in wanted {

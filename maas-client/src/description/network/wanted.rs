@@ -210,7 +210,7 @@ impl Network {
                     .interfaces
                     .iter()
                     .filter(|i| i.kind == InterfaceType::Physical);
-                let there: Vec<_> = nics
+                let existing: Vec<_> = nics
                     .map(|nic| {
                         let mac = nic.mac_address.as_deref().unwrap_or("no MAC address");
                         format!("{} ({mac}, {} Mbit/s)", nic.name, nic.link_speed)
@@ -220,7 +220,7 @@ impl Network {
                     "`interfaces`: no remaining physical interface matches \"{}\"",
                     nic.name
                 ))
-                .with_evidence("interfaces", there.join(", ")));
+                .with_evidence("interfaces", existing.join(", ")));
             };
 
             taken.insert(found.name.clone());
@@ -322,9 +322,9 @@ impl Network {
                 )));
             }
 
-            let there = self.find_interface(&interface.name).map(interface_kind);
-            let is_card = there == Some(Kind::Physical);
-            if is_card != (interface.kind == Kind::Physical) && there.is_some() {
+            let existing = self.find_interface(&interface.name).map(interface_kind);
+            let is_physical = existing == Some(Kind::Physical);
+            if is_physical != (interface.kind == Kind::Physical) && existing.is_some() {
                 return Err(Error::invalid_input(format!(
                     "interface \"{}\" is described as a {}, but the machine's interface of that name has another type",
                     interface.name, interface.kind

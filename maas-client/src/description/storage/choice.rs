@@ -92,13 +92,14 @@ impl Storage {
             };
             let is_it = |found: &&BlockDevice| !taken.contains(&found.name) && is_known(found);
             let Some(found) = self.physical_disks().find(is_it) else {
-                let there = self.disks.iter();
-                let there = there.map(|it| format!("{} ({} GB)", it.name, it.size / 1_000_000_000));
+                let existing = self.disks.iter();
+                let existing =
+                    existing.map(|it| format!("{} ({} GB)", it.name, it.size / 1_000_000_000));
                 return Err(Error::invalid_input(format!(
                     "`disks`: no remaining disk matches \"{}\"",
                     disk.name
                 ))
-                .with_evidence("disks", there.collect::<Vec<_>>().join(", ")));
+                .with_evidence("disks", existing.collect::<Vec<_>>().join(", ")));
             };
 
             // Reject a duplicate even if another entry has claimed it, because the installer uses the same identifiers.
@@ -215,7 +216,8 @@ impl Storage {
                 .count()
                 == 1
         };
-        let say = if let Some(serial) = text(&disk.serial).filter(|it| serial.is_some() && only(it))
+        let hint = if let Some(serial) =
+            text(&disk.serial).filter(|it| serial.is_some() && only(it))
         {
             format!("use `serial: {serial:?}`")
         } else if is_persistent && let Some(path) = text(&disk.id_path) {
@@ -225,7 +227,7 @@ impl Storage {
                 .to_owned()
         };
         format!(
-            "the name {} may refer to a different disk after the next commissioning: {say}",
+            "the name {} may refer to a different disk after the next commissioning: {hint}",
             disk.name
         )
     }

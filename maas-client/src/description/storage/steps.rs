@@ -355,7 +355,7 @@ impl<'a> Planner<'a> {
             }
         }
 
-        let is_silent =
+        let is_omitted =
             |name: &str| !self.described.contains_key(name) && !self.unwanted.contains(name);
         let carries = |name: &str, device: &Device| {
             device.filesystem.is_some()
@@ -370,7 +370,7 @@ impl<'a> Planner<'a> {
                 self.to_delete.contains(name.as_str()) || carries(name, device)
             })
             .filter(|(name, device)| {
-                is_silent(name) && !matches!(device.kind, Kind::CacheSet { .. })
+                is_omitted(name) && !matches!(device.kind, Kind::CacheSet { .. })
             })
             .collect();
         if lost.is_empty() {
@@ -482,12 +482,12 @@ impl<'a> Planner<'a> {
                 .contains(&place)
                 .then_some("memory");
             if let Some(other) = mount_points.insert(place.clone(), name).or(special) {
-                let is_silent = !self.described.contains_key(other);
-                let hint = if is_silent && let Some((disk, _)) = other.split_once("-part") {
+                let is_omitted = !self.described.contains_key(other);
+                let hint = if is_omitted && let Some((disk, _)) = other.split_once("-part") {
                     format!(
                         "add \"{disk}\" to the description with the partitions that it should have"
                     )
-                } else if is_silent && special.is_none() {
+                } else if is_omitted && special.is_none() {
                     format!(
                         "add \"{other}\" to the description with a different mount point, or list it in `remove`"
                     )

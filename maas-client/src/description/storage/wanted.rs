@@ -98,11 +98,11 @@ impl Storage {
                 )));
             }
 
-            let there = self.devices.get(name).map(|found| &found.kind);
+            let existing = self.devices.get(name).map(|found| &found.kind);
             let differs = |found: &Kind| {
                 std::mem::discriminant(found) != std::mem::discriminant(&device.kind)
             };
-            if let Some(found) = there.filter(|found| differs(found)) {
+            if let Some(found) = existing.filter(|found| differs(found)) {
                 return Err(Error::invalid_input(format!(
                     "\"{name}\" is described as a {}, but the machine already has a {found} with that name",
                     device.kind

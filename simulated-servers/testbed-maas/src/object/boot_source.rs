@@ -103,12 +103,13 @@ pub(crate) fn import(state: &mut State) {
         for arch in ARCHITECTURES {
             let arches = array_items(&selection["arches"]);
             let architecture = format!("{arch}/ga-{}", number.unwrap_or_default());
-            let is_there = |it: &Value| it["name"] == name && it["architecture"] == architecture;
+            let is_same_image =
+                |it: &Value| it["name"] == name && it["architecture"] == architecture;
             if number.is_some()
                 && arches
                     .iter()
                     .any(|wanted| *wanted == "*" || *wanted == arch)
-                && !state.objects_of(&BOOT_RESOURCE).iter().any(is_there)
+                && !state.objects_of(&BOOT_RESOURCE).iter().any(is_same_image)
             {
                 missing.push((name.clone(), architecture, number.unwrap_or_default()));
             }
@@ -228,8 +229,8 @@ fn check_selection(state: &State, draft: &mut ObjectDraft) {
         .iter()
         .filter_map(|arch| arch.as_str().map(str::to_owned))
         .collect();
-    let is_there = |arch: &String| arch == "*" || arches.contains(&arch.as_str());
-    if !wanted.iter().any(|arch| arch == "*") && !wanted.iter().all(is_there) {
+    let is_available = |arch: &String| arch == "*" || arches.contains(&arch.as_str());
+    if !wanted.iter().any(|arch| arch == "*") && !wanted.iter().all(is_available) {
         let wanted: Vec<String> = wanted.iter().map(|arch| format!("'{arch}'")).collect();
         let message = format!(
             "No available images to download for [{}]",

@@ -299,9 +299,9 @@ fn filter_by_name<'s>(
     mut found: Vec<&'s Value>,
     resource: impl Fn(&Value) -> Value,
 ) -> Result<Vec<&'s Value>, Reply> {
-    let asked = |name: &str| last_value(&call.query, name).map(str::to_owned);
-    let (mut name, mut of_domain) = (asked("name"), asked("domain"));
-    if let (None, None, Some(fqdn)) = (&name, &of_domain, asked("fqdn")) {
+    let query_value = |name: &str| last_value(&call.query, name).map(str::to_owned);
+    let (mut name, mut of_domain) = (query_value("name"), query_value("domain"));
+    if let (None, None, Some(fqdn)) = (&name, &of_domain, query_value("fqdn")) {
         let (first, rest) = split_fqdn(state, &fqdn, last_value(&call.query, "rrtype"));
         (name, of_domain) = (Some(first), Some(rest));
     }
@@ -360,10 +360,10 @@ pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
 /// The address records that the DNS server receives: machines' hostnames, then their other NICs, then records that
 /// users created.
 fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
-    let asked = |name: &str| last_value(&call.query, name);
-    let is_asked = |label: &str, domain: &str| {
-        asked("name").is_none_or(|name| name == label)
-            && asked("domain").is_none_or(|wanted| wanted == domain)
+    let query_value = |name: &str| last_value(&call.query, name);
+    let matches_query = |label: &str, domain: &str| {
+        query_value("name").is_none_or(|name| name == label)
+            && query_value("domain").is_none_or(|wanted| wanted == domain)
     };
 
     let machines = state.nodes.iter().filter(|node| node.is_machine());
@@ -385,7 +385,7 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
                     &interface.name
                 };
                 let domain = state.domain_name(machine);
-                if (place == 0) != is_first || !is_asked(label, domain) {
+                if (place == 0) != is_first || !matches_query(label, domain) {
                     continue;
                 }
                 let owner = if is_first { None } else { machine.owner() };
@@ -405,7 +405,7 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
         let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
         let domain = text(&resource["domain"]["name"]);
         let label = text(&resource["name"]).replace('@', "");
-        if !is_asked(&label, &domain) {
+        if !matches_query(&label, &domain) {
             continue;
         }
         let addresses = array_items(&resource["_addresses"]).iter().map(text);

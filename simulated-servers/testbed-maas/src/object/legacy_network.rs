@@ -55,8 +55,8 @@ fn list_connected_macs(state: &mut State, call: &Call, at: usize) -> HandlerResu
     let mut nics = Vec::new();
     for node in state.nodes.iter().filter(|node| node.is_visible_to(user)) {
         let interfaces = node.network.interfaces.iter();
-        let there = interfaces.filter(|nic| nic.vlan.is_some_and(|id| *vlan == id));
-        nics.extend(there.map(|nic| (node.hostname(), nic.mac_address.as_str())));
+        let on_vlan = interfaces.filter(|nic| nic.vlan.is_some_and(|id| *vlan == id));
+        nics.extend(on_vlan.map(|nic| (node.hostname(), nic.mac_address.as_str())));
     }
     nics.sort_unstable();
     let nics: Vec<Value> = nics

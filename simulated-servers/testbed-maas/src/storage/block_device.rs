@@ -478,21 +478,21 @@ impl Storage {
         except: Option<Volume>,
         in_use: bool,
     ) -> Result<(), Reply> {
-        let is_there = |file_system: Option<&FileSystem>| {
+        let uses_mount_point = |file_system: Option<&FileSystem>| {
             point != "none"
                 && file_system.is_some_and(|own| own.mount_point.as_deref() == Some(point))
         };
         let taken = self.devices.iter().any(|device| {
             (except != Some(Volume::Device(device.id))
-                && is_there(device.formatted.effective_file_system(in_use)))
+                && uses_mount_point(device.formatted.effective_file_system(in_use)))
                 || device.partitions().iter().any(|partition| {
                     except != Some(Volume::Partition(partition.id))
-                        && is_there(partition.formatted.effective_file_system(in_use))
+                        && uses_mount_point(partition.formatted.effective_file_system(in_use))
                 })
         }) || self
             .special
             .iter()
-            .any(|(special, acquired)| *acquired == in_use && is_there(Some(special)));
+            .any(|(special, acquired)| *acquired == in_use && uses_mount_point(Some(special)));
         if taken {
             return Err(Reply::model_error(&format!(
                 "Another filesystem is already mounted at {point}."

@@ -469,7 +469,7 @@ impl Cluster {
             return None;
         }
 
-        let silent_ms = self.trouble_started_ms(Trouble::SilentAgent, state.now_ms);
+        let unreachable_since_ms = self.trouble_started_ms(Trouble::SilentAgent, state.now_ms);
         let mut sick: Vec<Value> = state
             .nodes
             .iter()
@@ -481,14 +481,14 @@ impl Cluster {
                 })
             })
             .collect();
-        if silent_ms.is_some_and(|at| state.now_ms >= at + AGENT_TIMEOUT_MS) {
+        if unreachable_since_ms.is_some_and(|at| state.now_ms >= at + AGENT_TIMEOUT_MS) {
             sick.push(json!({
                 "type": "AgentNotReporting", "message": "the cluster's agent has not reported for 10 minutes",
                 "relatedObject": {"kind": "spectrocluster", "name": self.name, "uid": self.uid},
             }));
         }
 
-        let heartbeat = format_time(silent_ms.unwrap_or(state.now_ms));
+        let heartbeat = format_time(unreachable_since_ms.unwrap_or(state.now_ms));
         let health = if sick.is_empty() {
             "Healthy"
         } else {

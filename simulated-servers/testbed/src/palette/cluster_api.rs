@@ -361,7 +361,7 @@ impl<'s> Controllers<'s> {
             return;
         };
 
-        let HealthCheck { silent_ms, most } = known.health_check();
+        let HealthCheck { timeout_ms, most } = known.health_check();
         let is_healthy =
             |node: &Node| node.has_joined() && node.is_ready() && !node.is_being_removed();
         let node_count = pool.count_nodes(|_| true);
@@ -370,10 +370,10 @@ impl<'s> Controllers<'s> {
             return;
         }
 
-        let is_silent =
+        let is_unreachable =
             |node: &&&Node| node.has_joined() && !node.is_ready() && !node.is_being_removed();
-        for node in pool.nodes.iter().filter(is_silent) {
-            let fails_ms = node.ready_since_ms.unwrap_or(node.created_ms) + silent_ms;
+        for node in pool.nodes.iter().filter(is_unreachable) {
+            let fails_ms = node.ready_since_ms.unwrap_or(node.created_ms) + timeout_ms;
             if fails_ms > self.state.now_ms {
                 self.requeue_at(fails_ms);
                 continue;

@@ -11,21 +11,21 @@ use super::yaml;
 /// How long a worker may be unreachable, and the maximum number of unhealthy nodes at which replacement continues.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct HealthCheck {
-    pub(crate) silent_ms: i64,
+    pub(crate) timeout_ms: i64,
     pub(crate) most: Pct,
 }
 
 impl HealthCheck {
     /// The default for pools without an override. The API cannot change it for a whole cluster.
     const CLUSTER_DEFAULT: Self = Self {
-        silent_ms: 600_000,
+        timeout_ms: 600_000,
         most: Pct::Percent(100),
     };
 
     /// Builds the JSON for Palette's `v1MachineHealthCheckConfig` schema.
     pub(crate) fn default_config_json() -> Value {
-        let Self { silent_ms, most } = Self::CLUSTER_DEFAULT;
-        let time = format!("{}m", silent_ms / 60_000);
+        let Self { timeout_ms, most } = Self::CLUSTER_DEFAULT;
+        let time = format!("{}m", timeout_ms / 60_000);
         json!({
             "healthCheckMaxUnhealthy": most.to_string(), "networkReadyHealthCheckDuration": time, "nodeReadyHealthCheckDuration": time,
         })
@@ -35,9 +35,9 @@ impl HealthCheck {
     pub(crate) fn from_yaml_overrides(written: &str) -> Self {
         let own = yaml::parse_json_or_yaml(written).unwrap_or_default();
         let mut conditions = array_items(&own["unhealthyConditions"]).iter();
-        let silence = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
-        let silent =
-            silence.and_then(|it| string_field(it, "timeout").parse::<SignedDuration>().ok());
+        let condition = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
+        let timeout =
+            condition.and_then(|it| string_field(it, "timeout").parse::<SignedDuration>().ok());
         let most = match &own["maxUnhealthy"] {
             Value::String(most) => most.parse().ok(),
             most => most
@@ -46,7 +46,7 @@ impl HealthCheck {
                 .map(Pct::Count),
         };
         Self {
-            silent_ms: silent.map_or(Self::CLUSTER_DEFAULT.silent_ms, |it| it.as_secs() * 1000),
+            timeout_ms: timeout.map_or(Self::CLUSTER_DEFAULT.timeout_ms, |it| it.as_secs() * 1000),
             most: most.unwrap_or(Self::CLUSTER_DEFAULT.most),
         }
     }

@@ -207,14 +207,14 @@ impl Palette {
         inner.region.tell_of_changes(Arc::clone(&inner.changed));
         let mut held = None;
         loop {
-            let told = inner.changed.take();
+            let notification = inner.changed.take();
             let due = self
                 .reconcile_once()
                 .map(|due_ms| due_ms.saturating_mul(1000));
             let timer = due.map(|due| inner.clock.sleep_until_micros(due));
             // Hold the clock at the due time until the next step has run and registered its timer.
             drop(held.replace(due.map(|due| inner.clock.hold_at_micros(due))));
-            drop(told);
+            drop(notification);
             let timer = async {
                 match timer {
                     Some(timer) => timer.await,

@@ -95,15 +95,15 @@ impl Node {
 
     /// Whether the machine's ID and annotations match this node.
     pub(crate) fn owns_machine(&self, machine: &MachineSummary) -> bool {
-        let says = |name: &str, value: &str| {
+        let has_annotation = |name: &str, value: &str| {
             machine
                 .annotations
                 .get(name)
-                .is_some_and(|said| said == value)
+                .is_some_and(|actual| actual == value)
         };
         machine.system_id == self.system_id
-            && says(CLUSTER_ANNOTATION, &self.cluster)
-            && says(NODE_ANNOTATION, &self.id)
+            && has_annotation(CLUSTER_ANNOTATION, &self.cluster)
+            && has_annotation(NODE_ANNOTATION, &self.id)
     }
 
     /// Whether the node object exists and is `Ready`.

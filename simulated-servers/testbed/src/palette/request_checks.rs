@@ -241,7 +241,7 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
             .starts_with("/v1/clusterprofiles/{uid}/clone");
     for uid in call.path.values() {
         match (state.owning_project(uid), call.project.as_deref()) {
-            (Some(Some(owner)), Some(asked)) if owner != asked => {
+            (Some(Some(owner)), Some(requested)) if owner != requested => {
                 let kind_name = permission.split('.').next().unwrap_or_default();
                 return Err(ApiError::not_found(kind_name, uid));
             }

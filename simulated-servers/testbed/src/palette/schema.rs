@@ -267,12 +267,12 @@ pub(super) fn conform_to_schema(
             let full = named.as_ref().unwrap_or(value);
             let required = schema["required"].as_array().into_iter().flatten();
             let required: Vec<&str> = required.filter_map(Value::as_str).collect();
-            let is_there = |name: &str, schema: &Value| {
+            let is_included = |name: &str, schema: &Value| {
                 !full[name].is_null() || required.contains(&name) || schema["x-omitempty"] == false
             };
             known
                 .iter()
-                .filter(|(name, schema)| is_there(name, schema))
+                .filter(|(name, schema)| is_included(name, schema))
                 .map(|(name, schema)| (name.clone(), within(schema, &full[name.as_str()])))
                 .collect()
         }

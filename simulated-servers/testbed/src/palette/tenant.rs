@@ -171,8 +171,8 @@ impl State {
         let projects: Vec<String> = projects.map(|project| project.uid.clone()).collect();
         let clusters = &self.clusters;
         self.accounts.retain(|account| {
-            let is_there = |uid: &String| projects.contains(uid);
-            account.project.as_ref().is_none_or(is_there)
+            let exists = |uid: &String| projects.contains(uid);
+            account.project.as_ref().is_none_or(exists)
                 || clusters
                     .iter()
                     .any(|it| it.account_uid == account.uid && !it.is_deleted())

@@ -74,9 +74,9 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
         .virtual_machines
         .iter();
     let namespace = call.query_param("namespace").filter(|it| !it.is_empty());
-    let is_there =
+    let is_selected =
         |it: &&Value| namespace.is_none_or(|namespace| it["metadata"]["namespace"] == namespace);
-    call.list_reply(state, machines.filter(is_there).cloned().collect())
+    call.list_reply(state, machines.filter(is_selected).cloned().collect())
 }
 
 /// Handles `POST /v1/spectroclusters/{uid}/vms`.

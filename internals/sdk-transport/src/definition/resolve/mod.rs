@@ -35,7 +35,7 @@ use super::{
 };
 use crate::{Error, ErrorKind, Suggestion, message};
 
-/// Where a key comes from. A handle keeps its object, whereas an argument is resolved anew for each call.
+/// Where a key comes from. A handle keeps its object, whereas an argument is resolved again for each call.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Handle,
