@@ -70,6 +70,7 @@ mod tests {
                 Some(Body::Form(Fields::new().with("a", "1").with("a", "b")))
             )
         );
+
         let raw = |content_type: &str| Body::Raw {
             content_type: content_type.to_owned(),
             bytes: "x".into(),
@@ -84,6 +85,7 @@ mod tests {
                 .1,
             Some(raw("text/plain"))
         );
+
         for wrong in [
             r#"{"form": {}, "body": "x"}"#,
             r#"{"form": {}, "content_type": "text/plain"}"#,

@@ -212,6 +212,7 @@ mod tests {
             "/dev/disk/by-id/wwn-0x5000C5003D66AABB",
         )
         .unwrap();
+
         for (model, serial, id_path) in [
             ("Samsung_SSD_860 ", "s4ev-1", "/dev/sdb"),
             ("", "S4EV-1", ""),
@@ -229,6 +230,7 @@ mod tests {
                 "{disk}; {other}"
             );
         }
+
         for (model, serial, id_path) in [
             ("Samsung SSD 860", "S4EV-2", ""),
             ("Intel", "S4EV-1", ""),
@@ -242,6 +244,7 @@ mod tests {
                 "{disk}; {other}"
             );
         }
+
         assert_eq!(disk.to_string().parse::<DiskIdentity>().unwrap(), disk);
     }
 

@@ -198,6 +198,7 @@ impl Parsers {
             aliases::expand_top_level_aliases(split_command_line(&format!("{PROGRAM} {line}")));
         let mut result = self.top_level.try_get_matches_from_mut(&words);
         let mut meaning = String::new();
+
         if let Ok(matches) = &result
             && let Some((name @ ("maas" | "palette"), call)) = matches.subcommand()
         {
@@ -211,6 +212,7 @@ impl Parsers {
                     clap_builder::group_api_calls_by_resource::<palette_client::Client>(),
                 ),
             };
+
             meaning = format!("{} {name}", format_parsed_arguments(matches));
             let count = call.get_raw("words").map_or(0, |words| words.len());
             let call_words = words.split_off(words.len() - count);
@@ -219,6 +221,7 @@ impl Parsers {
             words.extend(call_words.iter().cloned());
             result = parser.try_get_matches_from_mut([name.into()].into_iter().chain(call_words));
         }
+
         meaning += &match result {
             Ok(matches) => format_parsed_command(&matches),
             Err(error) => match error.kind() {

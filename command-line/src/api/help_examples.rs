@@ -156,6 +156,7 @@ mod tests {
                     .map(|known| command_line(client, resource, known)),
             );
         }
+
         let known = group_api_calls_by_resource::<A>();
         let errors = lines.iter().filter_map(|line| {
             let parts = line.split('\'').enumerate();

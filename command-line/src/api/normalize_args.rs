@@ -448,6 +448,7 @@ mod tests {
             "subnet statistics: include_ranges",
             "subnet statistics: include_suggestions",
         ];
+
         let known = api::group_api_calls_by_resource::<maas_client::Client>();
         let parameters = load_json_test_fixture("parameters-3.7.3.json");
         let parameters = parameters["calls"].as_array().unwrap();
@@ -463,6 +464,7 @@ mod tests {
             );
             let path = text("path").trim_start_matches("/MAAS/api/2.0/");
             let typed = format!("{resource} {action}");
+
             let words = vec![resource.into(), action.into()];
             let Some((found, _)) = canonicalize_subcommand_names(words, &known).1 else {
                 mismatches.push(format!("{typed}: none"));
@@ -474,6 +476,7 @@ mod tests {
             {
                 mismatches.push(format!("{typed}: {}", found.call.name));
             }
+
             let arguments = list_api_call_arguments(found);
             let is_match = |call: &&Value| {
                 call["path"] == path
@@ -491,6 +494,7 @@ mod tests {
                 }
             }
         }
+
         mismatches.retain(|mismatch| !known_differences.contains(&&**mismatch));
         assert_eq!(mismatches, Vec::<String>::new());
     }

@@ -122,6 +122,7 @@ mod tests {
         let mut options = ServerOptions::from_matches(&help::build_cli().get_matches_from(words));
         options.profile = Some("-east".to_owned());
         options.project.set("Team $A".to_owned()).unwrap();
+
         let cluster = r"'my config' --context 'it'\''s'";
         assert_eq!(
             options.command(&["delete", "edge", "--namespace", "other"]),
@@ -133,6 +134,7 @@ mod tests {
             options.command(&["pools", "resume", "a;b"]),
             "palette-maas pools resume 'a;b' --profile=-east"
         );
+
         assert_eq!(
             options.kubectl(&["delete", "machine", "m"]),
             format!("kubectl delete machine m --kubeconfig {cluster} --namespace lab")

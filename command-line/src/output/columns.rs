@@ -565,6 +565,7 @@ mod tests {
         let answers = calls
             .filter(|entry| entry.definition.public)
             .map(|entry| entry.definition.answer.required().0);
+
         let mut covered = BTreeSet::new();
         for answer in answers {
             let (Type::List(element) | Type::Elements(element) | Type::Pages(element)) = answer
@@ -574,6 +575,7 @@ mod tests {
             let Type::Record(record) = element.required().0 else {
                 continue;
             };
+
             let name = record().name;
             assert!(
                 default_column_spec(record()).is_some(),
@@ -586,6 +588,7 @@ mod tests {
             }
             covered.insert(name);
         }
+
         let known: BTreeSet<&str> = lists.iter().map(|(name, _)| *name).collect();
         assert_eq!(known, covered);
         assert!(lists.is_sorted());

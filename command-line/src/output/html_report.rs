@@ -411,6 +411,7 @@ mod tests {
             build_test_node_event(299_990, "<new>", "NotReady", false),
             build_test_node_event(300_000, "<new>", "Running", true),
         ];
+
         let timeline = Timeline::from_events(&events, None);
         let ready = [
             (0.0, 1),
@@ -421,6 +422,7 @@ mod tests {
             (300.0, 1),
         ];
         assert_eq!(timeline.ready_node_counts_over_time(), ready);
+
         let page = render_page(&[Section {
             title: "a & b".to_owned(),
             summary: "done".to_owned(),

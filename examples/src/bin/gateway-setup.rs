@@ -44,6 +44,7 @@ fn prompt(question: &GatewayQuestion) -> Result<Reply, Error> {
             choice.detail
         );
     }
+
     print!("[{}] > ", display_value(&question.proposal));
     let mut line = String::new();
     let read = io::stdout()
@@ -58,6 +59,7 @@ fn prompt(question: &GatewayQuestion) -> Result<Reply, Error> {
         Ok(_) => {}
         Err(error) => return Err(Error::invalid_input(error.to_string())),
     }
+
     let line = line.trim();
     if line == "<" {
         return Ok(Reply::Back);
@@ -65,6 +67,7 @@ fn prompt(question: &GatewayQuestion) -> Result<Reply, Error> {
     if line.is_empty() {
         return Ok(Reply::Answer(question.proposal.clone()));
     }
+
     let chosen = |word: &str| {
         let number: Option<usize> = word.parse().ok();
         let choice = number.and_then(|number| question.choices.get(number.checked_sub(1)?));

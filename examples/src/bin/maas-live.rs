@@ -42,6 +42,7 @@ async fn test_zones_pools_and_domains(maas: &Client, name: &str, table: &mut Cal
             .await;
         table.make("zones.delete", zones.delete(&zone.name)).await;
     }
+
     let pools = maas.resource_pools();
     let options = Default::default();
     if let Some(pool) = table
@@ -52,6 +53,7 @@ async fn test_zones_pools_and_domains(maas: &Client, name: &str, table: &mut Cal
             .make("resource_pools.delete", pools.delete(pool.id))
             .await;
     }
+
     let domains = maas.domains();
     let domain = format!("{name}.test");
     let options = Default::default();
@@ -69,6 +71,7 @@ async fn test_networking(maas: &Client, name: &str, network: &str, table: &mut C
     let Some(fabric) = table.make("fabrics.create", fabrics.create(&options)).await else {
         return;
     };
+
     let vlans = maas.vlans(&fabric);
     let options = CreateVlan::new().name(name);
     if let Some(vlan) = table
@@ -92,6 +95,7 @@ async fn test_networking(maas: &Client, name: &str, network: &str, table: &mut C
                     .make("ip_addresses.release", addresses.release(&ip, &options))
                     .await;
             }
+
             let statistics = subnets.statistics(&subnet);
             if let Some(statistics) = table.make("subnets.statistics", statistics).await {
                 let last = &statistics.last_address;
@@ -104,12 +108,14 @@ async fn test_networking(maas: &Client, name: &str, network: &str, table: &mut C
                         .await;
                 }
             }
+
             table
                 .make("subnets.delete", subnets.delete(&subnet, None))
                 .await;
         }
         table.make("vlans.delete", vlans.delete(vlan.vid)).await;
     }
+
     table.make("fabrics.delete", fabrics.delete(&fabric)).await;
 }
 
@@ -153,6 +159,7 @@ async fn test_machine(
             .await;
         table.make("tags.delete", tags.delete(name)).await;
     }
+
     table
         .make("machine.query_power_state", handle.query_power_state())
         .await;
@@ -165,6 +172,7 @@ async fn test_machine(
             .make("machine.apply", handle.apply(&description))
             .await;
     }
+
     let mut options = DeployOptions::new().agent_name(name);
     options.distro_series = series.cloned();
     let wait = WaitOptions::new().timeout(Duration::from_secs(3600));
@@ -181,6 +189,7 @@ async fn test_machine(
             table.make("machine.lock", handle.lock(None)).await;
             table.make("machine.unlock", handle.unlock(None)).await;
         }
+
         let release = ReleaseOptions::new().comment("released by the palette-maas client test");
         table
             .make("machine.release", handle.release(&release))
@@ -199,6 +208,7 @@ async fn run(arguments: &Arguments) -> Result<Calls, Error> {
     if table.is_cut_off() {
         return Ok(table);
     }
+
     let (version, user) = (maas.version().await?, maas.whoami().await?);
     println!(
         "MAAS {} at {}, as {}",
@@ -206,12 +216,14 @@ async fn run(arguments: &Arguments) -> Result<Calls, Error> {
         maas.base_url(),
         user.username
     );
+
     if user.is_superuser {
         test_zones_pools_and_domains(&maas, &name, &mut table).await;
         test_networking(&maas, &name, &arguments.network, &mut table).await;
     } else {
         println!("skipping create and delete calls: the user is not an admin");
     }
+
     match select_machine(&maas, arguments).await? {
         Some(found) if found.status == NodeStatus::Ready => {
             test_machine(&maas, &name, &found, arguments.series.as_ref(), &mut table).await;

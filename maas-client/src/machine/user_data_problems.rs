@@ -88,6 +88,7 @@ mod tests {
             assert_eq!(format_problem(known.as_bytes()), None, "{known}");
         }
         assert_eq!(format_problem(&[0x1f, 0x8b, 8, 0]), None);
+
         let encoded = STANDARD.encode("#cloud-config\npackages: [htop]\n");
         assert!(
             format_problem(encoded.as_bytes())
@@ -104,6 +105,7 @@ mod tests {
                 .unwrap()
                 .contains("no recognized header")
         );
+
         let parts = b"Content-Type: multipart/mixed; boundary=x\n\n--x\n";
         assert!(format_problem(parts).unwrap().contains("MIME-Version"));
     }
@@ -133,6 +135,7 @@ mod tests {
             let doubt = format_problem(wrong.as_bytes()).unwrap_or_else(|| panic!("{wrong:?}"));
             assert!(doubt.contains(part), "{wrong:?}: {doubt}");
         }
+
         assert!(
             format_problem(b"\xff\xfe#\0c\0")
                 .unwrap()

@@ -180,6 +180,7 @@ mod tests {
                 ]);
             }
         }
+
         let all = assign_group_names(&groups);
         assert_eq!(all.iter().collect::<BTreeSet<_>>().len(), groups.len());
         for (group, name) in groups.iter().zip(&all) {

@@ -150,11 +150,13 @@ mod tests {
             parse_answer_to_test_question("several", &pools, "2, default"),
             json!(["storage", "default"])
         );
+
         assert_eq!(parse_answer_to_test_question("text", &json!([]), "2"), "2");
         assert_eq!(
             parse_answer_to_test_question("yes_no", &json!([]), "Yes"),
             true
         );
+
         let places = json!([{"env": "KEY"}, "prompt"]);
         assert_eq!(
             parse_answer_to_test_question("secret", &places, "1"),
@@ -164,6 +166,7 @@ mod tests {
             parse_answer_to_test_question("secret", &places, "@key"),
             json!({"file": "key"})
         );
+
         // Sizes are numbers, and a pool can have a numeric name.
         assert_eq!(parse_answer_to_test_question("one", &json!([1, 3]), "3"), 3);
         assert_eq!(

@@ -445,6 +445,7 @@ mod tests {
             ("115-get-static-routes_", "static-routes/"),
             ("127-get-boot-resources_", "boot-resources/"),
         ];
+
         let folder = concat!(
             env!("CARGO_MANIFEST_DIR"),
             "/../tests/recordings/maas-3.7.3"
@@ -459,6 +460,7 @@ mod tests {
             );
             (path.to_owned(), list)
         });
+
         let mut region: Map<String, Value> = lists.into_iter().collect();
         let vlans = region["fabrics/"][0]["vlans"].take();
         region.insert("vlans/".to_owned(), vlans);
@@ -555,11 +557,13 @@ mod tests {
             &serde_json::from_str(&anonymize_to_json_text(region)).unwrap(),
             &mut after,
         );
+
         let stayed: Vec<&String> = before.intersection(&after).collect();
         // Skip kernel lists, which are one string for each image, and resource URIs.
         let is_word = |text: &str| !text.contains(",ga-") && !text.starts_with("/MAAS/api/2.0/");
         let stayed = stayed.into_iter().filter(|text| is_word(text));
         let stayed: Vec<&str> = stayed.map(|text| &**text).collect();
+
         let public = [
             "",
             "/",
@@ -630,6 +634,7 @@ mod tests {
             .iter()
             .map(|tag| &tag["name"])
             .collect();
+
         for machine in region["machines/"].as_array().unwrap() {
             assert!(zones.contains(&machine["zone"]["id"]), "{machine}");
             assert!(
@@ -639,6 +644,7 @@ mod tests {
                     .iter()
                     .all(|tag| tags.contains(&tag))
             );
+
             for link in machine["interface_set"]
                 .as_array()
                 .unwrap()

@@ -142,7 +142,9 @@ mod tests {
                 "palette-maas.service": service("hunter2").to_string(),
             },
         });
+
         retain_allowed_fields(object.as_object_mut().unwrap());
+
         assert!(!object.to_string().contains("hunter2"), "{object}");
         assert_eq!(
             object["interface_set"],
@@ -153,6 +155,7 @@ mod tests {
             object["special_filesystems"][0]["mount_options"],
             "ro,size=1G"
         );
+
         let annotations = &object["owner_data"];
         assert_eq!(annotations["palette-maas.node"], "lab/web/1");
         let kept = annotations["palette-maas.service"].as_str().unwrap();

@@ -232,6 +232,7 @@ mod tests {
             "0.0.0.0/0",
         ];
         let mut pseudonyms = Pseudonyms::with_remapped_subnets(old.into_iter());
+
         let new = old.map(|cidr| pseudonyms.anonymize_cidr(cidr).unwrap());
         assert_eq!(new[0], "10.0.2.0/24");
         assert_eq!(new[5], "0.0.0.0/0");
@@ -247,6 +248,7 @@ mod tests {
                 "{cidr} of {new:?}"
             );
         }
+
         for (address, offset) in [
             ("10.0.0.9", 0),
             ("192.168.7.1", 2),
@@ -260,6 +262,7 @@ mod tests {
             );
             assert_eq!(pseudonyms.anonymize_ip(address), Some(other));
         }
+
         // The last address contains the NIC's MAC address.
         let far = pseudonyms
             .anonymize_ip("2001:db8::216:3eff:fe01:203")

@@ -113,6 +113,7 @@ async fn run(
         }
         stop
     };
+
     let addresses = ConnectionSettings::from_env().map_err(ExitReason::Usage)?;
     let document = story::ClusterInput::read(arguments.document.as_deref(), show)?;
     if let Some(real) = &addresses
@@ -124,6 +125,7 @@ async fn run(
             .await;
         confirmed.map_err(untouched)?;
     }
+
     let servers = interrupt
         .run_cancellable(Servers::connect_or_simulate(
             addresses,
@@ -132,6 +134,7 @@ async fn run(
         ))
         .await
         .map_err(untouched)?;
+
     let result = if arguments.dry_run {
         let run = interrupt
             .run_cancellable(dry_run::print_write_requests(&servers, &document, show))

@@ -48,10 +48,12 @@ impl ConnectionSettings {
                 format!("https://{}", url.trim())
             }
         };
+
         let maas_url = first(&["MAAS_URL", "MAAS_API_URL"]);
         let maas_api_key = first(&["MAAS_API_KEY"]);
         let palette_url = first(&["PALETTE_URL", "SPECTROCLOUD_HOST"]).map(host);
         let palette_api_key = first(&["PALETTE_API_KEY", "SPECTROCLOUD_APIKEY"]);
+
         let missing: Vec<&str> = [
             ("MAAS_URL", maas_url.is_none()),
             ("MAAS_API_KEY", maas_api_key.is_none()),
@@ -95,6 +97,7 @@ impl ConnectionSettings {
                 .unwrap_or_default();
             format!("{name}: {}{hint}", error.message())
         };
+
         let key: ApiKey = self
             .maas_api_key
             .expose()
@@ -104,6 +107,7 @@ impl ConnectionSettings {
             .api_key(key)
             .build()
             .map_err(|error| named(&["MAAS_URL", "MAAS_API_URL"], &error))?;
+
         palette_client::Client::builder(&self.palette_url)
             .api_key("placeholder")
             .build()
@@ -193,6 +197,7 @@ impl Servers {
                 "--speed applies only to the simulator".to_owned(),
             ));
         }
+
         let speed = arguments.speed.unwrap_or(DEFAULT_SPEED);
         let testbed = match &addresses {
             Some(_) => None,
@@ -208,6 +213,7 @@ impl Servers {
                     })?,
             ),
         };
+
         let clock = match &testbed {
             Some(testbed) => {
                 let (now, sleep) = (testbed.clock(), testbed.clock());
@@ -230,12 +236,14 @@ impl Servers {
                 ));
             }
         };
+
         let key: ApiKey = addresses.maas_api_key.expose().parse()?;
         let maas = maas_client::Client::builder(&addresses.maas_url)
             .api_key(key)
             .application(APPLICATION)
             .clock(clock.clone())
             .build()?;
+
         let mut palette = addresses
             .palette_client_builder(&clock, testbed.is_some())
             .build()?;
@@ -249,6 +257,7 @@ impl Servers {
                 .build()?;
             dry_run = Some(held);
         }
+
         let driver = Driver::new(maas.clone(), palette.clone())
             .account_credentials(
                 cloud_account_endpoint(&maas),

@@ -292,10 +292,12 @@ impl Reporter {
         if self.mode == OutputMode::Json {
             return self.print_json(event);
         }
+
         let mut guard = self.lock_progress_bar();
         let Some(bar) = guard.as_mut() else { return };
         let since = u64::try_from(event.at_ms.saturating_sub(bar.started_ms)).unwrap_or(0);
         let stamp = format!("+{}", lifecycle_core::clock_text(since));
+
         match &event.kind {
             EventKind::Progress {
                 percent,
@@ -313,6 +315,7 @@ impl Reporter {
             }
             _ => {}
         }
+
         let left = event.left_s.map_or_else(String::new, |seconds| {
             format!("  about {} left", lifecycle_core::duration_text(seconds))
         });
@@ -322,12 +325,14 @@ impl Reporter {
             bar.state,
             style(&stamp).dim()
         ));
+
         let running = bar.bar.clone();
         let line = bar
             .log
             .line(event)
             .filter(|line| line.tone != Tone::Plain || is_completion_event(&event.kind));
         drop(guard);
+
         if let Some(line) = line {
             let text = match line.tone {
                 Tone::Success => style(line.text).green(),

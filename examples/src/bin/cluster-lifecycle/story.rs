@@ -77,6 +77,7 @@ impl ClusterInput {
         let (Some(name), Some(version)) = (&wanted.name, &wanted.version) else {
             return Ok(None);
         };
+
         let filter = ClusterProfileFilter::default().name(name);
         let listed = servers
             .palette
@@ -85,6 +86,7 @@ impl ClusterInput {
             .collect_all()
             .await?
             .complete()?;
+
         let mut versions: Vec<(Vec<u64>, String, String)> = Vec::new();
         for profile in listed
             .iter()
@@ -109,6 +111,7 @@ impl ClusterInput {
         else {
             return Ok(None);
         };
+
         let mut document = self.document.clone();
         if let Some(profile) = &mut document.cluster_profile {
             profile.version = Some(next);
@@ -150,6 +153,7 @@ pub(crate) async fn run_demo(
     let (started, started_ms) = (Instant::now(), servers.now_ms());
     let result = story.run_all_stages(input).await;
     show.clear_progress();
+
     match result {
         Ok(()) => {
             let simulated = match &servers.testbed {
@@ -189,6 +193,7 @@ pub(crate) async fn print_inputs(
     show: &Reporter,
 ) -> Result<(), ExitReason> {
     show.print_stage_heading(1, "Input");
+
     let addresses = &servers.addresses;
     let project = addresses
         .project
@@ -208,6 +213,7 @@ pub(crate) async fn print_inputs(
     if servers.testbed.is_some() {
         show.print_labelled_value("machines", &summarize_inventory(servers).await?);
     }
+
     let document = &input.document;
     let mut pools = vec![format!("control plane {}", document.control_plane.size)];
     pools.extend(
@@ -290,6 +296,7 @@ fn describe_update_order(document: &ClusterDocument, plan: &Plan) -> String {
         // Action IDs have the form "cluster/pool/node/verb".
         .filter_map(|action| action.id.split('/').nth(1))
         .collect();
+
     let control_plane = &document.control_plane;
     let pools = std::iter::once((
         &control_plane.name,
@@ -302,6 +309,7 @@ fn describe_update_order(document: &ClusterDocument, plan: &Plan) -> String {
             .iter()
             .map(|pool| (&pool.name, pool.size, pool.rolling_update)),
     );
+
     let rolled: Vec<String> = pools
         .filter(|(name, ..)| renewed.contains(name.as_str()))
         .map(|(name, size, strategy)| {
@@ -317,6 +325,7 @@ fn describe_update_order(document: &ClusterDocument, plan: &Plan) -> String {
             format!("{name} ({size} nodes, {how})")
         })
         .collect();
+
     if rolled.is_empty() {
         return "no node is replaced".to_owned();
     }
@@ -374,6 +383,7 @@ impl Demo<'_> {
             );
             return Ok(());
         };
+
         let driver = &self.servers.driver;
         let preview = self
             .servers
@@ -388,6 +398,7 @@ impl Demo<'_> {
             self.show
                 .print_labelled_value("order", &describe_update_order(&next, &preview.plan));
         }
+
         let words = self.servers.driver.describe_plan(&preview.plan);
         let words = self
             .servers
@@ -396,6 +407,7 @@ impl Demo<'_> {
             .await?;
         self.show.print_plan(&preview.plan, &words);
         self.show.print_blank_line();
+
         if self.servers.should_prompt && preview.needs_approval {
             let nodes = preview.replaces.join(", ");
             let question = format!("Palette will replace the nodes {nodes}. Approve?");
@@ -410,6 +422,7 @@ impl Demo<'_> {
                 return Ok(());
             }
         }
+
         let operation = driver.update(&next, &UpdateOptions::new().approve_repave(true));
         let updated = self.follow_operation(operation, None).await?;
         self.show.print_plan_comparison(&updated.comparison);
@@ -422,6 +435,7 @@ impl Demo<'_> {
         // Try a force delete only on the demo's own simulator.
         let forced = self.servers.testbed.as_ref().map(|_| input.name());
         let gone = self.follow_operation(operation, forced).await?;
+
         for machine in &gone.machines {
             self.show.print_json_only_value(
                 "machine",
@@ -435,6 +449,7 @@ impl Demo<'_> {
             self.show
                 .print_labelled_value("left in MAAS", &name.to_string());
         }
+
         let mut left: Vec<String> = gone.leftovers.iter().map(ToString::to_string).collect();
         if let Some(testbed) = &self.servers.testbed {
             // The testbed independently tracks the resources created since it started.
@@ -444,6 +459,7 @@ impl Demo<'_> {
                 }),
             );
         }
+
         if left.is_empty() {
             let text = format!(
                 "The cluster is deleted, and all {} machines are released.",
@@ -467,12 +483,14 @@ impl Demo<'_> {
     ) -> Result<T, ExitReason> {
         let started_ms = self.servers.now_ms();
         self.show.start_progress(started_ms);
+
         // At full speed, the simulator would finish the deletion before the force delete is tried.
         let hold = || {
             let testbed = self.servers.testbed.as_ref()?;
             Some(ClockPauseGuard::new(testbed.clock()))
         };
         let mut held = forced.and_then(|_| hold());
+
         let mut listed = Created::default();
         loop {
             let event = tokio::select! {
@@ -485,6 +503,7 @@ impl Demo<'_> {
             self.track_resources(&mut listed, operation.created());
             let Some(event) = event else { break };
             self.show.print_event(&event);
+
             match &event.kind {
                 EventKind::State { state, .. } if state == "Deleting" => {
                     drop(held.take());
@@ -501,6 +520,7 @@ impl Demo<'_> {
                 _ => {}
             }
         }
+
         drop(held);
         self.show.clear_progress();
         Ok(operation.finish().await?)
@@ -511,6 +531,7 @@ impl Demo<'_> {
             .servers
             .driver
             .force_delete(name, "to show that it is too early");
+
         match self
             .servers
             .interrupt
@@ -589,6 +610,7 @@ impl Demo<'_> {
                 " (last known state, because the APIs are unreachable)",
             ),
         };
+
         if exists.is_empty() {
             self.show
                 .print_headline(&format!("{why}. Nothing was created."));

@@ -72,6 +72,7 @@ impl ChangeTest {
         else {
             return true;
         };
+
         let mut interrupt = install_ctrl_c_handler();
         let mut stopped: Option<ErrorKind> = None;
         for step in before.build_steps(self.may_replace_nodes) {
@@ -91,6 +92,7 @@ impl ChangeTest {
         let Some(kind) = stopped else {
             return true;
         };
+
         let name = &self.cluster;
         let mut interrupt = install_ctrl_c_handler();
         println!("restoring {name}; press Ctrl-C to keep its current state");
@@ -224,6 +226,7 @@ impl OriginalState {
                 more => more - 1,
             };
         });
+
         let step = |name, about, document: &ClusterDocument| Step {
             name,
             about,

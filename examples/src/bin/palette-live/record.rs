@@ -135,6 +135,7 @@ impl Recorder {
         let Some(config_uid) = cluster.cloud_config_uid() else {
             return Err(Error::invalid_input("the cluster has no node pools yet"));
         };
+
         let mut recorder = Self {
             palette: palette.clone(),
             cluster_uid: cluster_uid.to_owned(),
@@ -150,6 +151,7 @@ impl Recorder {
             now: DesiredState::default(),
             events: Vec::new(),
         };
+
         recorder.poll_events().await?;
         recorder.events.clear();
         recorder.start.clone_from(&recorder.machine_counts);
@@ -192,6 +194,7 @@ impl Recorder {
         let (desired, machines) = self.fetch_cluster_state().await?;
         let t_ms = self.palette.clock().now().as_millisecond() - self.started_ms;
         self.now = desired;
+
         let exists = |uid: &str| machines.iter().any(|(_, it)| it.metadata.uid == uid);
         let mut phase_changes = PhaseChanges::default();
         self.machines.retain(|uid, seen| {
@@ -201,6 +204,7 @@ impl Recorder {
             }
             stays
         });
+
         for (pool, machine) in machines {
             let pool = self.anonymized_pool_name(&pool);
             let what = phase_of(&machine);
@@ -226,6 +230,7 @@ impl Recorder {
                     created.push((Phase::Created, seen.clone()));
                     seen
                 });
+
             seen.hostname = machine.spec.hostname;
             // Recordings ignore nodes that are temporarily not ready.
             if what > seen.what || (seen.what, what) == (Phase::Failed, Phase::Deploying) {
@@ -233,6 +238,7 @@ impl Recorder {
                 seen.what = what;
             }
         }
+
         let phase_changes = phase_changes.into_sorted_events();
         let lines = phase_changes.iter().map(|(what, seen)| {
             let seconds = t_ms / 1000;
@@ -261,11 +267,13 @@ impl Recorder {
             };
             return Ok((desired, Vec::new()));
         };
+
         let software = cluster.spec.profiles.iter().flat_map(|profile| {
             let packs = profile.packs.iter();
             let packs = packs.map(|pack| format!("{} {} {}", pack.name, pack.version, pack.values));
             std::iter::once(profile.uid.clone()).chain(packs)
         });
+
         let config = self.palette.cloud_config(&self.config_uid);
         let pools = ignore_not_found(config.node_pools().await)?.unwrap_or_default();
         let mut machines = Vec::new();
@@ -280,6 +288,7 @@ impl Recorder {
             listed.sort_by_key(|machine| machine.metadata.creation_timestamp);
             machines.extend(listed.into_iter().map(|it| (pool.name.clone(), it)));
         }
+
         let desired = DesiredState {
             software: software.collect(),
             pools,
@@ -355,6 +364,7 @@ impl Recorder {
             start.iter().map(|of| (*of.0, names(of))).collect();
         let (mut most, mut least) = (start.clone(), start.clone());
         let mut gone = Vec::new();
+
         for event in &self.events {
             let pool = event.pool.as_str();
             let count = current.entry(pool).or_default();
@@ -373,6 +383,7 @@ impl Recorder {
                 }
                 Phase::Deploying | Phase::Failed | Phase::Cordoned => {}
             }
+
             let (most, least) = (
                 most.entry(pool).or_default(),
                 least.entry(pool).or_default(),
@@ -380,6 +391,7 @@ impl Recorder {
             *most = (*most).max(*count);
             *least = (*least).min(u32::try_from(ready.len()).unwrap_or(u32::MAX));
         }
+
         // Machines removed by a scale-down do not count as replaced.
         gone.retain(|(pool, _)| current[pool] >= start[pool]);
         let replaced: Vec<&str> = gone.into_iter().map(|(_, machine)| machine).collect();
