@@ -6,7 +6,7 @@ use serde_json::Map;
 
 use super::keys::{has_key_format, looks_like_id};
 use super::listing::Parent;
-use super::{Source, find_keys_once};
+use super::source::{Source, find_keys_once};
 use crate::definition::{
     arguments::{CallArgs, ToArg},
     block::{Api, Block, invoke},
