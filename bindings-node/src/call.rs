@@ -285,15 +285,10 @@ pub(crate) fn to_json_envelope(answer: JsonResult) -> String {
 
 /// Renders a suggestion with the method names of JavaScript.
 fn render_suggestion(suggestion: &Suggestion) -> Option<String> {
-    let camel_case_option = match suggestion {
-        Suggestion::Option("allow_power_cut") => "allowPowerCut",
-        Suggestion::Option("allow_replacement") => "allowReplacement",
-        Suggestion::Option("ignore_agent_name") => "ignoreAgentName",
-        Suggestion::Option("ignore_windows") => "ignoreWindows",
-        Suggestion::Option("max_lost") => "maxLost",
-        _ => return Some(suggestion.to_javascript_text()),
-    };
-    Some(format!("`{camel_case_option}`"))
+    Some(match suggestion {
+        Suggestion::Option(name) => format!("`{}`", crate::camel_case::to_camel_case(name)),
+        _ => suggestion.to_javascript_text(),
+    })
 }
 
 pub(crate) fn error_json(error: &Error) -> Value {

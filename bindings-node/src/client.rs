@@ -19,6 +19,7 @@ use crate::{
         self, CallContext, CallHandle, JsonResult, Listener, error_json, parse_json, spawn_call,
         to_json_envelope, to_json_result,
     },
+    camel_case::restore_declared_names,
     settings,
     testbed::NativeTestbed,
 };
@@ -296,6 +297,8 @@ async fn run_call(mut client: Client, name: &str, context: &CallContext) -> Json
             }
         };
 
+        restore_declared_names(definition.fields(), &mut arguments)
+            .map_err(|error| error.with_operation(definition.name))?;
         settings::convert_durations_to_seconds(definition, &mut arguments)?;
         let mut given = CallArgs::from(arguments);
         given.page.clone_from(&context.wanted.page);

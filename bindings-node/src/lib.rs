@@ -6,6 +6,7 @@
 
 mod any_call;
 mod call;
+mod camel_case;
 mod client;
 pub mod command;
 pub mod driver;

@@ -1,7 +1,7 @@
 //! Type and key information for API objects, which are plain objects in JavaScript.
 
 use napi_derive::napi;
-use palette_client::properties::{PROPERTIES, Property};
+use palette_client::properties::{PROPERTIES, Property, TAGS};
 use sdk_transport::definition;
 
 use crate::call::{parse_json, to_json_envelope, to_json_result};
@@ -40,6 +40,12 @@ pub fn kinds(api: String) -> String {
                 _ => None,
             };
             kinds["records"][property.model]["properties"][property.name] = element.into();
+        }
+
+        for (_, record) in kinds["records"].as_object_mut().into_iter().flatten() {
+            if record["fields"]["metadata"] == "Metadata" {
+                record["properties"][TAGS.name] = serde_json::Value::Null;
+            }
         }
         kinds
     };

@@ -14,17 +14,11 @@ use serde::{
 use serde_json::{Map, Value, json};
 
 use crate::call::parse_json;
+use crate::camel_case::to_camel_case;
 
 /// The name of a client's setting in JavaScript: `connect_timeout` is `connectTimeoutMs`.
 fn javascript_name(field: &Field) -> String {
-    let mut name = String::new();
-    let mut parts = field.name.split('_');
-    name.extend(parts.next());
-    for part in parts {
-        let mut letters = part.chars();
-        name.extend(letters.next().map(|letter| letter.to_ascii_uppercase()));
-        name.push_str(letters.as_str());
-    }
+    let mut name = to_camel_case(field.name);
     if matches!(field.kind.required().0, Type::Duration) {
         name.push_str("Ms");
     }

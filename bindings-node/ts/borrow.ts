@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { addAbortListener } from 'node:events';
 
-import { Calls, definiteWithin } from './calls.js';
+import { type AnyCase, Calls, definiteWithin } from './calls.js';
 import { invalidInput } from './error.js';
 import type { DeployAny, Machine } from './maas/machine.js';
 import { optionsOf } from './plain-data.js';
@@ -29,7 +29,7 @@ export abstract class BorrowCalls extends Calls {
    * @throws The error of the deployment or of `work`; a failed release is then a process warning. Otherwise the error
    * of a failed release, whose `details.not_released` lists the system IDs.
    */
-  borrow<T>(count: number, options: BorrowOptions, work: (machines: Machine[]) => T): Promise<Awaited<T>>;
+  borrow<T>(count: number, options: AnyCase<BorrowOptions>, work: (machines: Machine[]) => T): Promise<Awaited<T>>;
   /** Borrows any `count` machines for `work`. */
   borrow<T>(count: number, work: (machines: Machine[]) => T): Promise<Awaited<T>>;
   /**
@@ -39,7 +39,7 @@ export abstract class BorrowCalls extends Calls {
    * await using machines = await client.machines.borrow(2, { machines: { tags: 'ssd' } });
    * ```
    */
-  borrow(count: number, options?: BorrowOptions): Promise<BorrowedMachines>;
+  borrow(count: number, options?: AnyCase<BorrowOptions>): Promise<BorrowedMachines>;
   async borrow(count: number, ...rest: unknown[]): Promise<unknown> {
     const [options, ...after] = typeof rest[0] === 'function' ? [{}, ...rest] : rest;
     if (after.length > 1 || (after.length === 1 && typeof after[0] !== 'function')) {

@@ -1,5 +1,6 @@
 /** Base class and helpers for the generated API classes. */
 
+import { snakeName } from './any-case.js';
 import { call, type CallOptions, type Hearing, open, stringify } from './call.js';
 import type { Connection } from './client.js';
 import { invalidInput } from './error.js';
@@ -10,6 +11,7 @@ import { optionsOf, plain } from './plain-data.js';
 import { Secret } from './secret.js';
 import type { WaitOptions } from './wait.js';
 
+export type { AnyCase } from './any-case.js';
 export type { CallOptions } from './call.js';
 export type { Endless, List, Pages } from './list.js';
 export type { Secret } from './secret.js';
@@ -103,8 +105,8 @@ function apart<T extends Options>(options: T, settings?: CallOptions | null): [T
 export function named(given: object): object {
   const [lone, ...others] = Object.values(given) as unknown[];
   const names = Object.keys(given);
-  const isWhole = typeof lone === 'object' && lone !== null && others.every((value) => value === undefined) && names.every((name) => name in lone);
-  return isWhole ? Object.fromEntries(Object.entries(lone).filter(([name, value]) => value !== undefined || names.includes(name))) : given;
+  const isWhole = typeof lone === 'object' && lone !== null && others.every((value) => value === undefined) && names.every((name) => name in lone || Object.keys(lone).map(snakeName).includes(name));
+  return isWhole ? Object.fromEntries(Object.entries(lone).filter(([name, value]) => value !== undefined || names.includes(snakeName(name)))) : given;
 }
 
 /**
@@ -124,7 +126,7 @@ function check(conditions: unknown, within: string): void {
     const place = within + name;
     if (value === undefined) throw invalidInput(`\`${place}\` is undefined`, 'omit it, or pass `ANY` to match any value');
     // Disks and interfaces have nested constraints.
-    if (name.endsWith('_constraints')) {
+    if (snakeName(name).endsWith('_constraints')) {
       for (const [index, one] of [value].flat().entries()) check(one, `${place}[${index}].`);
     }
   }
@@ -137,7 +139,7 @@ function check(conditions: unknown, within: string): void {
 export function definiteWithin<T extends Options>(options: T, ...names: string[]): T {
   const [own, settings] = apart(options);
   const given = plain(own) as T;
-  for (const name of names) check((given as Record<string, unknown> | null | undefined)?.[name], '');
+  for (const [name, value] of Object.entries(given ?? {})) if (names.includes(snakeName(name))) check(value, '');
   return settings ? { ...given, ...settings } : given;
 }
 

@@ -2,6 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 
+import { withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import {
   ClusterDocument, type ClusterInput, GatewayDocument, PoolsDocument, ProfileDocument, withSource, Written, written,
@@ -12,7 +13,7 @@ import type {
   ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { checked, type GatewayApplyOptions, type OperationLimits, type WindowOptions } from './operation-options.js';
+import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 
@@ -149,8 +150,8 @@ export function setArgument(set: DocumentSet): { documents: object[] } {
 const SET_OPTIONS = {
   delete: ['signal', 'timeoutMs', 'plan'],
   apply: [
-    'signal', 'timeoutMs', 'plan', 'maxLost', 'ignoreWindows', 'approve_repave', 'wait_for_approval', 'ignore_blockers',
-    'manifest', 'bootstrapKubeconfig',
+    'signal', 'timeoutMs', 'plan', 'maxLost', 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig',
+    'approve_repave', 'wait_for_approval', 'ignore_blockers',
   ],
 };
 
@@ -165,7 +166,7 @@ export function startSetOperation(
 
     // An `undefined` limit is sent as `null` and rejected, so that it cannot disable the limit.
     const limits = Object.entries(own).filter(([key]) => key === 'plan' || key === 'maxLost');
-    const given = { ...own, ...Object.fromEntries(limits.map(([key, value]) => [key, value ?? null])) };
+    const given = { ...withSnakeCase(own, APPROVALS), ...Object.fromEntries(limits.map(([key, value]) => [key, value ?? null])) };
     return {
       given: { ...setArgument(set), options: given },
       options: { timeoutMs, ...(signal && { signal }), ...(bootstrapKubeconfig !== undefined && { bootstrapKubeconfig }) },

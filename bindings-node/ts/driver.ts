@@ -2,6 +2,7 @@
 
 import './external.js';
 
+import { withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import { decided } from './decisive.js';
 import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, startSetOperation } from './document-set.js';
@@ -16,7 +17,7 @@ import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, 
 import { Client as MaasClient } from './maas.js';
 import { environment, NativeDriver } from './native.js';
 import {
-  APPLY_LIMITS, type ApplyOptions, checked, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, type UpdateOptions,
+  APPLY_LIMITS, type ApplyOptions, APPROVALS, checked, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, type UpdateOptions,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
 import { Client as PaletteClient } from './palette.js';
@@ -55,7 +56,7 @@ function withLimits(document: object, own: object, options?: OperationOptions, e
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
   for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (APPLY_LIMITS.includes(name) ? limits : others)[name] = value;
-  return { given: [written(document), others, ...extra], options: limits, known: APPLY_LIMITS };
+  return { given: [written(document), withSnakeCase(others, APPROVALS), ...extra], options: limits, known: APPLY_LIMITS };
 }
 
 /** Options for creating a {@link Driver}. */
@@ -206,9 +207,7 @@ export class Driver {
   }
 
   /**
-   * Checks every prerequisite of {@link Driver.create} and reports all findings together.
-   *
-   * The cluster must not exist yet. Changes nothing.
+   * Checks a cluster that must not exist yet. Prefer {@link Driver.check}, which also accepts an existing cluster.
    */
   async preflight(document: ClusterInput, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight', 'Preflight', written(document), options);
@@ -230,7 +229,7 @@ export class Driver {
     return this.#ask('preview', isProfile(document) ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
   }
 
-  /** Returns the differences between the cluster and the document, and the update plan. Changes nothing. */
+  /** Returns the plan for {@link Driver.update}. Prefer {@link Driver.preview}, which also accepts a new cluster. */
   async previewUpdate(document: ClusterInput, options?: OperationOptions): Promise<UpdatePreview> {
     return this.#ask('preview_update', 'UpdatePreview', written(document), options);
   }
@@ -295,7 +294,7 @@ export class Driver {
   apply(document: ProfileFields, options?: OperationLimits): Operation<AppliedProfile>;
   /**
    * Installs a gateway, or updates it to match the document. An update can grow the gateway from one node to three.
-   * Replacing the gateway's nodes requires `approve_repave`.
+   * Replacing the gateway's nodes requires `approveRepave`.
    */
   apply(document: GatewayFields, apply?: GatewayApplyOptions, options?: OperationOptions): Operation<InstalledGateway>;
   /**
@@ -329,13 +328,13 @@ export class Driver {
     });
   }
 
-  /** Creates the cluster and waits until it is running and healthy, with all nodes ready. */
+  /** Creates a cluster that must not exist yet, and waits for it. Prefer {@link Driver.apply}, which can also resume. */
   create(document: ClusterInput, options?: OperationLimits): Operation<CreatedCluster> {
     return new Operation(this.#native, 'create', 'CreatedCluster', () => ({ given: written(document), options, known: LIMITS }));
   }
 
   /**
-   * Updates the cluster to match the document, and reports how the outcome compares with the plan.
+   * Updates an existing cluster, and waits for it. Prefer {@link Driver.apply}, which replaces no node without approval.
    *
    * If the document has not changed but the creation or an earlier update is still in progress, waits for it to finish.
    */
@@ -464,7 +463,7 @@ export class Driver {
     return this.#ask('preview_delete_gateway', 'DeletionPreview', nameOf(gateway), options);
   }
 
-  /** Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing. */
+  /** Checks a gateway document. Prefer {@link Driver.check}, which does the same. */
   async preflightGateway(gateway: GatewayFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight_gateway', 'Preflight', written(gateway), options);
   }
@@ -504,11 +503,10 @@ export class Driver {
   }
 
   /**
-   * Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes. Repeat the call to
-   * resume an interrupted installation.
+   * Installs a gateway, which takes about 40 minutes. Prefer {@link Driver.apply}, which also accepts a gateway.
    *
    * If the document has changed, this call replaces the nodes of a running gateway **without approval**. Use
-   * {@link Driver.apply} to require `approve_repave`.
+   * {@link Driver.apply} to require `approveRepave`.
    *
    * `manifest` is the path to write the installer manifest to. The file contains secrets. When you receive the
    * `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster from `kind

@@ -15,6 +15,7 @@
 
 import './external.js';
 
+import { type AnyCase, withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import { DocumentSet, setArgument } from './document-set.js';
 import { written } from './documents.js';
@@ -69,8 +70,8 @@ export interface RolloutOptions {
   zones?: readonly string[] | undefined;
   /** The back end whose rules apply. Default: `engine`, which manages machine pools. */
   backend?: ManagedBy | undefined;
-  /** Shorthand for `role: 'control_plane'`. */
-  controlPlane?: boolean | undefined;
+  /** Size of a control plane beside the workers, which is updated first. `true` makes the pool itself a control plane. */
+  controlPlane?: number | boolean | undefined;
   /** Maximum number of extra nodes, such as 2 or `'20%'`. Selects a custom strategy. */
   maxSurge?: number | string | undefined;
   /** Maximum number of unavailable nodes. If you set only one of these limits, the other is 0. */
@@ -166,9 +167,9 @@ export async function planChangeAsync(
 }
 
 /** Like {@link preview}, but does not block the event loop. */
-export async function previewAsync(world: World, request: Request | null = null, options: PreviewOptions & AsyncPlanOptions = {}): Promise<Plan> {
+export async function previewAsync(world: World, request: Request | null = null, options: AnyCase<PreviewOptions> & AsyncPlanOptions = {}): Promise<Plan> {
   const { signal, ...others } = options;
-  return planOnThread('preview', [world, request, others], signal);
+  return planOnThread('preview', [world, request, withSnakeCase(others)], signal);
 }
 
 /** Builds a {@link World} in which a cluster or a set of machine pools is running. By default, no machine is free. */
@@ -269,8 +270,8 @@ export function decideJson(world: string): string {
  *
  * The plan lists the steps, machines, availability, duration, risks and alternatives. It prints as a table.
  */
-export function preview(world: World, request: Request | null = null, options: PreviewOptions = {}): Plan {
-  return inWordsToo('Plan', JSON.parse(previewJson(stringify(world), stringify(request), stringify(options))) as Plan);
+export function preview(world: World, request: Request | null = null, options: AnyCase<PreviewOptions> = {}): Plan {
+  return inWordsToo('Plan', JSON.parse(previewJson(stringify(world), stringify(request), stringify(withSnakeCase(options)))) as Plan);
 }
 
 /** Returns the plan for a request as {@link preview} does, but takes and returns JSON text. */

@@ -50,10 +50,14 @@ export interface ApplyOptions extends UpdateOptions {
    * Without it, a call that would replace nodes fails with `APPROVAL_NEEDED` before it changes anything. The error's
    * `details.replaces` lists the nodes. Resuming an approved call needs no second approval.
    */
+  approveRepave?: boolean | undefined;
+  /** @hidden The former name of `approveRepave`. */
   approve_repave?: boolean | undefined;
   /**
    * Wait for a user to approve the repave in Palette. Palette asks for approval only when a cluster profile changes.
    */
+  waitForApproval?: boolean | undefined;
+  /** @hidden The former name of `waitForApproval`. */
   wait_for_approval?: boolean | undefined;
 }
 
@@ -74,19 +78,25 @@ export interface UpdateOptions extends ApplyLimits {
    * Approve replacing nodes if Palette asks for approval. Without it, the update waits until a user approves the
    * repave.
    */
+  approveRepave?: boolean | undefined;
+  /** @hidden The former name of `approveRepave`. */
   approve_repave?: boolean | undefined;
   /**
    * Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is resolved.
    * Without this option, a blocker fails the update before anything is changed.
    */
+  ignoreBlockers?: boolean | undefined;
+  /** @hidden The former name of `ignoreBlockers`. */
   ignore_blockers?: boolean | undefined;
-  /** @hidden The former name of `ignore_blockers`. */
+  /** @hidden The former name of `ignoreBlockers`. */
   despite_blockers?: boolean | undefined;
 }
 
 /** @internal The options of operations that take {@link OperationLimits}. */
 export const LIMITS = ['signal', 'timeoutMs', 'plan', 'agreed'];
 
+/** @internal The options of `apply` and `update` that the native module reads in snake case. */
+export const APPROVALS = ['approveRepave', 'waitForApproval', 'ignoreBlockers'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
 
@@ -103,7 +113,7 @@ export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undef
 export function checked(options: OperationLimits | null | undefined, known = ['signal']): OperationOptions {
   const given = optionsOf(options);
   const other = Object.keys(given).find((name) => !known.includes(name));
-  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.filter((name) => name !== 'agreed').join('`, `')}\``);
+  if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.filter((name) => name !== 'agreed' && !name.includes('_')).join('`, `')}\``);
   const { signal } = given;
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` must be an AbortSignal');
   return signal ? { signal } : {};

@@ -2,6 +2,7 @@
 
 import './external.js';
 
+import { withSnakeCase } from './any-case.js';
 import { call, type CallOptions } from './call.js';
 import { decided } from './decisive.js';
 import { invalidInput } from './error.js';
@@ -57,12 +58,16 @@ export interface Fault {
   /** Probability that a matching request is affected, from 0 to 1. */
   probability?: number | undefined;
   /** Whether the server still processes the request, even though its response is lost or replaced. */
+  deedDone?: boolean | undefined;
+  /** @hidden The former name of `deedDone`. */
   deed_done?: boolean | undefined;
   /** The length of a `delay` fault, in milliseconds of real time. */
   ms?: number | undefined;
   /** The HTTP status code that a `status` fault returns. */
   status?: number | undefined;
   /** The `Retry-After` header that a `status` fault returns, in seconds. */
+  retryAfter?: number | undefined;
+  /** @hidden The former name of `retryAfter`. */
   retry_after?: number | undefined;
   /** The response body that a `status` fault returns. */
   body?: string | undefined;
@@ -261,7 +266,7 @@ export class Testbed implements AsyncDisposable {
    * /v1/spectroclusters/maas` affects the next new cluster.
    */
   async injectFault(fault: Fault, options?: CallOptions): Promise<number> {
-    return (await this.#call('fault.order', fault, options)) as number;
+    return (await this.#call('fault.order', withSnakeCase(fault, ['deedDone', 'retryAfter']), options)) as number;
   }
 
   /** @hidden The former name of `injectFault`. */

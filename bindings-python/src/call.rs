@@ -104,6 +104,14 @@ impl From<sdk_transport::WaitProgress> for WaitProgress {
 
 #[pymethods]
 impl WaitProgress {
+    /// Returns the attributes as a dict.
+    fn to_dict<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        crate::data::attributes_to_dict(
+            slf.as_any(),
+            &["subject", "state", "changed", "looks", "elapsed"],
+        )
+    }
+
     fn __repr__(&self) -> String {
         format!(
             "WaitProgress({}: {}, poll {}, {:.0} s)",

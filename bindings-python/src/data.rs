@@ -255,3 +255,15 @@ pub(crate) fn extract_duration(name: &str, value: &Bound<'_, PyAny>) -> PyResult
         )))
     })
 }
+
+/// Returns these attributes of an object as a dict.
+pub(crate) fn attributes_to_dict<'py>(
+    object: &Bound<'py, PyAny>,
+    names: &[&str],
+) -> PyResult<Bound<'py, PyAny>> {
+    let fields = PyDict::new(object.py());
+    for name in names {
+        fields.set_item(name, object.getattr(*name)?)?;
+    }
+    Ok(fields.into_any())
+}

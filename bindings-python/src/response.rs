@@ -35,6 +35,14 @@ impl From<sdk_transport::ResponseMeta> for ResponseMeta {
 
 #[pymethods]
 impl ResponseMeta {
+    /// Returns the attributes as a dict.
+    fn to_dict<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        crate::data::attributes_to_dict(
+            slf.as_any(),
+            &["operation", "status", "headers", "attempts", "elapsed"],
+        )
+    }
+
     /// The name of the operation that sent the request, such as `machine.deploy`.
     #[getter]
     fn operation(&self) -> &str {
@@ -137,6 +145,11 @@ impl Response {
 
 #[pymethods]
 impl Response {
+    /// Returns the attributes as a dict.
+    fn to_dict<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        crate::data::attributes_to_dict(slf.as_any(), &["status", "headers", "attempts", "body"])
+    }
+
     /// The HTTP status.
     #[getter]
     fn status(&self) -> u16 {

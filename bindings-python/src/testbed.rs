@@ -172,6 +172,12 @@ impl Testbed {
 
 #[pymethods]
 impl Testbed {
+    fn __dir__<'py>(slf: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        slf.py()
+            .import("palette_maas._listing")?
+            .call_method1("instance_dir", (slf,))
+    }
+
     /// The URL of the simulated MAAS region.
     #[getter]
     fn maas_url(&self) -> PyResult<String> {

@@ -6,11 +6,13 @@ use std::path::PathBuf;
 use clap::builder::NonEmptyStringValueParser;
 use clap::{Args, Parser, Subcommand, ValueEnum};
 
+use crate::commands::abort::AbortArguments;
 use crate::commands::adoption::{AdoptArguments, DeployedMachineArgs, DisownArguments};
 use crate::commands::ansible_inventory::InventoryArguments;
 use crate::commands::apply::ApplyArguments;
 use crate::commands::completion::CompletionArguments;
 use crate::commands::delete::DeleteArguments;
+use crate::commands::gateway::resize::ResizeArguments;
 use crate::commands::plan::{CheckArguments, PlanArguments};
 use crate::commands::region_snapshot::TwinCommand;
 use crate::commands::repair::RepairArguments;
@@ -188,6 +190,14 @@ pub(crate) enum Command {
         palette-maas scale edge-lab workers 3\n  \
         palette-maas scale edge-lab --pool workers --replicas 3")]
     Scale(ScaleArguments),
+    /// Stop provisioning a Palette cluster, and delete it
+    ///
+    /// Releases the machines that the cluster has so far. Unlike `delete`, it fails if provisioning has finished.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas abort edge-lab --dry-run\n  \
+        palette-maas abort edge-lab")]
+    Abort(AbortArguments),
     /// Delete clusters, profiles, gateways or machine pools
     ///
     /// Deleting also releases the machines in MAAS. KIND is `cluster`, `gateway`, `pools` or `profile`, which is a
@@ -349,6 +359,8 @@ impl Command {
             Self::Service(arguments) => arguments.log_args,
             Self::Repair(arguments) => arguments.log_args,
             Self::Scale(arguments) => arguments.log_args,
+            Self::Abort(arguments) => arguments.log_args,
+            Self::Gateway(GatewayCommand::Resize(arguments)) => arguments.log_args,
             _ => LogArgs::default(),
         }
     }
@@ -425,6 +437,13 @@ pub(crate) enum GatewayCommand {
         #[arg(short, long)]
         watch: bool,
     },
+    /// Grow a gateway from one node to three
+    ///
+    /// Changes only the size, and waits until the new nodes are ready. A gateway cannot shrink.
+    #[command(after_help = "\
+        Examples:\n  \
+        palette-maas gateway resize lab-gateway 3")]
+    Resize(ResizeArguments),
     /// Install the available updates for a gateway
     ///
     /// Palette may replace the gateway's nodes during the upgrade. The gateway keeps its ranges and its proxy.

@@ -208,6 +208,7 @@ async fn dispatch_subcommand(
         } => describe::run_kubeconfig_command(invocation, &name, write.as_deref(), &backend).await,
         Command::Scale(arguments) => scale::run(invocation, arguments).await,
         Command::Delete(arguments) => delete::run(invocation, arguments).await,
+        Command::Abort(arguments) => commands::abort::run(invocation, arguments).await,
         Command::Gateway(command) => gateway::run(invocation, command).await,
         Command::Repair(arguments) => repair::run(invocation, arguments).await,
         Command::Service(arguments) => service_machines::run(invocation, arguments).await,

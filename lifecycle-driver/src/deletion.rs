@@ -125,12 +125,54 @@ impl fmt::Display for DeletedCluster {
 }
 
 /// A resource that still exists after a deletion.
-#[data(Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, serde::Deserialize)]
 pub struct Leftover {
     /// The remaining resource.
     pub resource: Resource,
     /// The reason why it counts as a leftover.
     pub detail: String,
+}
+
+impl Leftover {
+    /// Returns the shell command that removes the resource, if its ID is known. First check that nothing uses it.
+    #[must_use]
+    pub fn command(&self) -> Option<String> {
+        self.resource.cleanup_command().map(|it| it.to_string())
+    }
+}
+
+// Programs build a `Leftover` with a struct literal, so only its JSON form can gain a field.
+/// A resource that still exists after a deletion.
+#[data(Eq)]
+struct LeftoverJson {
+    /// The remaining resource.
+    resource: Resource,
+    /// The reason why it counts as a leftover.
+    detail: String,
+    /// The shell command that removes the resource, if its ID is known. First check that nothing uses the resource.
+    command: Option<String>,
+}
+
+impl serde::Serialize for Leftover {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let json = LeftoverJson {
+            resource: self.resource.clone(),
+            detail: self.detail.clone(),
+            command: self.command(),
+        };
+        json.serialize(serializer)
+    }
+}
+
+#[cfg(feature = "schema")]
+impl schemars::JsonSchema for Leftover {
+    fn schema_name() -> std::borrow::Cow<'static, str> {
+        "Leftover".into()
+    }
+
+    fn json_schema(generator: &mut schemars::SchemaGenerator) -> schemars::Schema {
+        LeftoverJson::json_schema(generator)
+    }
 }
 
 /// One line. The alternate form, `{:#}`, puts the hint on a second line.

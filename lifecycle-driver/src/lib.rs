@@ -61,9 +61,9 @@ pub use inventory::IN_MAINTENANCE;
 pub use inventory::reservations::RESERVED_MACHINE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use palette::{
-    AppliedProfile, CreatedCluster, DeletedProfile, Driver, ProfileAction, ProfileChange,
-    ProfileFile, ProfileFile as ProfileDocument, ProfilePreview, ProfileSelector, UpdateOptions,
-    UpdatePreview, UpdatedCluster, gateway, select_pool_to_scale,
+    AppliedProfile, ClusterOrGateway, CreatedCluster, DeletedProfile, Driver, ProfileAction,
+    ProfileChange, ProfileFile, ProfileFile as ProfileDocument, ProfilePreview, ProfileSelector,
+    UpdateOptions, UpdatePreview, UpdatedCluster, gateway, select_pool_to_scale,
 };
 pub use plan::diff::{Change, EDITS, Edit};
 pub use plan::endpoints::Endpoints;

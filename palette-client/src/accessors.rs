@@ -1,16 +1,18 @@
 //! Flat accessors for the values that Palette nests in `spec` and `status`.
 
+use jiff::Timestamp;
+
 use crate::{
     AttachedPack, AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview,
     ClusterProfile, ClusterProfileSpec, ClusterProfileSummary, ClusterProfileTemplate,
     ClusterState, ClusterSummary, Gateway, Machine, MachineState, Pack, PackLayer, PackVersion,
-    ProfileName, ProfileSummary,
+    ProfileName, ProfileSummary, Project, Reference, Repave, RepaveState,
 };
 
 impl Cluster {
-    /// Returns the tags, each as `key` or `key:value`.
-    pub fn tags(&self) -> Vec<String> {
-        self.metadata.tags()
+    /// Returns when the cluster's deletion was requested, if it is Deleting or Deleted.
+    pub fn deleted_at(&self) -> Option<Timestamp> {
+        self.metadata.deletion_timestamp
     }
 
     /// Returns the attached cluster profiles.
@@ -30,9 +32,9 @@ impl Cluster {
 }
 
 impl ClusterSummary {
-    /// Returns the tags, each as `key` or `key:value`.
-    pub fn tags(&self) -> Vec<String> {
-        self.metadata.tags()
+    /// Returns when the cluster's deletion was requested, if it is Deleting or Deleted.
+    pub fn deleted_at(&self) -> Option<Timestamp> {
+        self.metadata.deletion_timestamp
     }
 
     /// Returns the state that Palette reports.
@@ -62,9 +64,9 @@ impl ClusterSummary {
 }
 
 impl ClusterOverview {
-    /// Returns the tags, each as `key` or `key:value`.
-    pub fn tags(&self) -> Vec<String> {
-        self.metadata.tags()
+    /// Returns when the cluster's deletion was requested, if it is Deleting or Deleted.
+    pub fn deleted_at(&self) -> Option<Timestamp> {
+        self.metadata.deletion_timestamp
     }
 
     /// Returns the state that Palette reports.
@@ -94,11 +96,6 @@ impl ClusterOverview {
 }
 
 impl ClusterProfile {
-    /// Returns the tags, each as `key` or `key:value`.
-    pub fn tags(&self) -> Vec<String> {
-        self.metadata.tags()
-    }
-
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -116,11 +113,6 @@ impl ClusterProfile {
 }
 
 impl ClusterProfileSummary {
-    /// Returns the tags, each as `key` or `key:value`.
-    pub fn tags(&self) -> Vec<String> {
-        self.metadata.tags()
-    }
-
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -170,7 +162,19 @@ impl AttachedPack {
     }
 }
 
+impl Project {
+    /// Returns when the project was created. Palette usually omits this from lists, so use `get`.
+    pub fn created_at(&self) -> Option<Timestamp> {
+        creation_time(&self.metadata)
+    }
+}
+
 impl ProfileName {
+    /// Returns when the profile was created. Palette usually omits this from lists of names, so use `get`.
+    pub fn created_at(&self) -> Option<Timestamp> {
+        creation_time(&self.metadata)
+    }
+
     /// Returns the version, such as `1.0.0`.
     pub fn version(&self) -> &str {
         &self.spec.version
@@ -219,6 +223,20 @@ impl CloudAccountSummary {
 }
 
 impl Machine {
+    /// Returns the MAAS system ID if Palette reports it. The driver's `nodes` also looks it up in MAAS.
+    pub fn system_id(&self) -> Option<&str> {
+        // The API specification has no system ID, but a response may have the fields of the provider's MaasMachine.
+        let field = |name: &str| self.spec.extra.get(name)?.as_str();
+        let in_provider_id = field("providerID")
+            .and_then(|it| it.strip_prefix("maas://")?.rsplit_once('/'))
+            .map(|(_zone, system_id)| system_id);
+
+        [field("systemID"), in_provider_id]
+            .into_iter()
+            .flatten()
+            .find(|it| !it.is_empty())
+    }
+
     /// Returns the state that Palette reports.
     pub fn state(&self) -> Option<&MachineState> {
         self.status.instance_state.as_ref()
@@ -228,6 +246,43 @@ impl Machine {
     pub fn health(&self) -> Option<&str> {
         Some(&self.status.health.as_ref()?.state)
     }
+}
+
+impl Repave {
+    /// Returns the state that Palette reports.
+    pub fn state(&self) -> Option<&RepaveState> {
+        self.status.state.as_ref()
+    }
+}
+
+macro_rules! text_states {
+    ($($model:ident),*) => {$(
+        impl crate::$model {
+            /// Returns the state that Palette reports.
+            pub fn state(&self) -> &str {
+                &self.status.state
+            }
+        }
+    )*};
+}
+
+text_states!(
+    ClusterTemplate,
+    ClusterTemplateSummary,
+    KubeBenchReport,
+    KubeHunterReport,
+    LogRequest,
+    SonobuoyReport,
+    SyftReport
+);
+
+fn creation_time(metadata: &Reference) -> Option<Timestamp> {
+    metadata
+        .extra
+        .get("creationTimestamp")?
+        .as_str()?
+        .parse()
+        .ok()
 }
 
 fn profile_packs(spec: &ClusterProfileSpec) -> &[Pack] {

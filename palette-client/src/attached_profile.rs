@@ -20,6 +20,9 @@ pub struct AttachedProfile {
     pub metadata: Metadata,
     /// The specification of the attached profile.
     pub spec: AttachedProfileSpec,
+    /// The profile's version, such as `1.1.0`. Empty for the profile of a cluster group.
+    #[wire("-")]
+    pub profile_version: String,
 }
 
 /// The specification of an attached profile. Mirrors `v1SpectroClusterProfileSpec`.
@@ -30,7 +33,7 @@ pub struct AttachedProfileSpec {
     /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("type")]
     pub kind: String,
-    /// A revision counter that increases when the profile changes.
+    /// A revision counter. For the profile's version, such as `1.1.0`, see [`AttachedProfile::profile_version`].
     pub version: i32,
     /// The packs in the profile.
     pub packs: Vec<AttachedPack>,
@@ -158,8 +161,25 @@ impl ClusterHandle {
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) if the cluster does not exist.
-    #[get("/v1/spectroclusters/{uid}/profiles", answer = "profiles")]
-    pub async fn profiles(&self) -> Result<Vec<AttachedProfile>, Error>;
+    pub async fn profiles(&self) -> Result<Vec<AttachedProfile>, Error> {
+        let mut profiles = self.fetch_profiles().await?;
+
+        // That response has only revision counters.
+        let cluster = self.get().await?;
+        for profile in &mut profiles {
+            if let Some(copy) = cluster.profiles().iter().find(|it| it.uid == profile.uid()) {
+                profile.profile_version.clone_from(&copy.profile_version);
+            }
+        }
+        Ok(profiles)
+    }
+
+    #[get(
+        "/v1/spectroclusters/{uid}/profiles",
+        answer = "profiles",
+        called = "profiles"
+    )]
+    async fn fetch_profiles(&self) -> Result<Vec<AttachedProfile>, Error>;
 
     /// Updates the cluster's profiles. New profiles are attached, and attached profiles get the given values or
     /// versions. Profiles that you omit are kept.

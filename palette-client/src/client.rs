@@ -20,6 +20,7 @@ use serde_json::Value;
 use tokio::sync::OnceCell;
 use url::Url;
 
+use crate::local_fields::LocalFields;
 use crate::{
     budget::RateLimiter,
     cursor::Cursor,
@@ -399,11 +400,14 @@ impl Client {
     async fn fetch_and_decode_page<T>(
         &self,
         definition: &'static Definition,
-        args: CallArgs,
+        mut args: CallArgs,
         token: Option<String>,
         mut read: impl FnMut(usize, &[u8]) -> Result<T, Error>,
         size_of: fn(&T) -> usize,
     ) -> Result<Page<T>, Error> {
+        let local = LocalFields::of_call(definition, &args);
+        local.adapt_request(definition, &mut args);
+
         let mut cursor = Cursor::parse(token);
         let response = self
             .request_page(definition, args, cursor.token.clone())
@@ -429,7 +433,10 @@ impl Client {
 
         let mut items = Vec::with_capacity(page.items.len());
         for (index, item) in page.items.iter().enumerate() {
-            let item = read(index, item.get().as_bytes()).map_err(unreadable);
+            let Some(item) = local.adapt_item(item.get()) else {
+                continue;
+            };
+            let item = read(index, item.as_bytes()).map_err(unreadable);
             size.add_decoded(item.as_ref().map_or(0, size_of), limits)
                 .map_err(unreadable)?;
             items.push(item);

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use sdk_transport::{
     Error, Pager, Secret,
-    definition::{calls, model, options},
+    definition::{Problem, calls, model, options},
 };
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use crate::reading::require_found;
 use crate::{GATEWAY_ANNOTATION, Gateway, Metadata};
@@ -71,7 +71,7 @@ impl MaasCredentials {
 }
 
 /// The desired configuration of a cloud account. Mirrors `v1MaasAccount`.
-#[options(new = false)]
+#[options(new = false, finish = require_credentials)]
 pub struct CloudAccountOptions {
     /// The name of the cloud account. Must be unique within its project or tenant.
     #[wire("metadata/name")]
@@ -83,9 +83,37 @@ pub struct CloudAccountOptions {
     /// The labels of the cloud account. The Palette console shows them as tags.
     #[wire("metadata/labels")]
     pub labels: BTreeMap<String, String>,
-    /// The MAAS endpoint and API key. Include the key in every update, because Palette does not return it.
+    /// `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+    #[omissible]
     #[wire("spec")]
     pub credentials: MaasCredentials,
+    /// The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`.
+    #[wire("spec/apiEndpoint")]
+    pub endpoint: Option<String>,
+    /// The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+    #[wire("spec/apiKey")]
+    pub api_key: Option<Secret>,
+    /// The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name.
+    #[wire("spec/preferredSubnets")]
+    pub preferred_subnets: Vec<String>,
+}
+
+/// Requires the endpoint and the key, in every update too, because Palette does not return the key.
+pub(crate) fn require_credentials(
+    given: &Map<String, Value>,
+    _body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
+    let value = |name: &str| given.get(name).filter(|it| !it.is_null());
+    for name in ["endpoint", "api_key"] {
+        match value(name) {
+            Some(text) if text == "" => return Err(Problem::new(name, "must not be empty")),
+            None if value("credentials").is_none() => {
+                return Err(Problem::new(name, "is required"));
+            }
+            _ => {}
+        }
+    }
+    Ok(())
 }
 
 impl CloudAccountOptions {
@@ -115,6 +143,15 @@ impl CloudAccount {
 /// Filter and sort options for listing cloud accounts.
 #[options(filter)]
 pub struct CloudAccountFilter {
+    /// Only cloud accounts with exactly this name.
+    #[wire("-")]
+    pub name: Option<String>,
+    /// Only cloud accounts in one of these states.
+    #[wire("-")]
+    pub state: Option<Vec<String>>,
+    /// Only cloud accounts that have all of these tags, each written as `key:value` or `key`.
+    #[wire("-")]
+    pub tags: Option<Vec<String>>,
     /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,
@@ -185,6 +222,15 @@ impl CloudAccounts {
 /// Filter and sort options for listing the cloud accounts of all cloud types.
 #[options(filter)]
 pub struct CloudAccountSummaryFilter {
+    /// Only cloud accounts with exactly this name.
+    #[wire("-")]
+    pub name: Option<String>,
+    /// Only cloud accounts in one of these states.
+    #[wire("-")]
+    pub state: Option<Vec<String>>,
+    /// Only cloud accounts that have all of these tags, each written as `key:value` or `key`.
+    #[wire("-")]
+    pub tags: Option<Vec<String>>,
     /// A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces.
     #[wire("?filters")]
     pub filters: Option<String>,

@@ -85,7 +85,7 @@ pub enum ApplyAction {
 /// # Ok(())
 /// # }
 /// ```
-#[model(key = "metadata/uid")]
+#[model(key = "metadata/uid", also(deleted_at = "metadata/deletion_timestamp"))]
 pub struct Cluster {
     /// The API version of the resource's schema.
     pub api_version: String,
@@ -423,13 +423,13 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/status", answer = "status/state")]
     pub async fn state(&self) -> Result<Option<ClusterState>, Error>;
 
-    /// Gets a summary of the cluster, without its health.
+    /// Gets the console's summary of the cluster. Use [`ClusterHandle::get`] instead for the whole cluster.
     ///
     /// Calls `GET /v1/dashboard/spectroclusters/{uid}`.
     #[get("/v1/dashboard/spectroclusters/{uid}")]
     pub async fn summary(&self) -> Result<ClusterOverview, Error>;
 
-    /// Gets a summary of the cluster, including its health.
+    /// Gets the console's summary with the cluster's health. Use [`ClusterHandle::get`] for everything else.
     ///
     /// Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
     ///
@@ -438,10 +438,11 @@ impl ClusterHandle {
     #[get("/v1/dashboard/spectroclusters/{uid}/overview")]
     pub async fn overview(&self) -> Result<ClusterOverview, Error>;
 
-    /// Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
-    /// [`ClusterHandle::wait_deleted`] to wait for the result.
+    /// Deletes the cluster and releases its machines. The driver's `delete` also protects machines in maintenance,
+    /// waits for the release, deletes a cloud account that it created, and reports leftovers.
     ///
-    /// If the cluster is still being provisioned, this aborts provisioning.
+    /// The cluster's gateway must be running. If the cluster is still being provisioned, this aborts provisioning. Use
+    /// [`ClusterHandle::wait_deleted`] to wait for the result.
     ///
     /// Calls `DELETE /v1/spectroclusters/{uid}`.
     ///
@@ -451,7 +452,7 @@ impl ClusterHandle {
     pub async fn delete(&self) -> Result<(), Error>;
 
     /// Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
-    /// clean them up manually.
+    /// clean them up manually. The driver's `force_delete` also lists those leftovers, with their cleanup commands.
     ///
     /// Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
     ///

@@ -349,6 +349,12 @@ pub struct ClusterFilter {
     /// Only clusters whose name contains this text.
     #[wire("filter/nameContains")]
     pub name_contains: Option<String>,
+    /// Only clusters in one of these states.
+    #[wire("filter/state")]
+    pub state: Option<Vec<crate::ClusterState>>,
+    /// Only clusters that have all of these tags, each written as `key:value` or `key`.
+    #[wire("filter/tags")]
+    pub tags: Option<Vec<String>>,
     /// Only clusters of this cloud type, such as `maas`.
     #[wire("filter/cloud")]
     pub cloud: Option<String>,
@@ -362,39 +368,58 @@ pub struct ClusterFilter {
 
 /// Converts the filter's fields to Palette's search filter syntax.
 fn build_search_filter(
-    given: &Map<String, Value>,
+    _given: &Map<String, Value>,
     body: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
-    let given = |name: &str| given.get(name).filter(|value| !value.is_null());
-    let string_condition = |property: &str, operator: &str, value: &Value, negation: bool| {
+    // The body has the fields in Palette's spelling, and each list as a list.
+    let filter = body.remove("filter").unwrap_or_default();
+    let string_condition = |property: &str, operator: &str, values: Value| {
         json!({"property": property, "type": "string", "condition": {"string": {
-            "operator": operator, "negation": negation, "match": {"conjunction": "or", "values": [value]}}}})
+            "operator": operator, "negation": false, "match": {"conjunction": "or", "values": values}}}})
     };
-    let text = |property: &str, operator: &str, name: &str| {
-        given(name).map(|value| string_condition(property, operator, value, false))
-    };
+    let deleted_condition = |value: bool| json!({"property": "isDeleted", "type": "bool", "condition": {"bool": {"value": value}}});
 
-    let filters: Vec<Value> = [
-        text("clusterName", "eq", "name"),
-        text("clusterName", "contains", "name_contains"),
-        text("environment", "eq", "cloud"),
-        given("nested").map(|nested| string_condition("environment", "eq", &"nested".into(), *nested == false)),
-        given("deleted").map(|deleted| {
-            json!({"property": "isDeleted", "type": "bool", "condition": {"bool": {"value": deleted}}})
-        }),
-    ]
-    .into_iter()
-    .flatten()
-    .collect();
-
-    body.clear();
-    if !filters.is_empty() {
-        put(body, "filter/conjunction", "and".into());
-        put(
-            body,
-            "filter/filterGroups",
-            json!([{"conjunction": "and", "filters": filters}]),
+    let mut conditions = Vec::new();
+    for (field, property, operator) in [
+        ("name", "clusterName", "eq"),
+        ("nameContains", "clusterName", "contains"),
+        ("cloud", "environment", "eq"),
+    ] {
+        conditions.extend(
+            filter
+                .get(field)
+                .map(|it| string_condition(property, operator, json!([it]))),
         );
     }
+    if let Some(is_nested) = filter["nested"].as_bool() {
+        let mut condition = string_condition("environment", "eq", json!(["nested"]));
+        condition["condition"]["string"]["negation"] = json!(!is_nested);
+        conditions.push(condition);
+    }
+    conditions.extend(filter["deleted"].as_bool().map(deleted_condition));
+    conditions.extend(
+        filter
+            .get("state")
+            .map(|it| string_condition("clusterState", "eq", it.clone())),
+    );
+    for tag in filter["tags"].as_array().into_iter().flatten() {
+        conditions.push(string_condition("tags", "eq", json!([tag])));
+    }
+    if conditions.is_empty() {
+        return Ok(());
+    }
+
+    let mut groups = vec![json!({"conjunction": "and", "filters": conditions})];
+    let wants_deleted = filter["state"]
+        .as_array()
+        .is_some_and(|it| it.contains(&json!("Deleted")));
+    if wants_deleted && filter["deleted"].is_null() {
+        // A search that does not mention `isDeleted` may omit deleted clusters.
+        let either = [true, false].map(deleted_condition);
+        groups.push(json!({"conjunction": "or", "filters": either}));
+    }
+
+    put(body, "filter/conjunction", "and".into());
+    put(body, "filter/filterGroups", groups.into());
     Ok(())
 }

@@ -13,7 +13,7 @@ use crate::{
 #[model(
     key = "metadata/uid",
     names(crate::Cluster),
-    also(state = "status/state")
+    also(deleted_at = "metadata/deletion_timestamp")
 )]
 pub struct ClusterOverview {
     /// The cluster's metadata, including its name, UID and labels.
@@ -97,7 +97,8 @@ pub struct ProfileSummary {
     /// The profile type, such as `cluster`, `infra` or `add-on`.
     #[wire("type")]
     pub kind: String,
-    /// A revision counter that increases when the profile changes.
+    /// A revision counter. For the profile's version, such as `1.1.0`, call the cluster's `get` or `profiles`, and read
+    /// `profile_version`.
     pub version: i32,
     /// The packs in the profile.
     pub packs: Vec<crate::Pack>,
@@ -171,7 +172,7 @@ pub struct KubeMeta {
 #[model(
     key = "metadata/uid",
     names(crate::Cluster),
-    also(state = "status/state")
+    also(deleted_at = "metadata/deletion_timestamp")
 )]
 pub struct ClusterSummary {
     /// The cluster's metadata, including its name, UID and labels.

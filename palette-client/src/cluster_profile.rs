@@ -82,7 +82,7 @@ pub struct ClusterProfileTemplate {
     pub packs: Vec<Pack>,
     /// The profile's version.
     pub profile_version: String,
-    /// A revision counter that increases when the profile changes.
+    /// A revision counter. For the profile's version, such as `1.1.0`, see `profile_version`.
     pub version: i32,
     /// The resource that this copy of the profile belongs to.
     pub related_object: Option<Reference>,
@@ -663,7 +663,7 @@ impl ClusterProfileHandle {
     #[patch("/v1/clusterprofiles/{uid}/publish")]
     pub async fn publish(&self) -> Result<(), Error>;
 
-    /// Deletes the profile.
+    /// Deletes the profile. The driver's `delete_profile` also names the clusters that use it, and follows a saved plan.
     ///
     /// Calls `DELETE /v1/clusterprofiles/{uid}`.
     ///

@@ -2,9 +2,11 @@
 
 use sdk_transport::{
     Error, List, Observation, Secret, WaitOptions,
+    call::Call,
     definition::{calls, model, options},
 };
 
+use crate::cloud_account::require_credentials;
 use crate::lifecycle_rules::{check_gateway_size, check_gateway_unused, explain_gateway_deletion};
 use crate::reading::require_found;
 use crate::{
@@ -103,11 +105,21 @@ pub struct PendingNotifications {
 }
 
 /// Settings for creating a gateway's own cloud account. Mirrors `v1OverlordMaasAccountCreate`.
-#[options]
+#[options(finish = require_credentials)]
 pub struct GatewayAccountOptions {
-    /// The MAAS endpoint and API key that the gateway uses.
+    /// `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+    #[omissible]
     #[wire("account")]
     pub credentials: MaasCredentials,
+    /// The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`.
+    #[wire("account/apiEndpoint")]
+    pub endpoint: Option<String>,
+    /// The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+    #[wire("account/apiKey")]
+    pub api_key: Option<Secret>,
+    /// The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name.
+    #[wire("account/preferredSubnets")]
+    pub preferred_subnets: Vec<String>,
     /// The name of the cloud account. This is usually the gateway's name.
     pub name: String,
     /// Whether all projects can use the cloud account.
@@ -116,11 +128,21 @@ pub struct GatewayAccountOptions {
 }
 
 /// The fields to update on a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`.
-#[options]
+#[options(finish = require_credentials)]
 pub struct UpdateGatewayAccount {
-    /// The MAAS endpoint and API key that the gateway uses. Include the key in every update.
+    /// `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+    #[omissible]
     #[wire("account")]
     pub credentials: MaasCredentials,
+    /// The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`.
+    #[wire("account/apiEndpoint")]
+    pub endpoint: Option<String>,
+    /// The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+    #[wire("account/apiKey")]
+    pub api_key: Option<Secret>,
+    /// The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name.
+    #[wire("account/preferredSubnets")]
+    pub preferred_subnets: Vec<String>,
     /// Whether all projects can use the cloud account.
     #[wire("shareWithProjects")]
     pub share_with_projects: Option<bool>,
@@ -179,14 +201,34 @@ pub struct GatewayConfigOptions {
     pub size: u32,
 }
 
+/// A filter for listing gateways. A gateway must match every field that you set.
+#[options(filter)]
+pub struct GatewayFilter {
+    /// Only gateways with exactly this name.
+    #[wire("-")]
+    pub name: Option<String>,
+    /// Only gateways in one of these states.
+    #[wire("-")]
+    pub state: Option<Vec<String>>,
+    /// Only gateways that have all of these tags, each written as `key:value` or `key`.
+    #[wire("-")]
+    pub tags: Option<Vec<String>>,
+}
+
 /// Lists, registers and migrates the tenant's Private Cloud Gateways.
 #[calls(gateways, noun = "gateway")]
 impl Gateways {
-    /// Lists all gateways.
+    /// Lists all gateways. To filter them, use [`Gateways::list_matching`].
+    pub fn list(&self) -> Call<List<Gateway>> {
+        self.list_matching(&GatewayFilter::new())
+    }
+
+    /// Lists the gateways that match the filter.
     ///
     /// Calls `GET /v1/overlords`.
     #[get("/v1/overlords", tenant)]
-    pub async fn list(&self) -> Result<List<Gateway>, Error>;
+    #[exported_as("list")]
+    pub async fn list_matching(&self, filter: &GatewayFilter) -> Result<List<Gateway>, Error>;
 
     /// Gets a gateway by UID or name.
     ///
@@ -380,8 +422,8 @@ impl GatewayHandle {
         Ok(found)
     }
 
-    /// Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them in
-    /// MAAS.
+    /// Deletes the gateway if no clusters depend on it. The driver's `delete_gateway` also releases the gateway's own
+    /// machines, and reports leftovers. After this call, you must release them in MAAS.
     ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) if clusters depend on the gateway. The error names them,

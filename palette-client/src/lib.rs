@@ -94,6 +94,7 @@ mod helm_registry;
 mod ip_pool;
 mod kubeconfig;
 mod lifecycle_rules;
+mod local_fields;
 mod login_banner;
 mod maas_properties;
 mod machine;
@@ -240,9 +241,9 @@ pub use event::{Event, EventFilter, EventSource};
 pub use feature::{Actor, Schedule};
 pub use fips::{FipsOptions, FipsSettings, NonFipsMode, NonFipsSetting};
 pub use gateway::{
-    Gateway, GatewayAccountOptions, GatewayConfigOptions, GatewayHandle, GatewaySpec,
-    GatewayStatus, Gateways, PendingNotifications, SelfHostedGateway, SelfHostedGatewayOptions,
-    UpdateGatewayAccount,
+    Gateway, GatewayAccountOptions, GatewayConfigOptions, GatewayFilter, GatewayHandle,
+    GatewaySpec, GatewayStatus, Gateways, PendingNotifications, SelfHostedGateway,
+    SelfHostedGatewayOptions, UpdateGatewayAccount,
 };
 pub use health::{Health, HealthCondition};
 pub use helm_registry::{

@@ -33,7 +33,8 @@ pub enum MachineState {
 
 /// A machine in a node pool.
 ///
-/// Palette does not report the MAAS system ID. Use `spec.hostname` to find the machine in MAAS.
+/// Palette need not report the MAAS system ID. If `system_id` is absent, use the driver's `nodes`, or find the machine
+/// in MAAS by `spec.hostname`.
 ///
 /// Mirrors `v1MaasMachine`.
 #[model(key = "metadata/uid")]
@@ -48,6 +49,9 @@ pub struct Machine {
     pub spec: MachineSpec,
     /// The current status of the machine.
     pub status: MachineStatus,
+    /// The name of the machine's node pool.
+    #[wire("-")]
+    pub pool: String,
 }
 
 /// The hostname, zone and network interfaces of a machine. Mirrors `v1MaasMachineSpec`.
@@ -170,11 +174,17 @@ impl NodePoolHandle {
     ///
     /// # Errors
     /// [`NotFound`](crate::ErrorKind::NotFound) if the machine does not exist.
+    pub async fn machine(&self, #[of(Machine)] uid: &str) -> Result<Machine, Error> {
+        let mut machine = self.fetch_machine(uid).await?;
+        self.pool().clone_into(&mut machine.pool);
+        Ok(machine)
+    }
+
     #[get(
         "/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}/machines/{uid}",
         called = "get"
     )]
-    pub async fn machine(&self, #[of(Machine)] uid: &str) -> Result<Machine, Error>;
+    async fn fetch_machine(&self, #[of(Machine)] uid: &str) -> Result<Machine, Error>;
 
     /// Deletes one machine from the node pool. The pool size does not change, so Palette replaces the machine unless
     /// you scale the pool down first.

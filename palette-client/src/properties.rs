@@ -1,12 +1,14 @@
 //! The accessors that Python and Node.js offer as properties. They call the Rust methods, so all languages agree.
 
+use jiff::Timestamp;
 use sdk_transport::Error;
-use sdk_transport::definition::{Described, Type};
+use sdk_transport::definition::{Described, Record, Type};
+use serde::Deserialize;
 
 use crate::{
-    AttachedPack, AttachedProfile, CloudAccount, CloudAccountSummary, Cluster, ClusterOverview,
-    ClusterProfile, ClusterProfileSummary, ClusterProfileTemplate, ClusterState, ClusterSummary,
-    Gateway, Machine, MachineState, Pack, PackLayer, PackVersion, ProfileName, ProfileSummary,
+    AttachedPack, AttachedProfile, CloudAccount, Cluster, ClusterOverview, ClusterProfile,
+    ClusterProfileSummary, ClusterProfileTemplate, ClusterState, ClusterSummary, Gateway, Machine,
+    MachineState, Metadata, Pack, PackLayer, PackVersion, ProfileName, ProfileSummary, Project,
 };
 
 /// A computed property of a model.
@@ -29,6 +31,18 @@ impl Property {
         PROPERTIES
             .iter()
             .find(|it| it.model == model && it.name == name)
+            .or((name == TAGS.name).then_some(&TAGS))
+    }
+
+    /// Returns the properties of a model.
+    pub fn all_of(record: &Record) -> impl Iterator<Item = &'static Self> {
+        let is_palette_model = record.module.starts_with("palette") && record.input.is_none();
+        let has_tags = is_palette_model && record.field_at("metadata/labels").is_some();
+
+        let own = PROPERTIES
+            .iter()
+            .filter(move |it| is_palette_model && it.model == record.name);
+        own.chain(has_tags.then_some(&TAGS))
     }
 
     /// Computes the value as JSON text from the JSON text of the model.
@@ -46,9 +60,26 @@ impl Property {
     }
 }
 
+#[derive(Deserialize)]
+struct WithMetadata {
+    metadata: Metadata,
+}
+
+/// The property of every model with [`Metadata`]. It decodes only that, because each decoder enlarges the packages.
+pub static TAGS: Property = Property {
+    model: "resource",
+    name: "tags",
+    doc: "The tags, each as `key` or `key:value`.",
+    kind: <Vec<String> as Described>::TYPE,
+    compute: |json| {
+        let resource: WithMetadata = serde_json::from_str(json)?;
+        serde_json::to_string(&resource.metadata.tags())
+    },
+};
+
 macro_rules! properties {
     ($(#[doc = $doc:literal] $name:ident: $kind:ty = $($model:ident),+;)*) => {
-        /// All computed properties.
+        /// The computed properties of particular models.
         pub static PROPERTIES: &[Property] = &[$($(Property {
             model: stringify!($model),
             name: stringify!($name),
@@ -64,8 +95,10 @@ properties! {
     state: Option<ClusterState> = Cluster;
     /// The node's state, such as `Running`.
     state: Option<MachineState> = Machine;
-    /// The state that Palette reports.
-    state: String = Gateway, CloudAccountSummary;
+    /// The MAAS system ID, if Palette reports it. The driver's `nodes` also looks it up in MAAS.
+    system_id: Option<String> = Machine;
+    /// When the resource was created. Palette usually omits this from this list, so use `get`.
+    created_at: Option<Timestamp> = Project, ProfileName;
     /// The state that Palette reports.
     state: Option<String> = CloudAccount;
     /// The health, such as `Healthy`, if Palette reports it.
@@ -76,8 +109,6 @@ properties! {
     tag: String = AttachedPack;
     /// The pack's layer.
     layer: Option<PackLayer> = AttachedPack;
-    /// The tags, each as `key` or `key:value`.
-    tags: Vec<String> = Cluster, ClusterSummary, ClusterOverview, ClusterProfile, ClusterProfileSummary;
     /// The attached cluster profiles.
     profiles: Vec<ClusterProfileTemplate> = Cluster;
     /// The attached cluster profiles.

@@ -1,5 +1,13 @@
 //! An SDK for Kubernetes on bare metal, with Canonical MAAS and Spectro Cloud Palette or Cluster API.
 //!
+//! | To | Use | Start with |
+//! |---|---|---|
+//! | Make single API calls | The clients | [`maas::Client`], [`palette::Client`] |
+//! | Run a whole task, with a plan and safety checks | The drivers | [`driver::Driver`], [`pools::PoolDriver`] |
+//! | Get answers offline | The engine | [`lifecycle::plan_rollout`], [`lifecycle::can_delete`] |
+//!
+//! # Modules and features
+//!
 //! | Module | Cargo feature | Purpose |
 //! |---|---|---|
 //! | [`maas`] | `maas` | Typed client for the MAAS API 2.0 |
@@ -39,18 +47,21 @@
     allow(rustdoc::broken_intra_doc_links)
 )]
 
+// These modules export all of their crate, and document a selection. The compatibility records are made from
+// rustdoc's output with `--cfg api_record`, so that they include the rest.
+#[cfg(all(feature = "driver-api", not(api_record)))]
+pub mod driver;
+#[cfg(all(feature = "lifecycle", not(api_record)))]
+pub mod lifecycle;
+#[cfg(all(feature = "driver-api", not(api_record)))]
+pub mod pools;
+#[cfg(api_record)]
+pub use {lifecycle_core as lifecycle, lifecycle_driver as driver, lifecycle_driver::pools};
+
 #[doc(inline)]
 #[cfg(feature = "cluster-api")]
 pub use cluster_api;
-#[doc(inline)]
-#[cfg(feature = "lifecycle")]
-pub use lifecycle_core as lifecycle;
-#[doc(inline)]
-#[cfg(feature = "driver-api")]
-pub use lifecycle_driver as driver;
-#[doc(inline)]
-#[cfg(feature = "driver-api")]
-pub use lifecycle_driver::pools;
+
 #[doc(inline)]
 #[cfg(feature = "maas-api")]
 pub use maas_client as maas;

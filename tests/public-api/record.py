@@ -35,7 +35,7 @@ def document_rust() -> Path:
     """Writes rustdoc JSON for the public crates, and returns its folder."""
     packages = [f"--package={crate.replace('_', '-')}" for crate in rust_api.CRATES]
     # Only recording needs this unstable option. The check itself is stable Rust.
-    environment = {**os.environ, "RUSTC_BOOTSTRAP": "1", "RUSTDOCFLAGS": "-Z unstable-options --output-format json"}
+    environment = {**os.environ, "RUSTC_BOOTSTRAP": "1", "RUSTDOCFLAGS": "-Z unstable-options --output-format json --cfg api_record"}
     command = ["cargo", "doc", "--no-deps", "--lib", "--features=palette-maas/testbed", *packages]
     subprocess.run(command, cwd=ROOT, env=environment, check=True)
     metadata = subprocess.check_output(["cargo", "metadata", "--no-deps", "--format-version=1"], cwd=ROOT)

@@ -6,6 +6,7 @@
 - `palette_maas.pools`: manages machine pools on MAAS, without Palette.
 - `palette_maas.cluster_api`: converts cluster documents to and from Cluster API manifests.
 - `palette_maas.lifecycle`: the engine, which validates and plans changes without any I/O.
+- `palette_maas.enums`: string enums for states and other values that you compare.
 - `palette_maas.testbed`: simulated MAAS and Palette servers for tests.
 
 Every exception derives from `Error` and has a stable `code`. The `palette_maas.maas` and `palette_maas.palette` loggers
@@ -16,6 +17,7 @@ import logging
 
 from . import errors
 from ._list import List
+from ._listing import module_dir
 from ._native import ANY, KEEP, Response, ResponseLog, ResponseMeta, Secret, WaitProgress, __version__
 from ._pages import AsyncPages, Pages
 from .errors import *  # noqa: F403
@@ -34,6 +36,7 @@ __all__ = [
     "__version__",
 ]
 __all__ += errors.__all__
+__dir__ = module_dir(__name__)
 
 # Print no log records unless the application configures logging.
 logging.getLogger(__name__).addHandler(logging.NullHandler())

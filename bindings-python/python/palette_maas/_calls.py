@@ -9,6 +9,7 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any, Callable, ClassVar, NoReturn, Protocol, TypeVar, cast
 
 from . import _native, errors
+from ._listing import instance_dir
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -135,6 +136,7 @@ class Calls:
     """Base class for a group of API methods."""
 
     __slots__ = ("_client",)
+    __dir__ = instance_dir
 
     def __init__(self, client: _native.Client) -> None:
         self._client = client

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import copy
 import difflib
+import enum
 import functools
 import html
 import types
@@ -106,6 +107,10 @@ class Data(dict[str, Any]):
         docs = {name.removesuffix("_"): doc for name, doc in field_docs(cls).items()}
         return _pydantic.described(cls, {name: (hint, docs.get(name)) for name, hint in _hints(cls).items()}, handler)
 
+    def to_dict(self) -> dict[str, Any]:
+        """Returns a copy of the fields as plain dicts and lists, which `json.dumps()` and `yaml.safe_dump()` accept."""
+        return cast("dict[str, Any]", plain(self))
+
     def __dir__(self) -> list[str]:
         return [*super().__dir__(), *_hints(type(self))]
 
@@ -161,6 +166,8 @@ def plain(value: Any) -> Any:
     """Returns a deep copy of `value` in which every `Data` object is a plain dict."""
     if isinstance(value, dict):
         return {key: plain(element) for key, element in value.items()}
+    if isinstance(value, enum.Enum):
+        return value.value
     return [plain(element) for element in value] if isinstance(value, list) else value
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import importlib
 import sys
-from typing import Any, Callable
+from typing import Any, Callable, Literal, get_origin
 
 from . import errors
 from ._near import no_attribute
@@ -19,7 +19,16 @@ def lazy(package: str, files: dict[str, list[str]]) -> tuple[Callable[[str], Any
         if name not in places:
             raise no_attribute(f"module {package!r}", name, [*places, *dir(errors)])
         value = getattr(importlib.import_module(f"{package}.{places[name]}"), name)
+        if get_origin(value) is Literal:
+            _add_enum_members(name, value)
         setattr(module, name, value)
         return value
 
     return __getattr__, lambda: sorted(places)
+
+
+def _add_enum_members(name: str, alias: object) -> None:
+    """Makes `palette.ClusterState.DELETING` work, although that name is a type alias and the enum is in `enums`."""
+    from . import enums
+
+    vars(alias).update(getattr(getattr(enums, name, None), "__members__", {}))

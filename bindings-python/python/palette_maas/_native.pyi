@@ -115,6 +115,8 @@ class Secret(Generic[_T]):
 class WaitProgress:
     """A progress report, sent after each poll while a call waits for a state."""
 
+    def to_dict(self) -> dict[str, Any]:
+        """Returns the attributes as a dict."""
     @property
     def subject(self) -> str:
         """A description of what the call is waiting for."""
@@ -136,6 +138,8 @@ class WaitProgress:
 class ResponseMeta:
     """The status, headers and timing of an HTTP response, with secrets redacted."""
 
+    def to_dict(self) -> dict[str, Any]:
+        """Returns the attributes as a dict."""
     @property
     def operation(self) -> str:
         """The name of the operation that sent the request, such as `machine.deploy`."""
@@ -169,6 +173,8 @@ class ResponseLog:
 class Response:
     """The raw response from `client.call()`. Its `repr` omits the body, which may contain secrets."""
 
+    def to_dict(self) -> dict[str, Any]:
+        """Returns the attributes as a dict."""
     @property
     def status(self) -> int:
         """The HTTP status code of the response."""

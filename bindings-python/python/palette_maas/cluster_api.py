@@ -19,9 +19,11 @@ from typing import Any, cast, overload
 from . import _native, errors, maas
 from ._data import given
 from ._documents import ClusterDocument, Document, _written
+from ._listing import module_dir
 from .lifecycle_types import Manifests, Preflight, Problem
 
 __all__ = ["Manifests", "check", "document", "manifests"]
+__dir__ = module_dir(__name__)
 
 
 def manifests(document: Document, *, namespace: str | None = None, earlier: str | None = None) -> Manifests:

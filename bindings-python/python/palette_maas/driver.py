@@ -36,6 +36,7 @@ from ._documents import Document as Document
 from ._documents import Gateway as Gateway
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
+from ._listing import instance_dir, module_dir
 from ._native import ANY, Secret
 from ._operation import Operation
 from ._operation import T as T
@@ -187,6 +188,7 @@ __all__ = [
     "WorkerPoolDocument",
 ]
 __all__ += errors.__all__
+__dir__ = module_dir(__name__)
 
 BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
 """Return this value from the `ask` callback of `gateway_wizard()` to go back to the previous prompt."""
@@ -198,6 +200,7 @@ class _Driver:
     __slots__ = ("_native",)
 
     _awaited = False
+    __dir__ = instance_dir
 
     @checked
     def __init__(
@@ -448,7 +451,7 @@ class _Driver:
 
     @checked
     def create(self, document: Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
-        """Creates the cluster and waits until it is running and healthy, with all nodes ready.
+        """Creates a cluster that must not exist yet, and waits for it. Prefer `apply()`, which can also resume.
 
         See `apply()` for `plan` and `timeout`.
         """
@@ -467,7 +470,7 @@ class _Driver:
         max_lost: int | str = ANY,
         timeout: float | timedelta | None = None,
     ) -> Operation[UpdatedCluster]:
-        """Updates the cluster to match the document, and reports how the outcome compares with the plan.
+        """Updates an existing cluster, and waits for it. Prefer `apply()`, which replaces no node without approval.
 
         If the document has not changed but the creation or an earlier update is still in progress, waits for it to
         finish.
@@ -649,7 +652,7 @@ class _Driver:
     def install_gateway(
         self, gateway: Gateway, *, manifest: str | os.PathLike[str], plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[InstalledGateway]:
-        """Installs a private cloud gateway and waits until it is ready, which takes about 40 minutes.
+        """Installs a gateway, which takes about 40 minutes. Prefer `apply()`, which also accepts a gateway.
 
         Repeat the call to resume an interrupted installation. If the document has changed, this call replaces the nodes
         of a running gateway **without approval**. Use `apply()` to require `approve_repave`.
@@ -718,10 +721,7 @@ class Driver(_Driver):
         return given(Preflight, self._native.ask("check", _written(document)))
 
     def preflight(self, document: Document) -> Preflight:
-        """Checks every prerequisite of `create()` and reports all findings together.
-
-        The cluster must not exist yet. Changes nothing.
-        """
+        """Checks a cluster that must not exist yet. Prefer `check()`, which also accepts an existing cluster."""
         return given(Preflight, self._native.ask("preflight", _written(document)))
 
     @overload
@@ -788,7 +788,7 @@ class Driver(_Driver):
         return self._begin("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks).result()
 
     def preview_update(self, document: Document) -> UpdatePreview:
-        """Returns the differences between the cluster and the document, and the update plan. Changes nothing."""
+        """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, self._native.ask("preview_update", _written(document)))
 
     def observe(self, cluster: str | Document) -> World:
@@ -845,7 +845,7 @@ class Driver(_Driver):
         return given(list[Resource], self._native.ask("read_back", created))
 
     def preflight_gateway(self, gateway: Gateway) -> Preflight:
-        """Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing."""
+        """Checks a gateway document. Prefer `check()`, which does the same."""
         return given(Preflight, self._native.ask("preflight_gateway", _written(gateway)))
 
     def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
@@ -911,10 +911,7 @@ class AsyncDriver(_Driver):
         return given(Preflight, await self._native.ask("check", _written(document)))
 
     async def preflight(self, document: Document) -> Preflight:
-        """Checks every prerequisite of `create()` and reports all findings together.
-
-        The cluster must not exist yet. Changes nothing.
-        """
+        """Checks a cluster that must not exist yet. Prefer `check()`, which also accepts an existing cluster."""
         return given(Preflight, await self._native.ask("preflight", _written(document)))
 
     @overload
@@ -981,7 +978,7 @@ class AsyncDriver(_Driver):
         return await self._begin("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks)
 
     async def preview_update(self, document: Document) -> UpdatePreview:
-        """Returns the differences between the cluster and the document, and the update plan. Changes nothing."""
+        """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, await self._native.ask("preview_update", _written(document)))
 
     async def observe(self, cluster: str | Document) -> World:
@@ -1038,7 +1035,7 @@ class AsyncDriver(_Driver):
         return given(list[Resource], await self._native.ask("read_back", created))
 
     async def preflight_gateway(self, gateway: Gateway) -> Preflight:
-        """Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing."""
+        """Checks a gateway document. Prefer `check()`, which does the same."""
         return given(Preflight, await self._native.ask("preflight_gateway", _written(gateway)))
 
     async def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:

@@ -25,6 +25,7 @@ from . import _native, errors
 from ._calls import checked
 from ._data import given
 from ._document_set import DocumentSet
+from ._listing import module_dir
 from ._native import admit_json, decide_json, plan_network_json, preview_json, rebuilds_json, validate_json
 from .lifecycle_types import (
     Admission,
@@ -75,6 +76,7 @@ __all__ = [
     "validate",
     "validate_json",
 ]
+__dir__ = module_dir(__name__)
 
 
 def _call(name: str, **arguments: object) -> Any:
@@ -100,7 +102,7 @@ def plan_rollout(
     max_parallel: int | None = None,
     zones: Sequence[str] = (),
     backend: ManagedBy = "engine",
-    control_plane: bool = False,
+    control_plane: bool | int = False,
     max_surge: int | str | None = None,
     max_unavailable: int | str | None = None,
     on_no_spare: OnNoSpare = "wait",
@@ -116,7 +118,8 @@ def plan_rollout(
         max_parallel: Maximum number of nodes that are replaced at once. Default: 1, or what a custom strategy allows.
         zones: Availability zones across which the nodes and the spare machines are spread. Default: one zone.
         backend: The back end whose rules apply: `"engine"` (machine pools), `"palette"` or `"cluster_api"`.
-        control_plane: Shorthand for `role="control_plane"`.
+        control_plane: Size of a control plane beside the workers, which is updated first, with Expand First. `True`
+            makes the pool itself a control plane.
         max_surge: Maximum number of extra nodes, such as 2 or `"20%"`. Selects a custom strategy.
         max_unavailable: Maximum number of unavailable nodes. If you set only one of these limits, the other is 0.
         on_no_spare: What Expand First does without a spare machine.
@@ -141,7 +144,7 @@ def plan_resize(
     max_parallel: int | None = None,
     zones: Sequence[str] = (),
     backend: ManagedBy = "engine",
-    control_plane: bool = False,
+    control_plane: bool | int = False,
     max_surge: int | str | None = None,
     max_unavailable: int | str | None = None,
     on_no_spare: OnNoSpare = "wait",

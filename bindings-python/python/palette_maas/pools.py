@@ -28,6 +28,7 @@ from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import PoolsDocument, _name_of, _written
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
+from ._listing import instance_dir, module_dir
 from ._native import ANY
 from ._operation import Operation, T
 from ._typing import Self
@@ -121,6 +122,7 @@ __all__ = [
     "UnhealthyMachine",
 ]
 __all__ += errors.__all__
+__dir__ = module_dir(__name__)
 
 Pools = Union[PoolsDocument, Mapping[str, Any]]
 
@@ -151,6 +153,7 @@ class _PoolDriver:
     __slots__ = ("_native", "_hooks")
 
     _awaited = False
+    __dir__ = instance_dir
 
     @checked
     def __init__(

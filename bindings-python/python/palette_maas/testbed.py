@@ -13,10 +13,12 @@ from datetime import datetime
 
 from . import _native
 from ._calls import checked
+from ._listing import module_dir
 from ._native import Testbed
 from ._native import TestbedClock as Clock
 
 __all__ = ["Clock", "Testbed", "environment", "start"]
+__dir__ = module_dir(__name__)
 
 
 @checked

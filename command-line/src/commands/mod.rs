@@ -1,5 +1,6 @@
 //! The subcommands, except for the generated `maas` and `palette` commands in [`crate::api`].
 
+pub(crate) mod abort;
 pub(crate) mod adoption;
 pub(crate) mod ansible_inventory;
 pub(crate) mod apply;

@@ -20,7 +20,7 @@ const GLOBAL_OPTIONS: &str = "Global options";
 const COMMAND_GROUPS: [(&str, &[&str]); 6] = [
     (
         "Create and change",
-        &["init", "check", "plan", "apply", "scale", "delete"],
+        &["init", "check", "plan", "apply", "scale", "abort", "delete"],
     ),
     (
         "Inspect and export",
@@ -76,7 +76,9 @@ pub(crate) fn output_formats(path: &str) -> &'static [&'static str] {
         "apply" | "delete" | "service" | "repair" => {
             &["table", "wide", "json", "yaml", "name", "markdown"]
         }
-        "scale" | "pools adopt" | "pools disown" => &["table", "wide", "json", "yaml", "name"],
+        "scale" | "abort" | "gateway resize" | "pools adopt" | "pools disown" => {
+            &["table", "wide", "json", "yaml", "name"]
+        }
         "check" | "gateway delete" => &["table", "json", "yaml", "name"],
         "describe" | "manifests" => &["yaml", "json", "name"],
         "status" | "pools list" => &[
@@ -358,6 +360,8 @@ mod tests {
             "apply x",
             "delete x",
             "scale x 1",
+            "abort x",
+            "gateway resize x 3",
             "repair x",
             "service x --reboot",
             "gateway upgrade x",

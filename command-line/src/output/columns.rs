@@ -234,7 +234,7 @@ const PALETTE_COLUMNS: &[(&str, &str)] = &[
     ),
     (
         "AttachedProfile",
-        "NAME:.metadata.name,ID:.metadata.uid,TYPE:.spec.kind,VERSION:.spec.version,PACKS:.spec.packs.metadata.name",
+        "NAME:.metadata.name,ID:.metadata.uid,TYPE:.spec.kind,VERSION:.profile_version,PACKS:.spec.packs.metadata.name,+REVISION:.spec.version",
     ),
     (
         "BackupLocation",
@@ -307,7 +307,7 @@ const PALETTE_COLUMNS: &[(&str, &str)] = &[
     ("MaasZone", "NAME:.name,DESCRIPTION:.description"),
     (
         "Machine",
-        "NAME:.metadata.name,ID:.metadata.uid,STATE:.status.instance_state,READY:.status.ready,ADDRESSES:.status.addresses.address,HEALTH:.status.health.state,CREATED:.metadata.creation_timestamp",
+        "NAME:.metadata.name,ID:.metadata.uid,STATE:.status.instance_state,READY:.status.ready,ADDRESSES:.status.addresses.address,HEALTH:.status.health.state,CREATED:.metadata.creation_timestamp,POOL:.pool",
     ),
     ("Macro", "NAME:.name,VALUE:.value"),
     (

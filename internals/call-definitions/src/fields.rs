@@ -325,11 +325,27 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
     })
 }
 
-/// Generates `name` and `uid` for a Palette object that has them in its metadata.
+/// Generates the flat accessors of a Palette object that has metadata.
 fn metadata_accessors(ident: &Ident, fields: &[ParsedField]) -> Option<TokenStream> {
     let metadata = fields.iter().find(|it| it.name == "metadata")?;
     let kind = metadata.field.ty.to_token_stream().to_string();
-    matches!(kind.rsplit(' ').next(), Some("Metadata" | "Reference")).then(|| {
+    let kind = kind.rsplit(' ').next()?;
+
+    let full_accessors = (kind == "Metadata").then(|| {
+        quote! {
+            /// Returns when the resource was created.
+            pub fn created_at(&self) -> Option<::jiff::Timestamp> {
+                self.metadata.creation_timestamp
+            }
+
+            /// Returns the tags, each as `key` or `key:value`.
+            pub fn tags(&self) -> Vec<String> {
+                self.metadata.tags()
+            }
+        }
+    });
+
+    matches!(kind, "Metadata" | "Reference").then(|| {
         quote! {
             impl #ident {
                 /// Returns `metadata.name`.
@@ -341,6 +357,8 @@ fn metadata_accessors(ident: &Ident, fields: &[ParsedField]) -> Option<TokenStre
                 pub fn uid(&self) -> &str {
                     &self.metadata.uid
                 }
+
+                #full_accessors
             }
         }
     })
@@ -449,6 +467,14 @@ pub(crate) fn expand_options(
     let setters = fields
         .iter()
         .map(|described| generate_setter(&described.field, SetterInput::Converted));
+    let puts = fields.iter().map(|described| {
+        let (name, ident, kind) = (&described.name, &described.field.ident, &described.field.ty);
+        let put = quote! { given.put_field(#name, &self.#ident); };
+        match described.marks.is_omissible {
+            true => quote! { if self.#ident != <#kind>::default() { #put } },
+            false => put,
+        }
+    });
     let new = marks.new.then(|| {
         quote! {
             /// Creates the default options, with no field set.
@@ -495,7 +521,7 @@ pub(crate) fn expand_options(
         impl ::sdk_transport::definition::ToArg for #ident {
             fn give(&self) -> Option<::sdk_transport::definition::Value> {
                 let mut given = ::sdk_transport::definition::CallArgs::new();
-                #(given.put_field(#names, &self.#idents);)*
+                #(#puts)*
                 given.put_field("extra", &self.extra);
                 Some(given.into_value())
             }

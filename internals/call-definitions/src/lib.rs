@@ -48,13 +48,14 @@ pub fn model(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `Option` of a map | Not sent. | An empty map clears the stored value. |
 /// | `Vec<T>`, maps | Not sent. | |
 /// | `bool` | `false` is sent. | |
-/// | Marked `#[omissible]` | The type's default is used. | Only for calls with a function body. |
+/// | Marked `#[omissible]` | Not sent. | In Rust, the type's default value counts as omitted. |
 /// | Any other type | The call fails. | |
 ///
 /// Field attributes:
 ///
 /// - `#[wire("…")]` sets the field's location in the request: a path in a JSON body (`a/b`), or a query parameter
-///   (`?name`). `*` sends each entry of a map as a separate field. Default: the field's name.
+///   (`?name`). `*` sends each entry of a map as a separate field, and `-` marks a filter that the client
+///   applies to the response. Default: the field's name.
 /// - `#[of(Zone)]` accepts a `Zone` object in place of its key. `#[of(Machine, Device)]` accepts either type.
 /// - `#[written(function)]` formats the value in the server's own syntax.
 /// - `#[since("3.5")]` and `#[until("3.7")]` give the server versions that support the field.
@@ -126,6 +127,9 @@ pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
 ///
 /// `#[bindings_only("borrow")]` lets a hand-written method of the bindings invoke a private function by name. Errors
 /// name that method.
+///
+/// `#[exported_as("list")]` gives a call another name in the bindings and the CLI. Use it when a released Rust method
+/// cannot gain an argument.
 #[proc_macro_attribute]
 pub fn calls(arguments: TokenStream, item: TokenStream) -> TokenStream {
     calls::expand_calls(arguments.into(), item.into())

@@ -51,6 +51,8 @@ pub struct RolloutOptions {
     pub on_no_spare: OnNoSpare,
     /// How the disks of a released machine are erased. A secure erase assumes 1,000 GB. Default: not at all.
     pub erase: Erase,
+    /// The size of a control plane beside the worker pool. It is updated first, with Expand First. Default: none.
+    pub control_plane_size: Option<u32>,
 }
 
 impl Default for RolloutOptions {
@@ -72,6 +74,7 @@ impl RolloutOptions {
             backend: ManagedBy::Engine,
             on_no_spare: OnNoSpare::Wait,
             erase: Erase::None,
+            control_plane_size: None,
         }
     }
 
@@ -145,7 +148,27 @@ impl RolloutOptions {
         Self { erase, ..self }
     }
 
-    /// Returns a cluster with only this pool.
+    /// Adds a control plane of this size beside the worker pool, so that the plan covers a whole cluster.
+    #[must_use]
+    pub fn control_plane_size(self, size: u32) -> Self {
+        Self {
+            control_plane_size: Some(size),
+            ..self
+        }
+    }
+
+    /// Returns the options of the control plane beside the pool. The strategy and its limits are for the workers.
+    fn for_control_plane(&self) -> Self {
+        Self {
+            role: PoolRole::ControlPlane,
+            strategy: Strategy::ExpandFirst,
+            max_parallel: None,
+            control_plane_size: None,
+            ..self.clone()
+        }
+    }
+
+    /// Returns a cluster with this pool, and any control plane beside it.
     fn to_spec(&self, size: u32, revision: &str) -> ClusterSpec {
         let name = match self.role {
             PoolRole::ControlPlane => "control-plane",
@@ -169,9 +192,12 @@ impl RolloutOptions {
             ..pool
         };
 
-        let cluster = ClusterSpec {
-            managed_by: self.backend,
-            ..ClusterSpec::new(PLACEHOLDER_CLUSTER_NAME)
+        let cluster = match self.control_plane_size {
+            Some(size) => self.for_control_plane().to_spec(size, revision),
+            None => ClusterSpec {
+                managed_by: self.backend,
+                ..ClusterSpec::new(PLACEHOLDER_CLUSTER_NAME)
+            },
         };
         match self.role {
             PoolRole::ControlPlane => cluster.control_plane(pool),
@@ -186,6 +212,18 @@ impl RolloutOptions {
         size_argument: &'static str,
         revision: &str,
     ) -> Result<ClusterSpec, Refusal> {
+        if let Some(control_plane_size) = self.control_plane_size {
+            if self.role == PoolRole::ControlPlane {
+                let problem = "must be `worker` if the control plane has its own size";
+                return Err(invalid_argument("role", problem, "omit `role`"));
+            }
+            self.for_control_plane().to_valid_spec(
+                control_plane_size,
+                "control_plane",
+                revision,
+            )?;
+        }
+
         let spec = self.to_spec(size, revision);
         reject_invalid_spec(&spec, |path| {
             let arguments = [
@@ -407,7 +445,10 @@ impl Scenario {
         let count = documents.map_or(0, |(before, after)| {
             count_intermediate_versions(before, after)
         });
-        let Some(current) = self.world.desired.clusters.first().filter(|_| count > 0) else {
+        if count == 0 {
+            return;
+        }
+        let Some(current) = self.world.desired.clusters.first() else {
             return;
         };
 

@@ -13,6 +13,9 @@ use super::read_checked_cluster;
 use super::referenced_files::read_file;
 use crate::Problem;
 
+/// The positions of a document that was built in code.
+pub(crate) static UNKNOWN_POSITIONS: LazyLock<Positions> = LazyLock::new(Positions::default);
+
 /// A cluster document that was read from a file. Errors refer to the lines of the file, even after you edit the fields.
 ///
 /// ```no_run
@@ -97,8 +100,7 @@ pub struct DocumentRef<'a> {
 
 impl<'a> From<&'a ClusterDocument> for DocumentRef<'a> {
     fn from(document: &'a ClusterDocument) -> Self {
-        static UNKNOWN: LazyLock<Positions> = LazyLock::new(Positions::default);
-        (document, &*UNKNOWN).into()
+        (document, &*UNKNOWN_POSITIONS).into()
     }
 }
 

@@ -35,6 +35,7 @@ use crate::Problem;
 use crate::problem::problems_to_input_error;
 
 pub use self::error_hints::ForeignFile;
+pub(crate) use self::file::UNKNOWN_POSITIONS;
 pub use self::file::{ClusterFile, DocumentRef};
 pub use self::gateway_file::GatewayFile;
 pub use self::referenced_files::decode;

@@ -169,8 +169,10 @@ impl Arguments {
         options.backend = self.optional("backend")?.unwrap_or_default();
         options.on_no_spare = self.optional("on_no_spare")?.unwrap_or_default();
         options.erase = self.optional("erase")?.unwrap_or_default();
-        if self.optional("control_plane")? == Some(true) {
-            options.role = PoolRole::ControlPlane;
+        match self.find("control_plane").and_then(|(_, it)| it.as_bool()) {
+            Some(true) => options.role = PoolRole::ControlPlane,
+            Some(false) => {}
+            None => options.control_plane_size = self.optional("control_plane")?,
         }
 
         let (surge, unavailable) = (

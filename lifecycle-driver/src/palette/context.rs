@@ -68,6 +68,8 @@ pub(crate) struct Context {
     pub(crate) account: Option<(String, Secret)>,
     /// The kubeconfig of the temporary cluster that registers a new gateway.
     pub(crate) bootstrap_kubeconfig: Option<std::path::PathBuf>,
+    /// Where [`Driver::apply`](crate::Driver::apply) writes a new gateway's manifest, if not at the default path.
+    pub(crate) gateway_manifest: Option<std::path::PathBuf>,
     pub(crate) policy: Policy,
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
@@ -87,6 +89,7 @@ impl Context {
             project: Project::default(),
             account: None,
             bootstrap_kubeconfig: None,
+            gateway_manifest: None,
             policy: Policy::default(),
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),

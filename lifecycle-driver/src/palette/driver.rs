@@ -14,7 +14,6 @@ use palette_client::{Kubeconfig, ProfilesOptions};
 use sdk_transport::{Error, Secret};
 use serde_json::Value;
 
-use super::Driver;
 use super::context::Context;
 use super::create::{CreatedCluster, start_cluster_creation, start_submission};
 use super::delete::{
@@ -33,14 +32,15 @@ use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installer
 use super::machine_claims::list_local_nodes;
 use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
-use super::preview::{preflight_document, preview_apply};
+use super::{ClusterOrGateway, Driver};
+
 use super::profiles::export::Overrides;
 use super::project::fetch_cluster_project_label;
 use super::repave::UpdateOptions;
-use super::scale::{Resize, start_scale};
+use super::scale::{Resize, start_gateway_resize, start_scale};
 use super::update::{
     UpdatedCluster, authorize_apply, build_profile_update_request, preview_cluster_update,
-    start_apply, start_update,
+    start_update,
 };
 use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
 use crate::any::AnyDriver;
@@ -107,6 +107,13 @@ impl Driver {
     #[must_use]
     pub fn bootstrap_kubeconfig(mut self, path: impl Into<PathBuf>) -> Self {
         self.context.bootstrap_kubeconfig = Some(path.into());
+        self
+    }
+
+    /// Sets where [`Driver::apply`] writes the manifest that registers a new gateway. Default: `gateway-manifest.yaml`.
+    #[must_use]
+    pub fn gateway_manifest(mut self, path: impl Into<PathBuf>) -> Self {
+        self.context.gateway_manifest = Some(path.into());
         self
     }
 
@@ -179,10 +186,9 @@ impl Driver {
     /// # Ok(()) }
     /// ```
     ///
-    /// This method never fails: a read error is reported as a finding. Use [`Driver::preflight`] if the cluster must
-    /// not exist yet.
-    pub async fn check<'a>(&self, document: impl Into<DocumentRef<'a>>) -> Preflight {
-        preflight_document(&self.context, document.into()).await
+    /// This method never fails: a read error is reported as a finding.
+    pub async fn check<'a>(&self, document: impl ClusterOrGateway<'a>) -> Preflight {
+        document.check_with(self).await
     }
 
     /// Returns the plan for [`Driver::apply`], without changing anything.
@@ -206,12 +212,15 @@ impl Driver {
     /// [`ClusterPreview::blockers`].
     pub async fn preview<'a>(
         &self,
-        document: impl Into<DocumentRef<'a>>,
+        document: impl ClusterOrGateway<'a>,
     ) -> Result<ClusterPreview, Error> {
-        preview_apply(&self.context, document.into()).await
+        document.preview_with(self).await
     }
 
-    /// Creates or updates a cluster to match a document. You can repeat the call to resume an interrupted run.
+    /// Creates or updates a cluster or a gateway to match a document. Repeat the call to resume an interrupted run.
+    ///
+    /// A new gateway needs a [`bootstrap_kubeconfig`](Self::bootstrap_kubeconfig), or you apply its
+    /// [manifest](Self::gateway_manifest) yourself.
     ///
     /// Replacing nodes requires [`ApplyOptions::approve_repave`]. Resuming an approved replacement needs no new
     /// approval.
@@ -221,15 +230,15 @@ impl Driver {
     ///   not approved. `replaces` in the details lists the hostnames.
     /// - [`StateConflict`](sdk_transport::ErrorKind::StateConflict) if the cluster is being deleted.
     /// - The errors of [`Driver::create`] and [`Driver::update`].
-    pub fn apply<'a>(
+    pub fn apply<'a, D: ClusterOrGateway<'a>>(
         &self,
-        document: impl Into<DocumentRef<'a>>,
+        document: D,
         options: &ApplyOptions,
-    ) -> Operation<AppliedCluster> {
-        start_apply(&self.context, document.into(), options.into())
+    ) -> Operation<D::Applied> {
+        document.apply_with(self, options)
     }
 
-    /// Checks every prerequisite for creating a cluster and reports all findings together. Changes nothing.
+    /// Checks a cluster that must not exist yet. Prefer [`Driver::check`], which also accepts an existing cluster.
     ///
     /// This method never fails: a read error is reported as a finding. `positions` gives findings their line numbers.
     /// Pass the default value if the document was not parsed from text.
@@ -244,7 +253,7 @@ impl Driver {
         ))
     }
 
-    /// Creates a cluster and waits until it is running and healthy, with all nodes ready.
+    /// Creates a cluster that must not exist yet, and waits for it. Prefer [`Driver::apply`], which can also resume.
     ///
     /// Nothing is sent unless [`Driver::preflight`] and the engine accept the document. The named cloud account is
     /// reused if it has the same MAAS URL and gateway, and created if it is missing. If a response is lost, the driver
@@ -272,7 +281,7 @@ impl Driver {
         start_submission(&self.context, (document, positions).into())
     }
 
-    /// Returns the changes and the plan for [`Driver::update`], without changing anything.
+    /// Returns the plan for [`Driver::update`]. Prefer [`Driver::preview`], which also accepts a new cluster.
     ///
     /// The plan follows Palette's rules (`cluster_api`), and includes the alternative strategy for comparison.
     ///
@@ -287,7 +296,7 @@ impl Driver {
         preview_cluster_update(&self.context, document.into()).await
     }
 
-    /// Updates a cluster to match a document, waits for completion, and compares the result with the plan.
+    /// Updates an existing cluster, and waits for it. Prefer [`Driver::apply`], which replaces no node without approval.
     ///
     /// If nothing differs, this still waits for an unfinished creation or update. Profiles and pools are sent whole.
     /// Palette runs the rolling update itself; the engine's actions are only a prediction.
@@ -368,6 +377,15 @@ impl Driver {
     /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
     pub fn delete(&self, name: &str) -> Operation<DeletedCluster> {
         start_deletion(&self.context, name, DeletionMode::Delete)
+    }
+
+    /// Returns the plan for [`Driver::abort`], without changing anything.
+    #[doc(hidden)]
+    pub fn preview_abort<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<DeletionPreview, Error>> {
+        Box::pin(preview_deletion(&self.context, name, DeletionMode::Abort))
     }
 
     /// Stops a cluster that is still being provisioned, and then cleans up like [`Driver::delete`].
@@ -544,7 +562,7 @@ impl Driver {
         run_wizard(&self.context, ask).await
     }
 
-    /// Checks every prerequisite for installing a gateway and reports all findings together. Changes nothing.
+    /// Checks a gateway document with separate positions. Prefer [`Driver::check`], which does the same.
     ///
     /// For an existing gateway, checks what [`Driver::install_gateway`] would add. This method never fails: a read
     /// error is reported as a finding. `positions` gives findings their line numbers.
@@ -556,8 +574,7 @@ impl Driver {
         Box::pin(preflight_gateway(&self.context, gateway, positions))
     }
 
-    /// Returns the plan for [`Driver::apply_gateway`], including [`ClusterPreview::blockers`], without changing
-    /// anything.
+    /// Plans a gateway document with separate positions. Prefer [`Driver::preview`], which does the same.
     ///
     /// # Errors
     /// Any error from the MAAS or Palette client.
@@ -569,7 +586,7 @@ impl Driver {
         Box::pin(preview_gateway(&self.context, gateway, positions))
     }
 
-    /// Installs a private cloud gateway and waits until it is running, which takes about 40 minutes.
+    /// Installs a gateway, which takes about 40 minutes. Prefer [`Driver::apply`], which replaces no node without approval.
     ///
     /// You provide a bootstrap cluster that reaches Palette and MAAS, for example with `kind create cluster`. The
     /// driver writes the file `manifest`, readable only by its owner, and emits
@@ -579,7 +596,7 @@ impl Driver {
     /// Repeat the call to resume an interrupted installation or to update a gateway. An update can grow the gateway
     /// from one node to three, and change its machines, SSH keys, NTP servers and OS patching.
     ///
-    /// This call replaces the nodes of a running gateway **without approval**. [`Driver::apply_gateway`] requires one.
+    /// This call replaces the nodes of a running gateway **without approval**.
     ///
     /// # Errors
     /// - The findings of [`Driver::preflight_gateway`], before any change.
@@ -595,7 +612,7 @@ impl Driver {
         start_gateway_install(&self.context, gateway, positions, manifest.into(), options)
     }
 
-    /// Installs or updates a gateway like [`Driver::install_gateway`], but replaces nodes only if `options` approves.
+    /// Applies a gateway document with separate positions. Prefer [`Driver::apply`], which does the same.
     ///
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED` and the affected nodes, before any change,
@@ -609,6 +626,27 @@ impl Driver {
     ) -> Operation<InstalledGateway> {
         let options = options.into();
         start_gateway_install(&self.context, gateway, positions, manifest.into(), options)
+    }
+
+    /// Returns the plan for [`Driver::resize_gateway`], without changing anything.
+    #[doc(hidden)]
+    pub fn preview_resize_gateway<'a>(
+        &'a self,
+        name: &'a str,
+        size: u32,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(async move {
+            Resize::observe_gateway(&self.context, name, size)
+                .await?
+                .preview()
+                .await
+        })
+    }
+
+    /// Sets the size of a gateway, and waits until its nodes are ready. Changes nothing else.
+    #[doc(hidden)]
+    pub fn resize_gateway(&self, name: &str, size: u32) -> Operation<AppliedCluster> {
+        start_gateway_resize(&self.context, name, size)
     }
 
     /// Returns the current state, nodes and machines of a gateway. A gateway that is still registering has no nodes.

@@ -3,6 +3,7 @@
 //! `driver` delegates to the operations (`create`, `update`, `delete`, `preview`, `describe` and `gateway`). An update
 //! is planned in `plan`, compared and sent in `sections`, and run by `reconciler`, which polls through `watch`.
 
+mod cluster_or_gateway;
 mod context;
 mod create;
 mod create_request;
@@ -31,6 +32,7 @@ mod update;
 mod validation;
 mod watch;
 
+pub use self::cluster_or_gateway::ClusterOrGateway;
 pub(crate) use self::context::PlannedProfile;
 pub use self::create::CreatedCluster;
 pub use self::plan::UpdatePreview;

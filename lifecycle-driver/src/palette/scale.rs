@@ -1,12 +1,12 @@
-//! Resizes one worker pool. The only write is the pool as Palette returned it, with a new size.
+//! Resizes a worker pool or a gateway. The only write is the pool as Palette returned it, with a new size.
 
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use lifecycle_core::spec::fingerprint;
-use lifecycle_core::{Code, Request, admit};
+use lifecycle_core::{Code, Request, admit, can_resize_gateway};
 use palette_client::NodePool;
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind};
 use tokio::sync::Mutex;
 
 use super::context::Context;
@@ -85,6 +85,8 @@ pub(crate) struct Resize {
     status: Status,
     pool: String,
     size: u32,
+    /// Why the rules forbid this size, whatever machines are free.
+    size_blocker: Option<Problem>,
 }
 
 impl Resize {
@@ -113,6 +115,42 @@ impl Resize {
             status,
             pool,
             size,
+            size_blocker: None,
+        })
+    }
+
+    pub(crate) async fn observe_gateway(
+        context: &Context,
+        name: &str,
+        size: u32,
+    ) -> Result<Self, Error> {
+        let context = context.for_tenant();
+        let without_nodes = || {
+            let message =
+                format!("cannot resize gateway \"{name}\": Palette manages no nodes for it");
+            Error::new(ErrorKind::StateConflict, message)
+                .with_hint("finish its installation by applying its document; a self-hosted gateway cannot be resized")
+        };
+
+        let gateway = context.palette.gateways().find(name).await?;
+        if gateway.spec.spectro_cluster_uid.is_empty() {
+            return Err(without_nodes());
+        }
+        let stored = fetch_cluster(&context, &gateway.spec.spectro_cluster_uid).await?;
+        let pool = stored.pools.last().ok_or_else(without_nodes)?;
+        let status = poll_status_once(&context, name, &stored).await?;
+
+        let verdict = can_resize_gateway(pool.size, size).map_err(plan_rejection_to_error)?;
+        let size_blocker = verdict
+            .code
+            .map(|code| Problem::new(code, "", verdict.reason).hint(verdict.hint));
+        Ok(Self {
+            pool: pool.name.clone(),
+            context,
+            stored,
+            status,
+            size,
+            size_blocker,
         })
     }
 
@@ -120,6 +158,12 @@ impl Resize {
         let mut preview = ClusterPreview::empty(&self.stored.name);
         preview.project = self.context.project.name().map(str::to_owned);
         preview.in_use = count(self.status.unreleased_machines());
+
+        if let Some(blocker) = &self.size_blocker {
+            preview.blockers.push(blocker.clone());
+            preview.feasible = false;
+            return Ok(preview);
+        }
 
         let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
         if current != self.size {
@@ -155,7 +199,8 @@ impl Resize {
         let mut spec = self.stored.to_cluster_spec();
         spec.pcg_id = gateway.map(|it| it.metadata.name.clone());
         let mut target = spec.clone();
-        for pool in target.workers.iter_mut().filter(|it| it.id == self.pool) {
+        let pools = target.control_plane.iter_mut().chain(&mut target.workers);
+        for pool in pools.filter(|it| it.id == self.pool) {
             pool.size = self.size;
         }
         let machines = list_candidate_machines(
@@ -372,4 +417,21 @@ pub(crate) fn start_scale(
         let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
         resize.run(&report).await
     })
+}
+
+pub(crate) fn start_gateway_resize(
+    context: &Context,
+    name: &str,
+    size: u32,
+) -> Operation<AppliedCluster> {
+    let (context, name) = (context.clone(), name.to_owned());
+    Operation::start(
+        "resize_gateway",
+        context.clock.clone(),
+        move |report| async move {
+            report.report_step(format!("{name} (gateway): reading current state"));
+            let resize = Resize::observe_gateway(&context, &name, size).await?;
+            resize.run(&report).await
+        },
+    )
 }

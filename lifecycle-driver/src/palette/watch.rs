@@ -23,7 +23,7 @@ use crate::inventory::{
 };
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
-use crate::status::node_machines::{MachineIdentity, match_nodes, system_id_in_provider_id};
+use crate::status::node_machines::{MachineIdentity, match_nodes};
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedMachine, ObservedNode, Status, cluster_timeout_error};
 use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
@@ -504,7 +504,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> ObservedNo
     ObservedNode {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
-        system_id: reported_system_id(machine),
+        system_id: machine.system_id().map(str::to_owned),
         pool: pool.to_owned(),
         zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
         state: state.map_or("Unknown", MachineState::as_str).to_owned(),
@@ -519,20 +519,6 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> ObservedNo
         created_ms: created.map(jiff::Timestamp::as_millisecond),
         addresses: addresses.map(|it| it.address.clone()).collect(),
     }
-}
-
-/// Palette's API specification has no system ID, but a response may have the fields of the provider's MaasMachine.
-fn reported_system_id(machine: &palette_client::Machine) -> Option<String> {
-    let field = |name: &str| {
-        machine
-            .spec
-            .extra
-            .get(name)?
-            .as_str()
-            .filter(|it| !it.is_empty())
-    };
-    let system_id = field("systemID").or_else(|| system_id_in_provider_id(field("providerID")?));
-    system_id.map(str::to_owned)
 }
 
 #[derive(Default)]

@@ -176,12 +176,37 @@ impl Resource {
         }
     }
 
+    /// Returns the command that removes the resource after its cluster was deleted.
+    pub(crate) fn cleanup_command(&self) -> Option<Suggestion> {
+        if let Some(namespace) = &self.namespace {
+            // The name of any other object starts with its kind.
+            let kind = (self.kind == ResourceKind::Cluster).then_some("cluster");
+            let delete = ["--namespace", namespace, "delete"].into_iter();
+            return Some(Suggestion::kubectl(
+                delete.chain(kind).chain(self.name.split(' ')),
+            ));
+        }
+
+        let id = self.uid.as_deref()?;
+        let palette_delete = |resource| Suggestion::command(["palette", resource, "delete", id]);
+        Some(match self.kind {
+            ResourceKind::Machine => Suggestion::maas("machine", format!("release {id}")),
+            ResourceKind::DnsName => Suggestion::maas("dnsresource", format!("delete {id}")),
+            ResourceKind::Cluster => palette_delete("cluster"),
+            ResourceKind::CloudAccount => palette_delete("cloud-account"),
+            ResourceKind::ClusterProfile => palette_delete("cluster-profile"),
+            ResourceKind::Gateway => Suggestion::command(["gateway", "delete", id]),
+            ResourceKind::Object => return None,
+        })
+    }
+
     pub(crate) fn leftover_removal_hint(&self) -> String {
-        let (ResourceKind::Machine, Some(id)) = (self.kind, &self.uid) else {
-            return self.how_to_remove();
-        };
-        let release = Suggestion::maas("machine", format!("release {id}"));
-        format!("if it is unused, release it with `{release}`")
+        match (self.kind, self.cleanup_command()) {
+            (ResourceKind::Machine, Some(release)) => {
+                format!("if it is unused, release it with `{release}`")
+            }
+            _ => self.how_to_remove(),
+        }
     }
 
     fn is_same_resource(&self, other: &Self) -> bool {

@@ -128,6 +128,7 @@ pub struct ConstraintMatches {
     key = "system_id",
     also(
         memory_mib = "memory",
+        serial_number = "hardware_info/system_serial",
         interfaces = "interface_set",
         block_devices = "blockdevice_set"
     )
@@ -308,6 +309,11 @@ pub struct Machine {
 }
 
 impl Machine {
+    /// Returns `hardware_info.system_serial`, which is `Unknown` if commissioning found no serial number.
+    pub fn serial_number(&self) -> &str {
+        &self.hardware_info.system_serial
+    }
+
     /// Returns the machine's memory in MiB.
     #[must_use]
     pub const fn memory_mib(&self) -> u64 {

@@ -138,7 +138,7 @@ fn error_class_name(kind: ErrorKind) -> String {
 /// Generates `errors.py`, with one exception class per error kind.
 fn render_errors_module() -> String {
     let mut text = format!(
-        "{FILE_HEADER}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\n\n__all__ = [\n"
+        "{FILE_HEADER}\"\"\"One exception class for each kind of error. All are subclasses of `Error`.\"\"\"\n\nimport builtins\n\nfrom ._error import Error\nfrom ._listing import module_dir\n\n__all__ = [\n"
     );
 
     let mut names: Vec<_> = ErrorKind::ALL
@@ -150,7 +150,7 @@ fn render_errors_module() -> String {
     for name in names {
         text += &format!("    \"{name}\",\n");
     }
-    text += "]\n";
+    text += "]\n__dir__ = module_dir(__name__)\n";
 
     for &kind in ErrorKind::ALL {
         // Also inherit from the matching built-in exception, so that generic handlers catch the error.
@@ -401,6 +401,7 @@ impl<'a> Package<'a> {
             &["Calls", "Handle", "checked", "decisive", "keyed", "renamed"].map(is_base),
         );
         import(".._list", &[named("List")]);
+        import(".._listing", &[("module_dir as _module_dir", true)]);
         let model = ("Model", has("(Model)") || has(", Model)"));
         import(".._model", &[model, is_base("other_name")]);
         import(
@@ -429,7 +430,11 @@ impl<'a> Package<'a> {
 
         let text = text.replacen("\nfrom .", "\n\nfrom .", 1);
         // Two blank lines precede the first definition.
-        format!("{}\n\n\n{}", text.trim_end(), module.body.trim_start())
+        format!(
+            "{}\n\n__dir__ = _module_dir(__name__)\n\n\n{}",
+            text.trim_end(),
+            module.body.trim_start()
+        )
     }
 
     fn render_init_module(&self) -> String {

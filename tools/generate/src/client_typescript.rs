@@ -17,10 +17,16 @@ use crate::{
 };
 
 /// Optional fields that stay required in the TypeScript interfaces, because existing user code may read them.
-const RELEASED_AS_REQUIRED: &[(&str, &str)] = &[("CopyProfileOptions", "scope")];
+const RELEASED_AS_REQUIRED: &[(&str, &str)] = &[
+    ("CloudAccountOptions", "credentials"),
+    ("CopyProfileOptions", "scope"),
+    ("GatewayAccountOptions", "credentials"),
+    ("UpdateGatewayAccount", "credentials"),
+];
 
 /// The types that the package's non-generated code exports. `RUNTIME_VALUES` lists its classes and functions.
 const RUNTIME_TYPES: &[&str] = &[
+    "AnyCase",
     "CallOptions",
     "Endless",
     "List",
@@ -570,6 +576,14 @@ impl<'a> File<'a> {
         if !fields.is_empty() {
             kinds.push(format!("{{ {} }}", fields.join("; ")));
         }
+        if !kinds.is_empty() && call.fields().any(has_snake_case_name) {
+            kinds = vec![format!(
+                "{}<{}>",
+                self.import_name("AnyCase"),
+                kinds.join(" & ")
+            )];
+        }
+
         let (name, mut given, mark) = options;
         let (whole, required) = (
             single_object_type(&parameters, &kinds, call),
@@ -691,8 +705,25 @@ fn single_object_type(
     call.arguments.first().filter(is_plain)?;
     let is_named = parameters.iter().all(|it| !it.contains(" = "));
     let (parameters, options) = (parameters.join("; "), kinds.join(" & "));
-    (is_named && !kinds.is_empty())
-        .then(|| format!("({{ {parameters} }} & {options} & CallOptions)"))
+    let required = match call.fields().any(has_snake_case_name) {
+        true => format!("AnyCase<{{ {parameters} }}>"),
+        false => format!("{{ {parameters} }}"),
+    };
+    (is_named && !kinds.is_empty()).then(|| format!("({required} & {options} & CallOptions)"))
+}
+
+/// Returns whether an option, or an option within it, has another spelling in camel case.
+fn has_snake_case_name(field: &Field) -> bool {
+    let kind = match field.kind.required().0 {
+        Type::List(element) => element,
+        kind => kind,
+    };
+    field.name.contains('_')
+        || match kind {
+            Type::Record(record) => record().fields.iter().any(has_snake_case_name),
+            Type::Duration => true,
+            _ => false,
+        }
 }
 
 /// Returns whether a parameter declaration lacks the `?` marker.
@@ -875,7 +906,7 @@ mod tests {
             assert!(machine.contains(line), "{line}");
         }
         let clusters = generated_file_text("palette/cluster.ts");
-        let create = "async create(options: ClusterOptions & CallOptions, call?: CallOptions): Promise<string> {";
+        let create = "async create(options: AnyCase<ClusterOptions> & CallOptions, call?: CallOptions): Promise<string> {";
         assert!(clusters.contains(create), "a cluster needs a name");
     }
 

@@ -26,6 +26,7 @@ from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
 from . import _native
 from ._data import Data, default, resolve
+from ._listing import module_dir as _module_dir
 from ._typing import NotRequired, TypedDict
 ";
 
@@ -135,7 +136,9 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
         .values()
         .map(|text| format!("\n\n{text}"))
         .collect();
-    format!("{FILE_HEADER}{classes}\n\n{aliases}\nresolve(globals())\n")
+    format!(
+        "{FILE_HEADER}{classes}\n\n{aliases}\nresolve(globals())\n__dir__ = _module_dir(__name__)\n"
+    )
 }
 
 /// The classes generated so far, by name.

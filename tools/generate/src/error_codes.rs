@@ -1,6 +1,6 @@
 //! The page of error codes. The codes come from the crates, and their causes and fixes from `error_codes.txt`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
@@ -15,6 +15,27 @@ use sdk_transport::ErrorKind;
 use crate::markdown::Page;
 
 const EXPLANATIONS_FILE: &str = "tools/generate/src/error_codes.txt";
+
+fn driver_codes() -> Vec<&'static str> {
+    let mut codes = vec![
+        APPROVAL_NEEDED,
+        IN_MAINTENANCE,
+        NOT_STARTED,
+        OTHER_REGION,
+        PLAN_CHANGED,
+        RESERVED_MACHINE,
+        TOO_MANY_LOST,
+        VM_HOST_IN_USE,
+    ];
+    codes.extend(CODES.map(|(code, _)| code));
+    codes
+}
+
+pub(crate) fn all_codes() -> BTreeSet<&'static str> {
+    let clients = ErrorKind::ALL.iter().map(|kind| kind.code());
+    let rules = Code::ALL.iter().map(|code| code.as_str());
+    clients.chain(rules).chain(driver_codes()).collect()
+}
 
 pub(crate) fn render_page(root: &Path) -> Result<String, String> {
     render_page_from(
@@ -40,17 +61,7 @@ fn render_page_from(texts: &str) -> Result<String, String> {
     }
 
     let clients = ErrorKind::ALL.iter().map(|kind| kind.code()).collect();
-    let mut driver = vec![
-        APPROVAL_NEEDED,
-        IN_MAINTENANCE,
-        NOT_STARTED,
-        OTHER_REGION,
-        PLAN_CHANGED,
-        RESERVED_MACHINE,
-        TOO_MANY_LOST,
-        VM_HOST_IN_USE,
-    ];
-    driver.extend(CODES.map(|(code, _)| code));
+    let driver = driver_codes();
     let rules = Code::ALL
         .iter()
         .map(|code| code.as_str())

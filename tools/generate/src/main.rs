@@ -7,6 +7,7 @@ mod clients;
 mod documents;
 mod engine_python;
 mod engine_typescript;
+mod enums_python;
 mod error_codes;
 mod field_support;
 mod golden;
@@ -70,6 +71,7 @@ fn generate_all_files(root: &Path) -> Result<Vec<GeneratedFile>, Box<dyn Error>>
     all.extend(schemas::generate_files(&engine)?);
     all.extend(schemas::generate_package_copies(&engine)?);
     all.extend(client_python::generate_files()?);
+    all.push(enums_python::generate_file(&schemas)?);
     all.extend(golden::generate_files(root)?);
     all.push(situations::generate_file(root)?);
 

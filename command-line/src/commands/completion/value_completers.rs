@@ -280,7 +280,7 @@ fn completion_sources_for_argument(command_path: &str, argument: &str) -> Vec<Va
                 ValueSource::Pools(machines()),
             ]
         }
-        ("gateway upgrade" | "gateway delete", "name") => {
+        ("gateway resize" | "gateway upgrade" | "gateway delete", "name") => {
             vec![ValueSource::Names(
                 ObjectKind::new::<palette_client::Gateway>(ApiScope::Tenant),
             )]

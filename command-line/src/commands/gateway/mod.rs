@@ -1,6 +1,7 @@
-//! `palette-maas gateway`: configures, lists, upgrades and deletes private cloud gateways.
+//! `palette-maas gateway`: configures, lists, resizes, upgrades and deletes private cloud gateways.
 
 mod prompts;
+pub(crate) mod resize;
 
 use std::io::IsTerminal;
 use std::path::Path;
@@ -35,6 +36,7 @@ pub(crate) async fn run(
         GatewayCommand::Upgrade { name, yes, dry_run } => {
             upgrade_gateway(invocation, &name, yes, dry_run).await
         }
+        GatewayCommand::Resize(arguments) => resize::run(invocation, arguments).await,
         GatewayCommand::Delete { name, yes } => delete_gateway(invocation, &name, yes).await,
     }
 }

@@ -51,6 +51,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             document::take_attribute(&mut function.attributes, "bindings_only")
                 .map(|attribute| attribute.parse_args())
                 .transpose()?;
+        let exported_as = document::take_string_attribute(&mut function.attributes, "exported_as")?;
         let paged_by: Option<Ident> =
             document::take_attribute(&mut function.attributes, "paged_by")
                 .map(|attribute| attribute.parse_args())
@@ -176,6 +177,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             .as_ref()
             .and_then(|request| request.called.as_ref())
             .or(public_method.as_ref())
+            .or(exported_as.as_ref())
             .map_or_else(|| name.to_string(), LitStr::value);
         let operation = format!("{}.{called}", noun.value());
         let doc = document::doc_comment(&function.attributes);
@@ -183,7 +185,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         let request = request
             .as_ref()
             .map_or_else(|| quote! { None }, RequestAttribute::operation_tokens);
-        let name = name.to_string();
+        let name = exported_as.map_or_else(|| name.to_string(), |it| it.value());
         entries.push(quote! {
             ::sdk_transport::definition::Entry {
                 definition: ::sdk_transport::definition::Definition {

@@ -427,8 +427,8 @@ impl RequestWriter {
                         self.write_parameter(&name, value);
                     }
                 }
-                Some(value) => self.write_parameter(field.wire, value),
-                None => {}
+                Some(value) if !field.is_local() => self.write_parameter(field.wire, value),
+                _ => {}
             }
         }
 

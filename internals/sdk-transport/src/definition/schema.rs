@@ -144,6 +144,12 @@ pub struct Field {
 }
 
 impl Field {
+    /// Whether the client handles this field itself: a filter that it applies, or a value that it adds to a response.
+    #[doc(hidden)]
+    pub fn is_local(&self) -> bool {
+        self.wire == "-"
+    }
+
     /// Creates a field of type `T` with default metadata. Generated code calls this because it compiles faster than a
     /// struct literal.
     pub const fn new<T: Described>(name: &'static str, doc: &'static str) -> Self {
@@ -196,14 +202,20 @@ pub struct Record {
 impl Record {
     /// Returns the field aliases for Python and JavaScript, each with its path.
     ///
-    /// They are the aliases in [`also`](Self::also), `type` if the server uses that field name, and `name` and `uid`
-    /// from the object's metadata.
+    /// They are the aliases in [`also`](Self::also), `type` if the server uses that field name, and the flat
+    /// names of a Palette object's metadata and state.
     pub fn other_names(&self) -> Vec<(&'static str, &'static str)> {
         let typed = self.fields.iter().find(|field| field.wire == "type");
-        let of_metadata = [("name", "metadata/name"), ("uid", "metadata/uid")];
+        let flat_names = [
+            ("name", "metadata/name"),
+            ("uid", "metadata/uid"),
+            ("created_at", "metadata/creation_timestamp"),
+            ("state", "status/state"),
+        ];
+
         let mut names = self.also.to_vec();
         names.extend(typed.map(|field| ("type", field.name)));
-        names.extend(of_metadata);
+        names.extend(flat_names);
         names.retain(|(name, place)| {
             self.field_at(name).is_none() && self.field_at(place).is_some()
         });

@@ -230,6 +230,11 @@ impl Session {
                     .await;
                 self.finish(|| driver.scale(CLUSTER, pool, size)).await
             }
+            Command::ResizeGateway(size) => {
+                self.show_plan(driver.preview_resize_gateway(GATEWAY, size))
+                    .await;
+                self.finish(|| driver.resize_gateway(GATEWAY, size)).await
+            }
             Command::Create => self.finish(|| driver.create(cluster, positions)).await,
             Command::Submit => self.finish(|| driver.submit(cluster, positions)).await,
             Command::UpdateWithoutAsking => {
@@ -356,6 +361,7 @@ impl Session {
         driver.preflight_gateway(gateway, positions).await;
         driver.gateway_status(GATEWAY).await.ok();
         driver.preview_delete_gateway(GATEWAY).await.ok();
+        driver.preview_abort(CLUSTER).await.ok();
         driver.machine_holders().await?;
         driver.read_back(&Created::default()).await?;
         driver.observe(cluster).await?;

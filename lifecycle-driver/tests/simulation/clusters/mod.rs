@@ -237,6 +237,7 @@ fn every_operation_is_generated() {
         "account_api_key",
         "cluster_api",
         "for_gateway",
+        "gateway_manifest",
         "from_env",
         "maas_api_key",
         "policy",

@@ -96,6 +96,7 @@ pub(crate) enum Command {
     /// Runs the command of the last saved plan, with the document of that time.
     RunSavedPlan,
     Scale(u32),
+    ResizeGateway(u32),
     Service,
     /// Repairs the unhealthy workers, or restarts one worker.
     Repair(Option<usize>),
@@ -270,6 +271,8 @@ fn gateway_steps() -> Source<Action> {
         ApplyGateway(self::Apply::APPROVED),
         InstallGateway,
         SavePlan(Subject::Gateway),
+        ResizeGateway(1),
+        ResizeGateway(3),
         RunSavedPlan,
         DeleteGateway,
     ];

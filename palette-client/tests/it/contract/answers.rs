@@ -154,7 +154,8 @@ impl Comparison {
             (Type::Record(record), Value::Object(sent), Value::Object(kept)) => {
                 let record = record();
                 let name = |field: &Field| format!("{}.{}", record.name, field.name);
-                self.model_fields.extend(record.fields.iter().map(name));
+                let from_server = record.fields.iter().filter(|it| !it.is_local());
+                self.model_fields.extend(from_server.map(name));
                 for (wire, value) in sent {
                     let at = format!("{at}/{wire}");
                     match record.place(wire) {

@@ -212,7 +212,13 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
             && (kinds.is_empty() || kinds.iter().any(|kind| *kind == profile.kind))
             && scope.is_none_or(|scope| scope == profile.scope())
     });
-    let found: Vec<Value> = found.map(|profile| profile.summary_json(state)).collect();
+    let mut found: Vec<Value> = found.map(|profile| profile.summary_json(state)).collect();
+
+    let wanted = array_items(&filter["tags"]["eq"]);
+    found.retain(|profile| {
+        let tags = super::cluster_search::labels_to_tags(&profile["metadata"]["labels"]);
+        wanted.is_empty() || array_items(&tags).iter().any(|it| wanted.contains(it))
+    });
     call.list_reply(state, found)
 }
 

@@ -33,7 +33,10 @@ impl Checker {
     ) -> Vec<Verdict> {
         let has_plan = matches!(
             run.command,
-            Command::Apply(_) | Command::ApplyGateway(_) | Command::Scale(_)
+            Command::Apply(_)
+                | Command::ApplyGateway(_)
+                | Command::Scale(_)
+                | Command::ResizeGateway(_)
         );
         let plan = match &run.plan {
             _ if run.is_disturbed && has_plan => {
@@ -95,7 +98,7 @@ impl Checker {
                 format!("{outcome} before its nodes were ready")
             }));
         }
-        if !matches!(run.command, Command::Scale(_)) {
+        if !matches!(run.command, Command::Scale(_) | Command::ResizeGateway(_)) {
             verdicts.extend(self.check_matches(
                 run.subject(),
                 run.subject_document(),
@@ -118,7 +121,9 @@ impl Checker {
                 let is_exceeded = run.max_lost().is_some_and(|limit| u64::from(lost) > limit);
                 Some(Check::BlockerExists.requires(is_exceeded, || error))
             }
-            "E_CAPACITY" | "E_NO_SPARE" if !matches!(run.command, Command::Scale(_)) => {
+            "E_CAPACITY" | "E_NO_SPARE"
+                if !matches!(run.command, Command::Scale(_) | Command::ResizeGateway(_)) =>
+            {
                 Some(self.check_blocker_exists(run.subject(), error, run.subject_document()))
             }
             _ => None,

@@ -99,6 +99,7 @@ impl Run {
         match self.command {
             Command::ApplyGateway(_)
             | Command::InstallGateway
+            | Command::ResizeGateway(_)
             | Command::DeleteGateway
             | Command::AcceptUpdates(Subject::Gateway) => Subject::Gateway,
             _ => Subject::Cluster,

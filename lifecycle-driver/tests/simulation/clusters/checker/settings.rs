@@ -32,6 +32,10 @@ impl Run {
             (Command::Scale(size), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
                 scaled == pool && change.after == size
             }
+            (
+                Command::ResizeGateway(size),
+                ["pools", _, "size"] | ["pools", _, "config", "size"],
+            ) => change.after == size,
             // A pool waits for its turn by skipping updates.
             (_, ["pools", _, "config", "skipK8sUpgrade"]) => {
                 self.applies_document() && items(&self.document["update_order"]).count() > 0

@@ -1,0 +1,91 @@
+//! The documents that [`Driver::check`], [`Driver::preview`] and [`Driver::apply`] accept.
+
+use futures_util::future::BoxFuture;
+use lifecycle_core::spec::GatewayDocument;
+use sdk_transport::Error;
+
+use super::Driver;
+use super::gateway::DEFAULT_MANIFEST;
+use super::gateway::install::{InstalledGateway, start_gateway_install};
+use super::gateway::preflight::{preflight_gateway, preview_gateway};
+use super::preview::{preflight_document, preview_apply};
+use super::update::start_apply;
+use crate::document::{GatewayFile, UNKNOWN_POSITIONS};
+use crate::{AppliedCluster, ApplyOptions, ClusterPreview, DocumentRef, Operation, Preflight};
+
+/// A reference to a cluster document or a gateway document, whether it was read from a file or built in code.
+///
+/// Do not implement this trait: it can gain methods.
+pub trait ClusterOrGateway<'a> {
+    /// The result of [`Driver::apply`].
+    type Applied;
+
+    #[doc(hidden)]
+    fn check_with(self, driver: &Driver) -> BoxFuture<'a, Preflight>;
+
+    #[doc(hidden)]
+    fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>>;
+
+    #[doc(hidden)]
+    fn apply_with(self, driver: &Driver, options: &ApplyOptions) -> Operation<Self::Applied>;
+}
+
+impl<'a, T: Into<DocumentRef<'a>>> ClusterOrGateway<'a> for T {
+    type Applied = AppliedCluster;
+
+    fn check_with(self, driver: &Driver) -> BoxFuture<'a, Preflight> {
+        check_cluster(driver.clone(), self.into())
+    }
+
+    fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        preview_cluster(driver.clone(), self.into())
+    }
+
+    fn apply_with(self, driver: &Driver, options: &ApplyOptions) -> Operation<AppliedCluster> {
+        start_apply(&driver.context, self.into(), options.into())
+    }
+}
+
+// These are not generic, so that their futures are compiled once and not in the caller's crate.
+fn check_cluster(driver: Driver, cluster: DocumentRef<'_>) -> BoxFuture<'_, Preflight> {
+    Box::pin(async move { preflight_document(&driver.context, cluster).await })
+}
+
+fn preview_cluster(
+    driver: Driver,
+    cluster: DocumentRef<'_>,
+) -> BoxFuture<'_, Result<ClusterPreview, Error>> {
+    Box::pin(async move { preview_apply(&driver.context, cluster).await })
+}
+
+macro_rules! gateway_document {
+    ($kind:ty, $gateway:pat => $positions:expr) => {
+        impl<'a> ClusterOrGateway<'a> for &'a $kind {
+            type Applied = InstalledGateway;
+
+            fn check_with(self, driver: &Driver) -> BoxFuture<'a, Preflight> {
+                let (context, $gateway) = (driver.context.clone(), self);
+                Box::pin(async move { preflight_gateway(&context, self, $positions).await })
+            }
+
+            fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+                let (context, $gateway) = (driver.context.clone(), self);
+                Box::pin(async move { preview_gateway(&context, self, $positions).await })
+            }
+
+            fn apply_with(
+                self,
+                driver: &Driver,
+                options: &ApplyOptions,
+            ) -> Operation<InstalledGateway> {
+                let (context, $gateway) = (&driver.context, self);
+                let manifest = context.gateway_manifest.clone();
+                let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
+                start_gateway_install(context, self, $positions, manifest, options.into())
+            }
+        }
+    };
+}
+
+gateway_document!(GatewayFile, file => &file.positions);
+gateway_document!(GatewayDocument, _ => &UNKNOWN_POSITIONS);

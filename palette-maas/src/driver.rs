@@ -1,0 +1,34 @@
+//! Creates, updates and deletes clusters, gateways and cluster profiles, with a plan and safety checks.
+//!
+//! A *document* describes what you want: a [`ClusterDocument`], a [`GatewayDocument`], a [`ProfileDocument`], or a
+//! [`DocumentSet`] of several. [`Driver`] applies documents through Palette, and [`ClusterApiDriver`] through Cluster API.
+//!
+//! ```no_run
+//! # async fn example() -> Result<(), palette_maas::Error> {
+//! use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
+//!
+//! let driver = Driver::from_env()?;
+//! let cluster = ClusterDocument::read("cluster.yaml")?;
+//! println!("{}", driver.preview(&cluster).await?);
+//! println!("{}", driver.apply(&cluster, &ApplyOptions::new()).show_progress().await?);
+//! # Ok(())
+//! # }
+//! ```
+//!
+//! The `lifecycle-driver` crate documents the building blocks of the CLI, which this module also exports.
+
+#[doc(hidden)]
+pub use lifecycle_driver::*;
+#[doc(inline)]
+pub use lifecycle_driver::{
+    APPROVAL_NEEDED, AffectedResource, AppliedCluster, AppliedProfile, ApplyOptions, Change, Check,
+    CheckName, CheckOutcome, ClusterApiDriver, ClusterDocument, ClusterOrGateway, ClusterPreview,
+    Created, DeletedCluster, DeletedProfile, DeletionPreview, DocumentCheck, DocumentOutcome,
+    DocumentPreview, DocumentSet, Driver, Endpoints, Event, EventKind, Evidence, GatewayDocument,
+    HeldMachine, HolderKind, IN_MAINTENANCE, Leftover, MachineHolders, ManagementCluster,
+    NOT_STARTED, OTHER_REGION, ObservedCondition, ObservedMachine, ObservedNode, Operation,
+    PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange, ProfileDocument,
+    ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, RepairStatus, Resource,
+    ResourceKind, SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview, Status,
+    TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE, gateway,
+};
