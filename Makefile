@@ -110,7 +110,7 @@ kubernetes: ## Test drains, fencing and gateway manifests against a real Kuberne
 helm: ## Compare patched pack values with the real `helm template`. Needs Helm on PATH.
 	cargo test --locked -p pack-values --test helm -- --ignored
 
-docs: lint ## Run the Rust doctests, and build the rustdoc pages in target/doc.
+docs: lint ## Run the Rust doctests, and check the doc links of public and private items.
 	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc
 
 manual: lint ## Check the links in the Markdown files and the command output in the manual.

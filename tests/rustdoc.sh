@@ -7,6 +7,6 @@ for argument; do
     [ "$argument" = --test ] || pages+=("$argument")
 done
 [ ${#pages[@]} -lt $# ] || exec rustdoc "$@"
-rustdoc "${pages[@]}" -D warnings --out-dir target/doc &
+rustdoc "${pages[@]}" --document-private-items -D warnings --out-dir target/doc &
 rustdoc "$@"
 wait $!

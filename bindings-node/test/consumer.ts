@@ -203,3 +203,13 @@ export async function borrow(client: maas.Client): Promise<number> {
   await using machines = await client.machines.borrow(2, { machines: { tags: 'ssd' }, timeoutMs: 60_000 });
   return machines.length + (await client.machines.borrow(1, async (others) => others.length));
 }
+
+export async function camelCaseOptions(machines: maas.Machines, accounts: palette.CloudAccounts): Promise<void> {
+  await machines.allocate({ minCpu: 4, min_memory_mib: 8192 });
+  await accounts.create({ name: 'lab', gatewayUid: 'gateway', endpoint: 'url', apiKey: 'key' });
+  await accounts.create({ name: 'lab', credentials: { endpoint: 'url', apiKey: 'key' } });
+  // @ts-expect-error The type is that of `min_cpu`.
+  await machines.allocate({ minCpu: 'four' });
+  // @ts-expect-error The key is required in either spelling.
+  await accounts.validate({ endpoint: 'url' });
+}

@@ -261,7 +261,7 @@ pub(crate) fn attributes_to_dict<'py>(
     object: &Bound<'py, PyAny>,
     names: &[&str],
 ) -> PyResult<Bound<'py, PyAny>> {
-    let fields = PyDict::new(object.py());
+    let fields = pyo3::types::PyDict::new(object.py());
     for name in names {
         fields.set_item(name, object.getattr(*name)?)?;
     }

@@ -256,3 +256,9 @@ def manifests(document: driver.ClusterDocument, client: maas.Client) -> None:
     assert_type(cluster_api.document(written.yaml), driver.ClusterDocument)
     assert_type(cluster_api.check(document, client).ok, bool)
     cluster_api.manifests(document, namespcae="clusters")  # type: ignore[call-arg]
+
+
+def running_clusters(client: palette.Client) -> list[str]:
+    from palette_maas.enums import ClusterState
+
+    return [it.name for it in client.clusters.list(state=ClusterState.RUNNING) if it.state != ClusterState.DELETING]

@@ -29,8 +29,11 @@ pub(crate) fn report_palette_state(
     state: State,
     out: &mut DecisionDraft<'_>,
 ) {
-    let gateway = match cluster.is_pcg { true => index.observed.pcgs.get(cluster.id), false => None };
-let reported = gateway.map_or(&cluster.record.state, |it| &it.state);
+    let gateway = match cluster.is_pcg {
+        true => index.observed.pcgs.get(cluster.id),
+        false => None,
+    };
+    let reported = gateway.map_or(&cluster.record.state, |it| &it.state);
     let word = reported.as_deref().unwrap_or("").to_ascii_lowercase();
     let (about, at) = ((cluster.id, Rule::FollowLifeCycle), index.next_poll_ms());
 

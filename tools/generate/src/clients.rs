@@ -227,6 +227,33 @@ mod tests {
         words.collect()
     }
 
+    /// Returns the private calls whose errors would name an operation that users cannot call.
+    fn misnamed_calls<C>(blocks: &[&Block<C>]) -> Vec<&'static str> {
+        let calls = Vec::from_iter(
+            blocks
+                .iter()
+                .flat_map(|it| it.calls)
+                .map(|it| &it.definition),
+        );
+        // The bindings implement `borrow` themselves.
+        let is_callable = |name: &str| {
+            name == "machine.borrow" || calls.iter().any(|it| it.public && it.name == name)
+        };
+        let entry_points = calls
+            .iter()
+            .filter(|it| !it.public && it.operation.is_none());
+        entry_points
+            .map(|it| it.name)
+            .filter(|it| !is_callable(it))
+            .collect()
+    }
+
+    #[test]
+    fn argument_errors_name_a_public_call() {
+        assert_eq!(misnamed_calls(maas_client::CALLS), [""; 0]);
+        assert_eq!(misnamed_calls(palette_client::CALLS), [""; 0]);
+    }
+
     #[test]
     fn create_and_update_options_have_conventional_names_or_aliases() {
         for client in all_clients() {
