@@ -128,7 +128,7 @@ fn deserialize_error_refusal(path: String, message: &str) -> Refusal {
     };
     let at = if path.is_empty() { "" } else { ": " };
     let refusal = Refusal::new(code, format!("{path}{at}{message}"));
-    refusal.hint(hint).arg("path", path)
+    refusal.hint(hint).with_arg(arg::PATH, path)
 }
 
 /// Converts serde's "unknown field" message to `E_UNKNOWN_FIELD` or `E_UNSUPPORTED`.
@@ -160,7 +160,7 @@ fn unknown_field_refusal(path: &str, message: &str) -> Option<Refusal> {
         (Code::UnknownField, message, hint)
     };
 
-    let args = facts! {"field": shown, "path": path};
+    let args = facts! {"field": shown, PATH: path};
     Some(Refusal::new(code, message).hint(hint).args(args))
 }
 

@@ -11,6 +11,7 @@ pub(crate) use alloc::{
 };
 pub(crate) use call_definitions::data;
 
+pub(crate) use crate::model::arg;
 pub(crate) use crate::sorting::StableSort;
 
 /// Converts a number to `u32`, returning `u32::MAX` if it is out of range.
@@ -28,12 +29,18 @@ pub(crate) fn escape_pointer_token(name: &str) -> String {
     name.replace('~', "~0").replace('/', "~1")
 }
 
-/// Builds an `Args` map, as in `facts! {"need": 1, "zone": "z1"}`.
+/// Builds an `Args` map, as in `facts! {NEED: 1, "zone": "z1"}`. A name without quotes is a typed key from [`arg`].
 macro_rules! facts {
-    ($($k:literal : $v:expr),* $(,)?) => {{
+    (@set $map:ident, $key:ident, $v:expr) => {
+        $map.set($crate::model::arg::$key, $v)
+    };
+    (@set $map:ident, $name:literal, $v:expr) => {
+        $map.insert($name, serde_json::Value::from($v))
+    };
+    ($($k:tt : $v:expr),* $(,)?) => {{
         #[allow(unused_mut)]
-        let mut map = $crate::Args::with_capacity(<[&str]>::len(&[$($k),*]));
-        $(map.insert($k, serde_json::Value::from($v));)*
+        let mut map = $crate::Args::with_capacity(<[&str]>::len(&[$(stringify!($k)),*]));
+        $($crate::prelude::facts!(@set map, $k, $v);)*
         map
     }};
 }

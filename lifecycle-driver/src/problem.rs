@@ -6,7 +6,7 @@ use std::fmt;
 use call_definitions::data;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
-use lifecycle_core::{Args, Code, Finding, Plan, Refusal, Severity};
+use lifecycle_core::{Args, Code, Constraint, Finding, Plan, Refusal, Severity, arg};
 use sdk_transport::{Error, ErrorKind, Message, Report, write_escaped};
 use serde_json::{Value, json};
 use strsim::normalized_damerau_levenshtein;
@@ -144,6 +144,16 @@ impl Problem {
         self
     }
 
+    pub(crate) fn with_arg<T: arg::ArgType>(
+        mut self,
+        key: arg::Key<T>,
+        value: impl arg::IntoArg<T>,
+    ) -> Self {
+        self.args.set(key, value);
+        self
+    }
+
+    /// Adds an argument that no code reads back, and that therefore has no typed key.
     pub(crate) fn arg(mut self, name: &str, value: impl Into<Value>) -> Self {
         self.args.insert(name.to_owned(), value.into());
         self
@@ -161,10 +171,11 @@ impl Problem {
                 _ => return self,
             };
             // A machine pool without requirements has none to lower, but is still limited to `default`.
-            let excluded = self.args["excluded_by"].as_object();
+            let excluded = self.args.read(arg::EXCLUDED_BY);
             let is_limited_by_default = self.path.starts_with("/pools/")
-                && self.args["resource_pool"].as_str() == Some("default")
-                && excluded.is_some_and(|it| it.len() == 1 && it.contains_key("resource_pool"));
+                && self.args.read(arg::RESOURCE_POOL) == Some("default")
+                && excluded
+                    .is_some_and(|it| it.len() == 1 && it.contains_key(&Constraint::ResourcePool));
             self.hint = match is_limited_by_default {
                 true => format!("to use any resource pool, set `resource_pool: \"\"` in {field}"),
                 false => format!("add a matching machine, or lower the requirements in {field}"),
@@ -181,10 +192,10 @@ impl Problem {
     /// Returns whether both describe the same fault, with any severity.
     pub(crate) fn is_same_fault(&self, other: &Self) -> bool {
         // The preflight check and the engine each count the machines of a pool.
-        let pool = self.args.get("pool");
+        let pool = self.args.read(arg::POOL);
         let is_same_shortage = self.code == Code::Capacity.as_str()
             && pool.is_some()
-            && pool == other.args.get("pool");
+            && pool == other.args.read(arg::POOL);
         let has_same_text = self.path == other.path && self.message == other.message;
         self.code == other.code && (is_same_shortage || has_same_text)
     }
@@ -291,7 +302,7 @@ pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
 /// Converts the error of one of the engine's short calls, which is always about an argument.
 pub(crate) fn bad_argument_to_error(refusal: Refusal) -> Error {
     Error::invalid_input(refusal.message)
-        .with_details(json!({"argument": refusal.args["argument"], "code": refusal.code}))
+        .with_details(json!({"argument": refusal.args.read(arg::ARGUMENT), "code": refusal.code}))
         .with_hint(refusal.hint)
 }
 

@@ -5,7 +5,7 @@ use core::fmt;
 use crate::fleet::capacity::{compute_supply_forecast, is_free, unavailability_reason};
 use crate::fleet::pool::RemovalKey;
 use crate::fleet::{Cluster, ClusterStates, Fleet, Pool, SyntheticSpecs};
-use crate::model::{SHORTAGE_HINT, exclusion_counts_to_json, shortage_message};
+use crate::model::{SHORTAGE_HINT, shortage_message};
 use crate::prelude::*;
 use crate::{
     Args, ClusterSpec, Code, Constraint, Finding, Id, Machine, Millis, Planner, PoolRole, PoolSpec,
@@ -51,14 +51,14 @@ impl PoolCapacity {
     pub fn args(&self, pool: &PoolSpec) -> Args {
         let mut args = pool.requirement_args();
         args.extend(facts! {
-            "pool": pool.id.as_str(), "need": self.need, "available": self.available, "fitting": self.fitting,
-            "returning": self.returning, "excluded_by": exclusion_counts_to_json(&self.excluded),
+            POOL: pool.id.as_str(), NEED: self.need, AVAILABLE: self.available, FITTING: self.fitting,
+            RETURNING: self.returning, EXCLUDED_BY: self.excluded.clone(),
         });
         if self.quarantined > 0 {
-            args.insert("quarantined", self.quarantined.into());
+            args.set(arg::QUARANTINED, self.quarantined);
         }
         if let Some(at) = self.first_eta_ms {
-            args.insert("first_eta_ms", at.into());
+            args.set(arg::FIRST_ETA_MS, at);
         }
         args
     }

@@ -155,7 +155,7 @@ impl<'a> AdmissionContext<'a> {
                 let message =
                     format!("pool \"{id}\" uses zone \"{zone}\", which has no machines in MAAS");
                 let hint = format!("use a zone that has machines: {}", known.join(", "));
-                let args = facts! {"pool": id, "zone": zone};
+                let args = facts! {POOL: id, "zone": zone};
                 return refuse(Code::AzUnknown, message, hint, args);
             }
         }
@@ -214,11 +214,10 @@ impl<'a> AdmissionContext<'a> {
 
     /// Converts a shortage to a refusal. Sets a retry time if enough machines are about to become free.
     pub(super) fn capacity_refusal(&self, short: Finding) -> Refusal {
-        let arg = |name: &str| short.args.get(name).and_then(serde_json::Value::as_i64);
-        let count = |name| arg(name).unwrap_or(0);
-        let coming = count("available") + count("returning") + count("quarantined");
-        let retry_after_ms = match arg("first_eta_ms") {
-            Some(at) if coming >= count("need") => Some(self.ms_until(at)),
+        let count = |key| short.args.count_or_zero(key);
+        let coming = count(arg::AVAILABLE) + count(arg::RETURNING) + count(arg::QUARANTINED);
+        let retry_after_ms = match short.args.read(arg::FIRST_ETA_MS) {
+            Some(at) if coming >= count(arg::NEED) => Some(self.ms_until(at)),
             _ => None,
         };
 

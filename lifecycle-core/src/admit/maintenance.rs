@@ -69,7 +69,7 @@ impl AdmissionContext<'_> {
             );
             let hint = "scale the pool up first, or put fewer machines into maintenance at a time";
             if available > 0 && left == 0 {
-                return refuse(Code::Capacity, message, hint, facts! {"pool": key});
+                return refuse(Code::Capacity, message, hint, facts! {POOL: key});
             }
             if available > 0 && left < pool.floor {
                 let warnings = &mut admission.warnings;
@@ -105,7 +105,7 @@ impl AdmissionContext<'_> {
         let cluster = self.require_cluster(id)?;
         let nodes = cluster.nodes();
         let known: BTreeMap<&str, bool> = nodes.map(|n| (n.id, n.ready().is_true())).collect();
-        let args = facts! {"id": id, "node": sanitize_for_display(node)};
+        let args = facts! {"id": id, NODE: sanitize_for_display(node)};
 
         match known.get(node) {
             Some(false) => Ok(self.admit_with_cluster_change(id, |spec| {

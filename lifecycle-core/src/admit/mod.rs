@@ -276,7 +276,7 @@ fn finding_to_refusal(finding: Finding) -> Refusal {
     let refusal = Refusal::new(finding.code, finding.message);
     let mut refusal = refusal.hint(finding.hint).args(finding.args);
     if !finding.path.is_empty() {
-        refusal.args.insert("path", finding.path.into());
+        refusal.args.set(arg::PATH, finding.path);
     }
     refusal
 }

@@ -27,7 +27,7 @@ impl AdmissionContext<'_> {
                 sanitize_for_display(pool)
             );
             let hint = format!("use one of these pools: {}", names.join(", "));
-            let args = facts! {"id": id, "pool": sanitize_for_display(pool)};
+            let args = facts! {"id": id, POOL: sanitize_for_display(pool)};
             return refuse(Code::NotFound, message, hint, args);
         }
         let at = Some(self.clock.t);

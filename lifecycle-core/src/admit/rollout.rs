@@ -81,12 +81,12 @@ impl AdmissionContext<'_> {
         };
 
         let mut args = facts! {
-            "pool": pool.id.as_str(), "node": node.id, "machine": machine.system_id.as_str(),
-            "hostname": self.w.names().machine_name(&machine.system_id),
+            POOL: pool.id.as_str(), NODE: node.id, MACHINE: machine.system_id.as_str(),
+            HOSTNAME: self.w.names().machine_name(&machine.system_id),
             "constraint": json_name(&why),
         };
         let (cause, hint) = if let Some(reason) = machine.unusable_reason(pool) {
-            args.insert("unusable_reason", reason.into());
+            args.set(arg::UNUSABLE_REASON, reason);
             let hint = "add a machine that the pool can use";
             (format!("cannot be redeployed: {reason}"), hint)
         } else {
@@ -152,7 +152,7 @@ impl AdmissionContext<'_> {
             (
                 lack,
                 "free an IP address in the subnet",
-                facts! {"pool": id, "subnet": subnet},
+                facts! {POOL: id, "subnet": subnet},
             )
         };
 
@@ -173,7 +173,7 @@ impl AdmissionContext<'_> {
                     format!("cannot update pool \"{id}\": there is {lack} for the extra node");
                 let hint = "free an IP address in the subnet, or set `on_no_spare: wait`";
                 let refused = refuse(Code::IpShort, message, hint, args);
-                refused.map_err(|refusal| refusal.args(facts! {"need": 1, "available": 0}))
+                refused.map_err(|refusal| refusal.args(facts! {NEED: 1, AVAILABLE: 0}))
             }
             OnNoSpare::Refuse => {
                 let mut found = supply.assign_to_pool(self.fleet, pool, 0, BTreeMap::new());
@@ -195,7 +195,7 @@ impl AdmissionContext<'_> {
                     _ => Code::IpShort,
                 };
                 let finding = Finding::with_hint_and_args(Code::NoSpare, path, message, hint, args);
-                Ok(Some(finding.arg("rule", rule.as_str())))
+                Ok(Some(finding.with_arg(arg::RULE, rule.as_str())))
             }
         }
     }

@@ -208,7 +208,7 @@ pub(super) fn check_version_change(
                 "pool \"{pool}\" runs Kubernetes {behind}, more than 3 minor versions behind {wanted}"
             );
             let mut args = args(&behind);
-            args.insert("pool", pool.into());
+            args.set(arg::POOL, pool);
             let hint = "upgrade this worker pool first";
             return refuse(Code::VersionSkew, message, hint, args);
         }
@@ -249,6 +249,6 @@ fn check_control_plane_scale_down(cluster: &Cluster<'_>, pool: &PoolSpec) -> Res
         sanitize_for_display(node)
     );
     let hint = "repair the control plane before you scale it down";
-    let args = facts! {"node": sanitize_for_display(node)};
+    let args = facts! {NODE: sanitize_for_display(node)};
     refuse(Code::CpMultiStepLoss, message, hint, args)
 }

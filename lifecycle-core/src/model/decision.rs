@@ -452,14 +452,16 @@ pub struct Unblock {
 impl Unblock {
     /// Returns the expected time or the operator's task, if known.
     fn detail_text(&self) -> Option<String> {
-        let at = |name| self.args.get(name).and_then(serde_json::Value::as_i64);
+        let at = |key: arg::Key<Millis>| self.args.read(key);
         match self.kind {
-            UnblockKind::Time => at("at_ms").map(|at| format!("next check at {}", moment_text(at))),
+            UnblockKind::Time => {
+                at(arg::AT_MS).map(|at| format!("next check at {}", moment_text(at)))
+            }
             UnblockKind::Operator => {
-                let todo = self.args.get("do").and_then(serde_json::Value::as_str);
+                let todo = self.args.read(arg::DO);
                 todo.map(|todo| format!("action required: {todo}"))
             }
-            _ => at("eta_ms").map(|at| format!("expected at {}", moment_text(at))),
+            _ => at(arg::ETA_MS).map(|at| format!("expected at {}", moment_text(at))),
         }
     }
 }
@@ -556,7 +558,7 @@ impl Decision {
         let conditions = self.status.clusters.values().flat_map(|it| &it.conditions);
         conditions
             .filter(|it| it.code == ConditionCode::OutsideWindow)
-            .filter_map(|it| it.args["at_ms"].as_i64())
+            .filter_map(|it| it.args.read(arg::AT_MS))
             .min()
     }
 }

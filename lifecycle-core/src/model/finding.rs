@@ -122,6 +122,11 @@ impl Code {
     pub fn is_warning(self) -> bool {
         self.as_str().starts_with('W')
     }
+
+    /// Returns the code for a string such as `E_CAPACITY`.
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        Self::ALL.iter().copied().find(|c| c.as_str() == text)
+    }
 }
 
 impl fmt::Display for Code {
@@ -139,11 +144,7 @@ impl Serialize for Code {
 impl<'de> Deserialize<'de> for Code {
     fn deserialize<D: Deserializer<'de>>(d: D) -> Result<Self, D::Error> {
         let text = String::deserialize(d)?;
-        Self::ALL
-            .iter()
-            .copied()
-            .find(|c| c.as_str() == text)
-            .ok_or_else(|| de::Error::custom(format!("unknown code {text:?}")))
+        Self::parse(&text).ok_or_else(|| de::Error::custom(format!("unknown code {text:?}")))
     }
 }
 
@@ -260,6 +261,16 @@ macro_rules! with_hint_and_arguments {
                 self
             }
 
+            /// Adds a value to `args` under a typed key.
+            pub(crate) fn with_arg<T: arg::ArgType>(
+                mut self,
+                key: arg::Key<T>,
+                value: impl arg::IntoArg<T>,
+            ) -> Self {
+                self.args.set(key, value);
+                self
+            }
+
             /// Adds several named values to `args`.
             pub(crate) fn args(mut self, args: Args) -> Self {
                 self.args.extend(args);
@@ -344,8 +355,9 @@ impl Refusal {
 impl fmt::Display for Refusal {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.code, OneLine(&self.message))?;
-        let path = self.args["path"]
-            .as_str()
+        let path = self
+            .args
+            .read(arg::PATH)
             .filter(|path| !self.message.starts_with(path));
         let mut details = self.args.evidence();
         details.extend(

@@ -15,6 +15,8 @@
 //! Output types include every field that has a value, including empty lists. A [`Guard`] includes only the
 //! preconditions that are set.
 mod action;
+#[doc(hidden)]
+pub mod arg;
 mod args;
 mod canonical;
 mod decision;
@@ -79,7 +81,7 @@ pub use plan::{
 pub(crate) use policy::total_p50_s;
 pub use policy::{EraseRate, Limits, Policy, StepTime, Timings};
 pub use request::Request;
-pub(crate) use shortage::{SHORTAGE_HINT, exclusion_counts_to_json, shortage_message};
+pub(crate) use shortage::{SHORTAGE_HINT, shortage_message};
 pub(crate) use text::{count_with_noun, json_name};
 pub(crate) use time::seconds_rounded_up;
 pub use time::{FORCE_DELETE_AFTER_MS, Millis, clock_text, duration_text, moment_text, ms_of};

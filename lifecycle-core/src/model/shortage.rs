@@ -1,12 +1,9 @@
 //! The message, arguments and evidence lines of a machine shortage.
 use core::fmt::Display;
 
-use serde::Deserialize;
-use serde_json::Value;
-
-use super::{count_with_noun, json_name};
+use super::count_with_noun;
 use crate::prelude::*;
-use crate::{Args, Constraint, PoolSpec, moment_text};
+use crate::{Args, PoolSpec, moment_text};
 
 pub(crate) const SHORTAGE_HINT: &str =
     "add a matching machine, or lower the requirements of the pool";
@@ -21,14 +18,6 @@ pub(crate) fn shortage_message(
     format!("not enough machines for {kind} \"{name}\": need {need}, found {found}")
 }
 
-/// Converts machine counts to the value of the `excluded_by` argument.
-pub(crate) fn exclusion_counts_to_json(counts: &BTreeMap<Constraint, u32>) -> Value {
-    let entries = counts
-        .iter()
-        .map(|(constraint, count)| (json_name(constraint), Value::from(*count)));
-    Value::Object(entries.collect())
-}
-
 impl PoolSpec {
     /// Describes the machines that the pool requires, such as
     /// `4 CPUs, 8192 MiB memory, 100 GB disk, resource pool "default"`.
@@ -39,15 +28,18 @@ impl PoolSpec {
 
     pub(crate) fn requirement_args(&self) -> Args {
         let mut args = facts! {
-            "cpu": self.min_cpu, "mem_mib": self.min_mem_mib, "disk_gb": self.min_disk_gb,
-            "resource_pool": self.resource_pool.as_str(), "zones": self.azs.clone(),
+            CPU: self.min_cpu, MEM_MIB: self.min_mem_mib, DISK_GB: self.min_disk_gb,
+            RESOURCE_POOL: self.resource_pool.as_str(), ZONES: self.azs.clone(),
         };
         if !self.tags.is_empty() {
-            args.insert("tags", self.tags.clone().into());
+            args.set(arg::TAGS, self.tags.clone());
         }
-        for (name, value) in [("arch", &self.arch), ("reservation", &self.reservation)] {
+        for (key, value) in [
+            (arg::ARCH, &self.arch),
+            (arg::RESERVATION, &self.reservation),
+        ] {
             if let Some(value) = value {
-                args.insert(name, value.as_str().into());
+                args.set(key, value.as_str());
             }
         }
         args
@@ -61,12 +53,12 @@ impl Args {
     /// arguments of any other problem.
     #[must_use]
     pub fn evidence(&self) -> Vec<(&'static str, String)> {
-        if !self.contains_key("cpu") {
+        if !self.has(arg::CPU) {
             return Vec::new();
         }
         let assigned = match self
-            .u64_or_zero("fitting")
-            .saturating_sub(self.u64_or_zero("available"))
+            .count_or_zero(arg::FITTING)
+            .saturating_sub(self.count_or_zero(arg::AVAILABLE))
         {
             0 => String::new(),
             count => {
@@ -84,48 +76,46 @@ impl Args {
         lines
     }
 
-    fn u64_or_zero(&self, name: &str) -> u64 {
-        self[name].as_u64().unwrap_or(0)
+    pub(crate) fn count_or_zero(&self, key: arg::Key<arg::Count>) -> u64 {
+        self.read(key).unwrap_or(0)
     }
 
     fn requirements_text(&self) -> String {
         let mut parts = Vec::new();
-        for (name, one, many) in [
-            ("cpu", "CPU", "CPUs"),
-            ("mem_mib", "MiB memory", "MiB memory"),
-            ("disk_gb", "GB disk", "GB disk"),
+        for (key, one, many) in [
+            (arg::CPU, "CPU", "CPUs"),
+            (arg::MEM_MIB, "MiB memory", "MiB memory"),
+            (arg::DISK_GB, "GB disk", "GB disk"),
         ] {
-            if self.u64_or_zero(name) > 0 {
-                parts.push(count_with_noun(self.u64_or_zero(name), one, many));
+            if self.count_or_zero(key) > 0 {
+                parts.push(count_with_noun(self.count_or_zero(key), one, many));
             }
         }
 
-        parts.push(match self["resource_pool"].as_str() {
+        parts.push(match self.read(arg::RESOURCE_POOL) {
             None | Some("") => "any resource pool".to_owned(),
             Some(name) => format!("resource pool \"{name}\""),
         });
 
-        for (name, label, separator) in [("zones", "zone", " or "), ("tags", "tag", " and ")] {
-            let names = self[name]
-                .as_array()
-                .into_iter()
-                .flatten()
-                .filter_map(Value::as_str);
+        for (key, label, separator) in [(arg::ZONES, "zone", " or "), (arg::TAGS, "tag", " and ")] {
+            let names = self.read(key).into_iter().flatten();
             let names: Vec<String> = names.map(|name| format!("\"{name}\"")).collect();
             if !names.is_empty() {
                 parts.push(format!("{label} {}", names.join(separator)));
             }
         }
-        for (name, label) in [("arch", "architecture"), ("reservation", "reserved for")] {
-            parts.extend(self[name].as_str().map(|value| format!("{label} {value}")));
+        for (key, label) in [
+            (arg::ARCH, "architecture"),
+            (arg::RESERVATION, "reserved for"),
+        ] {
+            parts.extend(self.read(key).map(|value| format!("{label} {value}")));
         }
 
         parts.join(", ")
     }
 
     fn excluded_text(&self) -> String {
-        let counts =
-            BTreeMap::<Constraint, u32>::deserialize(&self["excluded_by"]).unwrap_or_default();
+        let counts = self.read(arg::EXCLUDED_BY).unwrap_or_default();
         let parts = counts
             .iter()
             .map(|(constraint, count)| format!("{count} {}", constraint.text()));
@@ -134,16 +124,16 @@ impl Args {
 
     fn becoming_free_text(&self) -> String {
         let states = [
-            ("returning", "being released"),
-            ("quarantined", "quarantined"),
+            (arg::RETURNING, "being released"),
+            (arg::QUARANTINED, "quarantined"),
         ];
         let states = states
             .into_iter()
-            .filter(|(name, _)| self.u64_or_zero(name) > 0);
+            .filter(|(key, _)| self.count_or_zero(*key) > 0);
         let mut parts: Vec<String> = states
-            .map(|(name, state)| format!("{} {state}", self.u64_or_zero(name)))
+            .map(|(key, state)| format!("{} {state}", self.count_or_zero(key)))
             .collect();
-        let first_ms = self["first_eta_ms"].as_i64();
+        let first_ms = self.read(arg::FIRST_ETA_MS);
         parts.extend(first_ms.map(|at| format!("the first at {}", moment_text(at))));
         parts.join(", ")
     }

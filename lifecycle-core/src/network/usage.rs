@@ -165,7 +165,7 @@ fn address_shortage_finding(
     let (left, before, left_at_peak) = (left?, before?, left_at_peak?);
     let (id, had) = (owner.id, before.max(0));
     let name = subnet_name(place);
-    let mut args = facts! {"subnet": place, "owner": id, "steady": need.steady, "peak": need.peak, "available": had};
+    let mut args = facts! {"subnet": place, "owner": id, "steady": need.steady, "peak": need.peak, AVAILABLE: had};
 
     let (code, message, hint) = if left < 0 {
         args.insert("missing", (-left).into());

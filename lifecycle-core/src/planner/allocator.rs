@@ -126,7 +126,7 @@ fn explain_creation(
     // Failed nodes are replaced even before they can be removed. In that case, report the available nodes.
     let live = Some(pool.live).filter(|n| *n < pool.size || rule != Rule::CreateMissingWorkers);
     let facts = facts! {
-        "live": live.unwrap_or(pool.avail), "size": pool.size, "outdated": pool.outdated, "node": node, "machine": machine.system_id.as_str(), "zone": machine.zone.as_str(),
+        LIVE: live.unwrap_or(pool.avail), SIZE: pool.size, "outdated": pool.outdated, NODE: node, MACHINE: machine.system_id.as_str(), "zone": machine.zone.as_str(),
     };
 
     let text = match rule {
@@ -560,7 +560,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             let about = at
                 .with_rule(Rule::RespectApprovalAndOverrides)
                 .pool_subject_and_rule();
-            out.explain_action(about, text, facts! {"zones": short});
+            out.explain_action(about, text, facts! {ZONES: short});
         }
     }
 

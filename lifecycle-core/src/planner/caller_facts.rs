@@ -33,7 +33,7 @@ pub(super) fn power_on_joining_nodes(
                 actions::power_on(&at, node),
                 about,
                 text,
-                facts! {"node": node.id},
+                facts! {NODE: node.id},
             );
         }
     }
@@ -94,12 +94,12 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
             .node_subject_and_rule(node.id);
         match deferral {
             Deferral::Wait(cause) => {
-                let facts = facts! {"node": node.id, "cause": cause};
+                let facts = facts! {NODE: node.id, "cause": cause};
                 out.explain_waiting(about, "{node} is waiting: {cause}", facts, node);
             }
             Deferral::Held => {
                 let cause = node.observed.and_then(|it| it.must_stay.as_deref());
-                let facts = facts! {"node": node.id, "cause": cause.unwrap_or("held")};
+                let facts = facts! {NODE: node.id, "cause": cause.unwrap_or("held")};
                 let todo = "resolve the reason why the node is being kept";
                 out.explain_needs_operator(
                     about,
@@ -151,7 +151,7 @@ fn drain_before_release(
     node: &NodeView<'_>,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (about, facts) = (at.node_subject_and_rule(node.id), facts! {"node": node.id});
+    let (about, facts) = (at.node_subject_and_rule(node.id), facts! {NODE: node.id});
     if node.engine_drain().is_some() {
         return out.explain_waiting(
             about,

@@ -93,7 +93,7 @@ fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         node.phase.is_creating() || node.phase == Phase::Discarded || is_being_released(node)
     };
     if let Some(node) = pool.nodes.iter().find(busy) {
-        let facts = facts! {"node": node.id, "phase": node.phase.name()};
+        let facts = facts! {NODE: node.id, "phase": node.phase.name()};
         let doing = node.phase.describe();
         let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
         return out.explain_waiting(about, &text, facts, UnblockKind::Node);
@@ -110,7 +110,7 @@ fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         .iter()
         .find(|node| node.phase.is_joined_and_unhealthy())
     {
-        let (text, facts) = ("{node} is unhealthy", facts! {"node": node.id});
+        let (text, facts) = ("{node} is unhealthy", facts! {NODE: node.id});
         out.explain_waiting(about, text, facts, UnblockKind::Node);
         return out.schedule_poll_after(15_000);
     }
@@ -148,7 +148,7 @@ fn continue_removals(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> b
         } else {
             let text = "cannot remove {node} yet: etcd would lose quorum";
             let about = (cluster_pool_key(at.cluster.id, node.id), at.rule);
-            out.explain_waiting(about, text, facts! {"node": node.id}, UnblockKind::Etcd);
+            out.explain_waiting(about, text, facts! {NODE: node.id}, UnblockKind::Etcd);
             out.schedule_poll_after(15_000);
         }
     }
@@ -215,7 +215,7 @@ fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>
             && let Some(why) = control_plane_busy_reason(cluster, out.names)
         {
             let text = "new workers are waiting for the control plane: {why}";
-            return wait(text, facts! {"why": why}, out);
+            return wait(text, facts! {WHY: why}, out);
         }
         let class = if pool.outdated > 0 {
             class::WORKER_SURGE

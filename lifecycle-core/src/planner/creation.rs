@@ -135,7 +135,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
         match self.creation_revision(out) {
             Ok(_) => return true,
             Err(CreationBlocker::Unapproved) => {
-                let facts = facts! {"pool": self.pool.spec.id.as_str()};
+                let facts = facts! {POOL: self.pool.spec.id.as_str()};
                 self.add_cluster_condition(ConditionCode::RepavePendingApproval, &facts, out);
                 let text = "cannot create nodes until the pool's configuration is approved";
                 out.explain_needs_operator(
@@ -148,11 +148,11 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             Err(CreationBlocker::BackOff(until)) => {
                 let text = "delaying the next attempt, because new nodes keep failing";
                 let about = self.with_rule(Rule::SuspendRollout).pool_subject_and_rule();
-                out.explain_waiting(about, text, facts! {"at_ms": until}, until);
+                out.explain_waiting(about, text, facts! {AT_MS: until}, until);
                 out.schedule_wakeup(until);
             }
             Err(CreationBlocker::Skew(why)) => {
-                let facts = facts! {"why": why};
+                let facts = facts! {WHY: why};
                 // Once the control plane has settled, only an operator can change its versions.
                 if !is_control_plane_settled(self.cluster) {
                     out.explain_waiting(

@@ -86,7 +86,7 @@ pub(crate) fn plan_deletion(
     }
 
     release_in_order(fleet, cluster, out);
-    let mut facts = facts! {"left": left.len(), "machines": left};
+    let mut facts = facts! {LEFT: left.len(), "machines": left};
     let mut text = "waiting for {left:machine|machines} to be released: {machines}".to_owned();
     if !cluster.is_pcg {
         facts.insert("force", clock_text(remaining).into());
@@ -196,7 +196,7 @@ pub(crate) fn release_late_machines(
         let may_release = !matches!(out.permit, PermittedActions::CancelledDrains);
         if may_release && !m.status.is_returning() && needs_release(cluster, m) {
             let text = "releasing {machine}, which was found after the cluster was deleted";
-            let facts = facts! {"machine": m.system_id.as_str()};
+            let facts = facts! {MACHINE: m.system_id.as_str()};
             out.explain_action((cluster.id, Rule::FollowLifeCycle), text, facts);
         }
         start_or_monitor_release(fleet, cluster, m, &nodes, out);
@@ -234,7 +234,7 @@ fn release_in_order(fleet: &Fleet<'_>, cluster: &Cluster<'_>, out: &mut Decision
             start_or_monitor_release(fleet, cluster, m, &nodes, out);
         } else if m.status.is_maintenance() {
             let text = "cannot release {machine}: it is in maintenance in MAAS";
-            let facts = facts! {"machine": m.system_id.as_str()};
+            let facts = facts! {MACHINE: m.system_id.as_str()};
             let about = (cluster.id, Rule::FollowLifeCycle);
             out.explain_needs_operator(about, text, facts, "end the machine's maintenance in MAAS");
         }

@@ -127,19 +127,19 @@ impl Until for UnblockKind {
 
 impl Until for Millis {
     fn add_to(self, list: &mut Vec<Unblock>) {
-        (UnblockKind::Time, facts! {"at_ms": self}).add_to(list);
+        (UnblockKind::Time, facts! {AT_MS: self}).add_to(list);
     }
 }
 
 impl Until for &NodeView<'_> {
     fn add_to(self, list: &mut Vec<Unblock>) {
-        (UnblockKind::Node, facts! {"node": self.id}).add_to(list);
+        (UnblockKind::Node, facts! {NODE: self.id}).add_to(list);
     }
 }
 
 impl Until for &str {
     fn add_to(self, list: &mut Vec<Unblock>) {
-        (UnblockKind::Operator, facts! {"do": self}).add_to(list);
+        (UnblockKind::Operator, facts! {DO: self}).add_to(list);
     }
 }
 

@@ -68,7 +68,7 @@ fn run_node_housekeeping(
         Phase::Active => {
             if let Some(revision) = pending_in_place_revision(at, view) {
                 let text = "updating the labels and taints of {node} in place";
-                let facts = facts! {"node": view.id, "inplace_revision": revision};
+                let facts = facts! {NODE: view.id, "inplace_revision": revision};
                 let action = actions::unguarded_node_action(at, view, |node| Verb::ApplyInPlace {
                     node,
                     inplace_revision: revision.to_owned(),
@@ -119,7 +119,7 @@ fn delete_stale_node_object(
         if node.stuck || node.phase == Phase::Gone {
             let id = node.observed.and_then(|n| n.system_id.as_deref());
             let id = id.unwrap_or("");
-            let facts = facts! {"node": node.id, "machine": id};
+            let facts = facts! {NODE: node.id, MACHINE: id};
             at.add_cluster_condition(ConditionCode::MayStillRun, &facts, out);
             let text = "cannot delete node {node} until {machine} is known to be powered off: its pods may still be running";
             let todo = "power off the machine, then confirm that it is off";
@@ -198,9 +198,10 @@ pub(crate) fn release_unless_locked(
             Phase::Leaving => "releasing {machine}: {node} has been removed",
             _ => "releasing {machine}: {node} is no longer needed",
         };
-        let mut facts = facts! {"machine": machine.system_id.as_str(), "node": node.id, "phase": node.phase.name()};
+        let mut facts =
+            facts! {MACHINE: machine.system_id.as_str(), NODE: node.id, "phase": node.phase.name()};
         if let Some(why) = node.failure_reason() {
-            facts.insert("why", why.into());
+            facts.set(arg::WHY, why);
         }
         out.act_and_explain(action, at.node_subject_and_rule(node.id), text, facts);
     }
@@ -227,7 +228,7 @@ pub(crate) fn report_locked_machine(
     (mem.tried_ms, mem.tries) = (Some(tried), tries);
 
     let at = returning::retry_time_ms(tried, tries);
-    let facts = facts! {"machine": machine.system_id.as_str(), "next_try_ms": at};
+    let facts = facts! {MACHINE: machine.system_id.as_str(), "next_try_ms": at};
     out.add_condition(cluster, ConditionCode::MachineLocked, facts.clone());
     let text = "cannot release {machine}: it is locked in MAAS";
     let about = (subject, Rule::FollowLifeCycle);
@@ -276,7 +277,7 @@ fn explain_stuck_release(
         next_try = returning::retry_time_ms(index.now, tries.saturating_add(1));
     }
 
-    let facts = facts! {"machine": m.system_id.as_str(), "next_try_ms": next_try};
+    let facts = facts! {MACHINE: m.system_id.as_str(), "next_try_ms": next_try};
     out.add_condition(cluster, ConditionCode::ReturnStuck, facts.clone());
     let text = "the release of {machine} has failed or timed out";
     let about = (subject, Rule::FollowLifeCycle);
@@ -345,7 +346,7 @@ fn run_due_repair_step(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut 
         .unwrap_or_default();
     let Some(step) = due_repair_step(&fleet.index, &cluster.node_context(pool), node, cp) else {
         if is_last_control_plane_node(at, node) {
-            let facts = facts! {"node": node.id, "why": "no other control-plane node is active"};
+            let facts = facts! {NODE: node.id, WHY: "no other control-plane node is active"};
             at.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
             let text = "{node} is unhealthy and cannot be power-cycled: {why}";
             out.explain_needs_operator(
@@ -379,7 +380,7 @@ fn run_due_repair_step(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut 
         ),
     };
 
-    let facts = facts! {"node": node.id, "grace_s": fleet.index.policy.grace_s};
+    let facts = facts! {NODE: node.id, "grace_s": fleet.index.policy.grace_s};
     out.act_and_explain(action, at.node_subject_and_rule(node.id), text, facts);
 }
 
@@ -455,7 +456,7 @@ fn release_orphaned_machines(
         } else {
             let action = actions::release(cluster.id, pool, id, m, erase);
             let text = "releasing {machine}: it is allocated to the cluster, but no node uses it";
-            let facts = facts! {"code": "OrphanAllocation", "machine": id};
+            let facts = facts! {"code": "OrphanAllocation", MACHINE: id};
             out.act_and_explain(action, (cluster.id, Rule::TidyUp), text, facts);
         }
     }

@@ -15,7 +15,7 @@ impl RuleContext<'_, '_> {
         let Some(what) = self.cluster.record.rebuilding.as_deref() else {
             return false;
         };
-        let facts = facts! {"node": node.id, "blocker": what};
+        let facts = facts! {NODE: node.id, "blocker": what};
         self.add_cluster_condition(ConditionCode::DrainBlocked, &facts, out);
         let text = "cannot remove {node} until the storage rebuild finishes: {blocker}";
         let about = self
@@ -76,7 +76,7 @@ impl RuleContext<'_, '_> {
             Some(reason) if why.is_outdated_reason() => reason,
             _ => why.text(),
         };
-        let facts = facts! {"node": node.id, "why": why, "deadline_ms": deadline_ms};
+        let facts = facts! {NODE: node.id, WHY: why, "deadline_ms": deadline_ms};
         let text = if self.has_control_plane() {
             "draining {node}: {why}"
         } else {
@@ -101,7 +101,7 @@ impl RuleContext<'_, '_> {
         } else {
             "returning {node} to service: {why}"
         };
-        let facts = facts! {"node": node.id, "why": why.text()};
+        let facts = facts! {NODE: node.id, WHY: why.text()};
         let action = actions::cancel_drain(self, node);
         out.act_and_explain(action, self.node_subject_and_rule(node.id), text, facts);
     }
@@ -117,7 +117,7 @@ impl RuleContext<'_, '_> {
             return out.explain_waiting(
                 self.node_subject_and_rule(node.id),
                 text,
-                facts! {"node": node.id},
+                facts! {NODE: node.id},
                 node,
             );
         }
@@ -135,7 +135,7 @@ impl RuleContext<'_, '_> {
                 Verb::RemoveEtcdMember { .. } => "removing drained node {node} from etcd",
                 _ => "releasing the machine of {node}",
             };
-            let facts = facts! {"node": node.id, "step": action.verb.name()};
+            let facts = facts! {NODE: node.id, "step": action.verb.name()};
             out.act_and_explain(action, self.node_subject_and_rule(node.id), text, facts);
         }
     }

@@ -44,7 +44,7 @@ pub(crate) fn explain_cannot_start(
         }
         _ if fitting < need => (
             Rule::ShareMachines,
-            facts! {"need": need, "available": fitting},
+            facts! {NEED: need, AVAILABLE: fitting},
             "not enough machines: need {need}, found {available}",
         ),
         _ => (
@@ -54,7 +54,7 @@ pub(crate) fn explain_cannot_start(
         ),
     };
 
-    facts.insert("returning", returning.unwrap_or(0).into());
+    facts.set(arg::RETURNING, returning.unwrap_or(0));
     let mut text = text.to_owned();
     if !cluster.is_pcg {
         facts.insert("position", position.into());
@@ -86,7 +86,7 @@ pub(crate) fn explain_cannot_start(
 fn address_facts(fleet: &Fleet<'_>, subnet: Option<&str>, need: u32, left: u32) -> Args {
     let known = subnet.and_then(|id| fleet.index.subnets.get(id));
     let range = known.map_or_else(String::new, |s| s.cidr.to_string());
-    facts! {"need": need, "available": left, "subnet": subnet.unwrap_or(""), "range": range}
+    facts! {NEED: need, AVAILABLE: left, "subnet": subnet.unwrap_or(""), "range": range}
 }
 
 /// Describes the constraints that rule out free machines.
@@ -105,7 +105,7 @@ fn explain_near_misses(fleet: &Fleet<'_>, pool: &Pool<'_>, facts: &mut Args) -> 
 fn pool_facts(fleet: &Fleet<'_>, pool: &Pool<'_>, left: u32, out: &DecisionDraft<'_>) -> Args {
     let fitting = count_matching_any_pool(fleet, &out.memory, core::slice::from_ref(pool));
     facts! {
-        "pool": pool.spec.id.as_str(), "need": pool.size.saturating_sub(pool.live), "available": left, "fitting": fitting, "wants": pool.spec.requirements_text(),
+        POOL: pool.spec.id.as_str(), NEED: pool.size.saturating_sub(pool.live), AVAILABLE: left, FITTING: fitting, "wants": pool.spec.requirements_text(),
     }
 }
 
@@ -120,7 +120,7 @@ fn explain_capacity_wait(
 ) {
     if let Some(at) = first_ms {
         out.schedule_wakeup(at);
-        let until = (UnblockKind::Machine, facts! {"eta_ms": at});
+        let until = (UnblockKind::Machine, facts! {ETA_MS: at});
         return out.explain_waiting(about, text, facts, until);
     }
     let todo = match short {
@@ -158,7 +158,7 @@ pub(crate) fn explain_shortage(
         let about = at
             .with_rule(Rule::RespectApprovalAndOverrides)
             .pool_subject_and_rule();
-        let until = (UnblockKind::Machine, facts! {"eta_ms": due});
+        let until = (UnblockKind::Machine, facts! {ETA_MS: due});
         return out.explain_waiting(about, text, facts! {}, until);
     }
 
@@ -175,7 +175,7 @@ pub(crate) fn explain_shortage(
     let mut facts = if short == ShortageReason::Address {
         address_facts(fleet, at.cluster.subnet_for_pool(pool.spec), need, 0)
     } else {
-        facts! {"need": need, "available": 0}
+        facts! {NEED: need, AVAILABLE: 0}
     };
     let text = match (short, expands, kept) {
         (ShortageReason::Address, ..) => {
@@ -190,7 +190,7 @@ pub(crate) fn explain_shortage(
         _ => "waiting for {need:machine|machines}: no matching machine is free",
     };
 
-    facts.insert("returning", coming.returning.into());
+    facts.set(arg::RETURNING, coming.returning);
     at.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
 
     let mut text = text.to_owned();
@@ -199,7 +199,7 @@ pub(crate) fn explain_shortage(
             text += BEING_RELEASED_TEMPLATE;
         }
         if coming.quarantined > 0 {
-            facts.insert("quarantined", coming.quarantined.into());
+            facts.set(arg::QUARANTINED, coming.quarantined);
             text += "; {quarantined:machine is|machines are} quarantined after a failure";
         }
         if coming.excluded > 0 {
@@ -214,7 +214,7 @@ pub(crate) fn explain_shortage(
         }
     }
 
-    facts.extend(facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated});
+    facts.extend(facts! {LIVE: pool.live, SIZE: pool.size, "outdated": pool.outdated});
     let about = at.with_rule(rule).pool_subject_and_rule();
     explain_capacity_wait(coming.first_ms, about, &text, facts, short, out);
 }

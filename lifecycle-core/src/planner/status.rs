@@ -130,7 +130,7 @@ fn cluster_status(
     };
     let suspended = rollouts().find(|r| r.frozen_ms.is_some());
     if let Some(r) = suspended {
-        let why = facts! {"why": suspension::suspension_reason(fleet, r)};
+        let why = facts! {WHY: suspension::suspension_reason(fleet, r)};
         add(ConditionCode::Frozen, why);
     }
 

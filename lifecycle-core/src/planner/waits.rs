@@ -34,11 +34,11 @@ impl RuleContext<'_, '_> {
         };
 
         let mut facts = facts! {
-            "node": node.id, "machine": node.system_id().unwrap_or(""), "why": why,
-            "code": Code::ContractWouldLoseCapacity.as_str(), "need": 1, "available": 0, "returning": coming.returning,
+            NODE: node.id, MACHINE: node.system_id().unwrap_or(""), WHY: why,
+            CODE: Code::ContractWouldLoseCapacity, NEED: 1, AVAILABLE: 0, RETURNING: coming.returning,
         };
         if let Some(reason) = unusable_reason {
-            facts.insert("unusable_reason", reason.into());
+            facts.set(arg::UNUSABLE_REASON, reason);
         }
 
         self.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
@@ -48,7 +48,7 @@ impl RuleContext<'_, '_> {
         let about = self.node_subject_and_rule(node.id);
         if let Some(at) = [coming.first_ms, quarantine].into_iter().flatten().min() {
             out.schedule_wakeup(at);
-            let until = (UnblockKind::Machine, facts! {"eta_ms": at});
+            let until = (UnblockKind::Machine, facts! {ETA_MS: at});
             out.explain_needs_operator(about, text, facts, until);
         } else {
             out.explain_needs_operator(about, text, facts, "add a matching machine");
@@ -80,7 +80,7 @@ impl RuleContext<'_, '_> {
 
         let Some((y, left_alone)) = absent.and_then(|y| Some((y, y.left_alone?))) else {
             if is_maintenance_requested {
-                let facts = facts! {"node": node.id, "available": available, "floor": floor};
+                let facts = facts! {NODE: node.id, AVAILABLE: available, "floor": floor};
                 let text = "cannot take {node} out of service for maintenance: {available:node is|nodes are} available, and the minimum is {floor}";
                 let todo = "scale the pool up, or repair its other nodes";
                 out.explain_needs_operator(self.node_subject_and_rule(node.id), text, facts, todo);
@@ -89,7 +89,7 @@ impl RuleContext<'_, '_> {
         };
 
         let facts = facts! {
-            "node": node.id, "cordoned": y.id, "why": left_alone.why, "available": available, "floor": floor,
+            NODE: node.id, "cordoned": y.id, WHY: left_alone.why, AVAILABLE: available, "floor": floor,
         };
         let text = if is_maintenance_requested {
             "cannot take {node} out of service for maintenance while {cordoned} is {why}: {available:node is|nodes are} available, and the minimum is {floor}"
@@ -117,7 +117,7 @@ impl RuleContext<'_, '_> {
         let mut facts = facts! {};
         if !self.pool.is_cp {
             out.waiting.insert(self.pool.number);
-            facts.insert("at_ms", until.into());
+            facts.set(arg::AT_MS, until);
         }
         let text = "delaying the next node removal, because one was cancelled recently";
         out.explain_waiting(self.pool_subject_and_rule(), text, facts, until);
@@ -139,8 +139,8 @@ impl RuleContext<'_, '_> {
 
         let mut facts = facts! {"held": pool.held, "ceiling": pool.machine_limit()};
         if let Some((eta, machine)) = due {
-            facts.insert("machine", machine.system_id.as_str().into());
-            facts.insert("eta_ms", eta.into());
+            facts.set(arg::MACHINE, machine.system_id.as_str());
+            facts.set(arg::ETA_MS, eta);
             out.schedule_wakeup(returning::release_deadline_ms(
                 index,
                 machine,
@@ -160,7 +160,7 @@ impl RuleContext<'_, '_> {
             return;
         };
         let limit = self.fleet.index.policy.failure_limit;
-        let facts = facts! {"why": suspension::suspension_reason(self.fleet, r), "failures": r.failures, "limit": limit, "revision": r.revision.as_str()};
+        let facts = facts! {WHY: suspension::suspension_reason(self.fleet, r), "failures": r.failures, "limit": limit, REVISION: r.revision.as_str()};
         let text = if r.failures >= limit {
             "the rolling update to revision {revision} is suspended: {failures:new node has|new nodes have} failed, and the limit is {limit}"
         } else {
@@ -197,7 +197,7 @@ pub(crate) fn explain_unapproved(
         let (pool, spec) = (at.pool, at.pool.spec);
         let is_in_use = pool.size > 0 || !pool.nodes.is_empty();
         if is_in_use && cluster.awaits_approval(pool) {
-            let facts = facts! {"pool": spec.id.as_str(), "revision": spec.revision.as_str()};
+            let facts = facts! {POOL: spec.id.as_str(), REVISION: spec.revision.as_str()};
             at.add_cluster_condition(ConditionCode::RepavePendingApproval, &facts, out);
             let text = "the repave to revision {revision} is waiting for approval";
             out.explain_needs_operator(

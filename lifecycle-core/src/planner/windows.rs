@@ -61,9 +61,9 @@ impl RuleContext<'_, '_> {
             return;
         };
 
-        let mut facts = facts! {"pool": self.pool.spec.id.as_str()};
+        let mut facts = facts! {POOL: self.pool.spec.id.as_str()};
         if let Some(at_ms) = next_ms {
-            facts.insert("at_ms", at_ms.into());
+            facts.set(arg::AT_MS, at_ms);
             out.schedule_wakeup(at_ms);
             out.explain_waiting(
                 self.pool_subject_and_rule(),

@@ -127,7 +127,7 @@ fn pool_needing_spare<'a>(
         }
     };
     let mut findings = plan.blockers.iter().chain(&plan.risks);
-    let short = findings.find_map(|f| f.args.get("pool")?.as_str());
+    let short = findings.find_map(|f| f.args.read(arg::POOL));
     let named = requested.iter().find(|p| Some(p.id.as_str()) == short);
     named.or_else(|| requested.first()).copied()
 }

@@ -147,7 +147,7 @@ fn count_nodes_by_zone(w: &World) -> NodeCountsByZone {
 pub(super) fn would_wait_warning(path: String, why: &str, hint: &str, rule: &str) -> Finding {
     let message = format!("the rolling update will continue although this may be unsafe: {why}");
     let finding = Finding::new(Code::WouldWait, path, message);
-    finding.hint(hint).arg("rule", rule)
+    finding.hint(hint).with_arg(arg::RULE, rule)
 }
 
 #[derive(Default)]
@@ -292,8 +292,7 @@ impl PreviewStatistics {
                 _ => {}
             }
         }
-        let fell_back =
-            |e: &&Explain| e.verdict == Verdict::Did && e.facts.contains_key("on_no_spare");
+        let fell_back = |e: &&Explain| e.verdict == Verdict::Did && e.facts.has(arg::ON_NO_SPARE);
         self.fallbacks += to_u32(d.explain.iter().filter(fell_back).count());
     }
 
@@ -339,7 +338,7 @@ impl PreviewStatistics {
             );
             let hint = "add matching machines in that zone, or use Contract First, which can reuse each node's machine";
             let finding = Finding::new(Code::ZoneSpread, key, text);
-            Some(finding.hint(hint).arg("zones", without))
+            Some(finding.hint(hint).with_arg(arg::ZONES, without))
         };
 
         let clusters = w.desired.clusters.iter();
@@ -405,8 +404,7 @@ impl PreviewStatistics {
             for (id, thin) in all {
                 plan.risks
                     .extend(thin.duration_description(halted).map(|lasted| {
-                        let args =
-                            facts! {"seconds": thin.total_seconds(), "tolerance": thin.least};
+                        let args = facts! {SECONDS: thin.total_seconds(), "tolerance": thin.least};
                         let text = format!("etcd of cluster \"{id}\" {text} {lasted}");
                         let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
                         finding.hint(hint).args(args)
@@ -434,7 +432,7 @@ impl PreviewStatistics {
                     .extend(thin.duration_description(halted).map(|lasted| {
                         let (least, of) = (thin.least, thin.of);
                         let args =
-                            facts! {"seconds": thin.total_seconds(), "available": least, "size": of};
+                            facts! {SECONDS: thin.total_seconds(), AVAILABLE: least, SIZE: of};
                         let of = count_with_noun(of, "node", "nodes");
                         let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
                         let text = match least == 0 && thin.of > 1 && served.has_parallel_zones {

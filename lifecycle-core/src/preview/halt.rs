@@ -1,6 +1,6 @@
 //! Converts the explanations of a halted simulation into blockers, each with a code and a hint.
 use crate::admit::exclusion_counts;
-use crate::model::{SHORTAGE_HINT, exclusion_counts_to_json, shortage_message};
+use crate::model::{SHORTAGE_HINT, shortage_message};
 use crate::prelude::*;
 use crate::{
     Args, Code, Condition, ConditionCode, Decision, Explain, Finding, UnblockKind, Verdict, World,
@@ -54,8 +54,8 @@ const DEFAULT_HINT: &str = "check the status of the nodes and their machines, th
 /// A blocker about one machine gets its display name. A machine shortage gets the same message and arguments as at
 /// admission.
 pub(super) fn add_blocker_details(blocker: &mut Finding, world: &World) {
-    if let Some(system_id) = blocker.args["machine"].as_str() {
-        let names = facts! {"hostname": world.names().machine_name(system_id)};
+    if let Some(system_id) = blocker.args.read(arg::MACHINE) {
+        let names = facts! {HOSTNAME: world.names().machine_name(system_id)};
         blocker.args.extend(names);
     }
     if matches!(blocker.code, Code::Capacity | Code::NoSpareSingleNode) {
@@ -65,11 +65,10 @@ pub(super) fn add_blocker_details(blocker: &mut Finding, world: &World) {
 
 fn describe_shortage(blocker: &mut Finding, world: &World) {
     let args = &blocker.args;
-    let count = |name: &str| args[name].as_u64();
     let cluster = blocker.path.split('/').next().unwrap_or_default();
     let pools = world.desired.pools().filter(|(id, _)| *id == cluster);
     let mut pools: Vec<_> = pools.map(|(_, pool)| pool).collect();
-    if let Some(name) = args["pool"].as_str() {
+    if let Some(name) = args.read(arg::POOL) {
         pools.retain(|pool| pool.id == name);
     }
 
@@ -80,8 +79,8 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
 
     // A pool that has started to grow reports only its next machines in `need`.
     match (
-        count("size").zip(count("live")),
-        count("need").zip(count("available")),
+        args.read(arg::SIZE).zip(args.read(arg::LIVE)),
+        args.read(arg::NEED).zip(args.read(arg::AVAILABLE)),
     ) {
         (Some((size, live)), _) if live < size => {
             blocker.message = shortage_message(kind, name, size, live);
@@ -95,10 +94,9 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
 
     if let [pool] = pools[..] {
         blocker.args.extend(pool.requirement_args());
-        blocker.args.insert(
-            "excluded_by",
-            exclusion_counts_to_json(&exclusion_counts(pool, world)),
-        );
+        blocker
+            .args
+            .set(arg::EXCLUDED_BY, exclusion_counts(pool, world));
     }
 }
 
@@ -115,26 +113,23 @@ fn explanation_to_blocker(decision: &Decision, e: &Explain) -> Finding {
     let condition = status
         .or_else(|| decision.status.pcgs.get(cluster))
         .and_then(|s| find_matching_condition(&s.conditions, &e.facts));
-    let named = e.facts.get("code").and_then(serde_json::Value::as_str);
+
     let mut until = e.unblocks_when.iter();
     let needs_approval = until.any(|u| u.kind == UnblockKind::Approval);
-    let code = parse_code(named.unwrap_or("")).or_else(|| parse_code(&e.rule));
+    let code = e.facts.read(arg::CODE).or_else(|| Code::parse(&e.rule));
     let code = code.unwrap_or_else(|| match condition {
         _ if needs_approval => Code::RepaveNotApproved,
         Some(condition) => condition_error_code(condition),
         None => Code::Stuck,
     });
+
     let finding = Finding::new(code, e.subject.clone(), e.message.clone());
     let finding = finding.hint(blocker_hint(code, e)).args(e.facts.clone());
-    let mut finding = finding.arg("rule", e.rule.as_str());
+    let mut finding = finding.with_arg(arg::RULE, e.rule.as_str());
     if let Some(pool) = e.subject.split('/').nth(1) {
-        finding = finding.arg("pool", pool);
+        finding = finding.with_arg(arg::POOL, pool);
     }
     finding
-}
-
-fn parse_code(text: &str) -> Option<Code> {
-    Code::ALL.iter().copied().find(|c| c.as_str() == text)
 }
 
 /// Finds the condition that matches an explanation: one with the same facts, or else one without arguments.
@@ -164,7 +159,7 @@ fn blocker_hint(code: Code, e: &Explain) -> String {
     let known = match code {
         Code::Capacity => SHORTAGE_HINT,
         Code::NoSpareSingleNode => "add a matching machine",
-        Code::ContractWouldLoseCapacity if e.facts.contains_key("unusable_reason") => {
+        Code::ContractWouldLoseCapacity if e.facts.has(arg::UNUSABLE_REASON) => {
             "add a machine that the pool can use"
         }
         Code::ContractWouldLoseCapacity => {
@@ -183,7 +178,7 @@ fn blocker_hint(code: Code, e: &Explain) -> String {
 
     let operator = |kind| kind == UnblockKind::Operator;
     let mut todo = e.unblocks_when.iter().filter(|u| operator(u.kind));
-    if let Some(todo) = todo.find_map(|u| u.args.get("do")?.as_str()) {
+    if let Some(todo) = todo.find_map(|u| u.args.read(arg::DO)) {
         return todo.to_owned();
     }
 

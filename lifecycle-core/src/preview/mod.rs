@@ -9,14 +9,12 @@ mod rollout;
 mod simulate;
 mod working_set;
 
-use serde_json::Value;
-
 use crate::model::count_with_noun;
 use crate::planner::decide::ExplainLevel;
 use crate::prelude::*;
 use crate::{
     ClusterSpec, Code, ConditionCode, Decision, Finding, ManagedBy, Millis, Node, Plan, Planner,
-    PreviewOptions, Refusal, Request, State, Step, Verdict, World, admit,
+    PreviewOptions, Refusal, Request, State, Step, Verdict, World, admit, cluster_pool_key,
 };
 
 use alternatives::simulate_alternatives;
@@ -438,9 +436,9 @@ impl PreviewInputs {
             requested.flat_map(|(id, status)| status.conditions.iter().map(move |c| (id, c)));
         let pending = conditions.filter(|(_, c)| c.code == ConditionCode::RepavePendingApproval);
         let findings = pending.map(|(id, c)| {
-            let arg = |name: &str| c.args.get(name).and_then(Value::as_str).unwrap_or_default();
-            let finding =
-                unapproved_change_warning(format!("{id}/{}", arg("pool")), arg("revision"));
+            let pool = c.args.read(arg::POOL).unwrap_or_default();
+            let revision = c.args.read(arg::REVISION).unwrap_or_default();
+            let finding = unapproved_change_warning(cluster_pool_key(id, pool), revision);
             let hint = "approve the repave, or revert the change";
             finding.args(c.args.clone()).hint(hint)
         });

@@ -482,7 +482,7 @@ impl Scenario {
 fn invalid_argument(argument: &str, problem: &str, hint: &str) -> Refusal {
     Refusal::new(Code::Invalid, format!("`{argument}` {problem}"))
         .hint(hint)
-        .arg("argument", argument)
+        .with_arg(arg::ARGUMENT, argument)
 }
 
 /// Rejects a number of machines before any memory is allocated for them.

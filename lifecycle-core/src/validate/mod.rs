@@ -174,7 +174,7 @@ pub(crate) fn first_error(spec: &ClusterSpec, is_pcg: bool) -> Option<Finding> {
 pub(crate) fn gateway_size_error(size: u32, path: impl Into<String>) -> Finding {
     let message = format!("a gateway must have 1 or 3 nodes, found {size}");
     let hint = "set `size` to 1, or to 3 for high availability";
-    Finding::with_hint_and_args(Code::PcgSize, path, message, hint, facts! {"size": size})
+    Finding::with_hint_and_args(Code::PcgSize, path, message, hint, facts! {SIZE: size})
 }
 
 fn validate_cluster(spec: &ClusterSpec, path: LazyJsonPointer<'_>, findings: &mut Vec<Finding>) {
@@ -237,7 +237,7 @@ fn validate_pool_name<'a>(
             sanitize_for_display(&pool.id),
         );
         let message = format!("\"{cluster}\" has two pools named \"{name}\"");
-        let (path, args) = (format!("{path}/id"), facts! {"pool": name});
+        let (path, args) = (format!("{path}/id"), facts! {POOL: name});
         let hint = "give each pool a unique name";
         findings.add(Code::PoolDuplicate, path, message, hint, args);
     }

@@ -37,7 +37,7 @@ pub(super) fn validate_control_plane_size(
         7 => "Palette supports at most 5 control-plane nodes, found 7".to_owned(),
         _ => format!("the control plane must have 1, 3, 5 or 7 nodes, found {n}"),
     };
-    let (path, args) = (format!("{path}/size"), facts! {"size": n});
+    let (path, args) = (format!("{path}/size"), facts! {SIZE: n});
     findings.add(code, path, message, hint, args);
 }
 
@@ -61,7 +61,7 @@ pub(super) fn validate_control_plane(
                 "Contract First requires at least 3 control-plane nodes, but \"{cluster}\" has {size}"
             );
             let hint = "use `expand_first`, or increase the size to 3";
-            let args = facts! {"cluster": cluster, "size": size};
+            let args = facts! {"cluster": cluster, SIZE: size};
             findings.add(Code::CpContractSingle, strategy(), message, hint, args);
         }
         _ => {}
@@ -157,7 +157,7 @@ fn validate_custom_strategy(
             "`max_surge` {max_surge} and `max_unavailable` {max_unavailable} of {nodes} both round to 0, so `max_unavailable` 1 is used"
         );
         let hint = "use a count, or a larger percentage";
-        let (path, args) = (path.to_string(), facts! {"size": pool.size});
+        let (path, args) = (path.to_string(), facts! {SIZE: pool.size});
         findings.add(Code::CustomRoundedToZero, path, message, hint, args);
     }
 

@@ -25,7 +25,7 @@ pub(super) fn check_pool_version_skew(
         "pool \"{name}\" cannot run Kubernetes {worker} with a control plane on {control_plane}"
     );
     let hint = "use the control plane's version, or one up to 3 minor versions older";
-    let args = facts! {"pool": name, "worker": worker.to_string(), "control_plane": control_plane.to_string()};
+    let args = facts! {POOL: name, "worker": worker.to_string(), "control_plane": control_plane.to_string()};
     let path = format!("{path}/k8s_version");
     Some(Finding::with_hint_and_args(
         Code::VersionSkew,

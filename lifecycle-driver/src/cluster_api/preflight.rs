@@ -5,7 +5,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{
     ClusterSpec, Code, MachineStatus, ManagedBy, PoolCapacity, PoolRole, PoolSpec, Power, World,
-    check_capacity,
+    arg, check_capacity,
 };
 
 use crate::inventory::forecast::Forecast;
@@ -184,7 +184,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         let hint = "configure the machine's power type in MAAS, or move it to another resource pool";
         Problem::new(Code::MachineUnfit, "", message)
             .hint(hint)
-            .arg("machine", machine.hostname.clone())
+            .with_arg(arg::MACHINE, machine.hostname.clone())
     }));
 
     let summary = found.map(|(group, found)| {

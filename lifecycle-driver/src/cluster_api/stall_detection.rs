@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use lifecycle_core::{Millis, duration_text};
+use lifecycle_core::{Millis, arg, duration_text};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::object::Object;
@@ -88,7 +88,7 @@ impl Stall {
         let problem = Problem::new(code, "", message).hint(&*self.help);
         Problem {
             code: self.code.code().to_owned(),
-            ..problem.arg("seconds", seconds).into_warning()
+            ..problem.with_arg(arg::SECONDS, seconds).into_warning()
         }
     }
 }

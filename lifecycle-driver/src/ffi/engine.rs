@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_core::{
     ClusterSpec, ForceDeleteQuery, IsCancelled, Pct, PoolRole, Refusal, Role, RolloutOptions,
-    Scenario, State, Strategy, WorldSource, can_delete, can_delete_gateway, can_force_delete,
+    Scenario, State, Strategy, WorldSource, arg, can_delete, can_delete_gateway, can_force_delete,
     can_resize_gateway, check_pool, running_world,
 };
 use sdk_transport::Error;
@@ -133,7 +133,7 @@ impl Arguments {
 
     fn respond<T: Serialize>(&self, result: Result<T, Refusal>) -> Result<String, Error> {
         to_json(&result.map_err(|refusal| {
-            let name = refusal.args["argument"].as_str().unwrap_or_default();
+            let name = refusal.args.read(arg::ARGUMENT).unwrap_or_default();
             match self.find(name).filter(|(key, _)| *key != name) {
                 Some((key, _)) => bad_argument_to_error(refusal).with_evidence("option", key),
                 None => bad_argument_to_error(refusal),

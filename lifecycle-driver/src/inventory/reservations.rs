@@ -2,7 +2,7 @@
 //!
 //! Palette and Cluster API ignore the tag that reserves a machine, and their deployment would erase its kept disks.
 
-use lifecycle_core::{ClusterSpec, Machine, MachineStatus, ManagedBy, PoolSpec};
+use lifecycle_core::{ClusterSpec, Machine, MachineStatus, ManagedBy, PoolSpec, arg};
 use maas_client::reserved_by;
 
 use super::is_being_released;
@@ -35,7 +35,7 @@ pub(crate) fn check_reservations(
             .with_path(format!("{path}/machines"))
             .with_evidence("reserved", format_names(&reserved))
             .hint("first apply only the document of that machine pool, so that the pool allocates the machine");
-        (!reserved.is_empty()).then(|| problem.arg("pool", pool.id.clone()))
+        (!reserved.is_empty()).then(|| problem.with_arg(arg::POOL, pool.id.clone()))
     });
     problems.collect()
 }

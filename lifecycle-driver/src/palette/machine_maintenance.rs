@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use async_trait::async_trait;
 use jiff::SignedDuration;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Machine, MachineStatus};
+use lifecycle_core::{Code, Machine, MachineStatus, arg};
 use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
 use sdk_transport::{Error, Suggestion, message};
 use serde_json::Value;
@@ -73,7 +73,7 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
             let problem = Problem::new(Code::WouldWait, place, message)
                 .with_evidence("in maintenance", names.join(", "))
                 .hint(hint);
-            Some(problem.arg("pool", pool.id.clone()))
+            Some(problem.with_arg(arg::POOL, pool.id.clone()))
         });
 
     pools.collect()

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit, cluster_pool_key,
+    ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit, arg, cluster_pool_key,
 };
 use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
@@ -330,7 +330,7 @@ fn diff_cluster(
         warn_if_maintenance_machines_allocatable(context, document, &observed.machines);
     pool_warnings.extend(allocatable);
     pool_warnings.retain(|problem| {
-        let pool_name = problem.args.get("pool").and_then(serde_json::Value::as_str);
+        let pool_name = problem.args.read(arg::POOL);
         changes.changed_pools().any(|pool| Some(pool) == pool_name)
     });
     changes.problems.extend(pool_warnings);

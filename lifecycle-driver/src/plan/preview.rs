@@ -5,7 +5,7 @@ use std::fmt;
 
 use call_definitions::{Setters, data};
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Code, Plan, cluster_pool_key, duration_text};
+use lifecycle_core::{Code, Plan, arg, cluster_pool_key, duration_text};
 use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
@@ -238,7 +238,7 @@ pub(crate) fn workload_downtime_s(document: &ClusterDocument, plan: &Plan) -> u3
             return Some(0);
         }
         let risks = plan.risks.iter().filter(|risk| risk.path == key);
-        let seconds = risks.filter_map(|risk| risk.args.get("seconds")?.as_u64());
+        let seconds = risks.filter_map(|risk| risk.args.read(arg::SECONDS));
         u32::try_from(seconds.max()?).ok()
     });
     outages.min().unwrap_or(0)

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::fmt::{self, Formatter};
 
-use lifecycle_core::{PackValueChange, Plan, duration_text};
+use lifecycle_core::{PackValueChange, Plan, arg, duration_text};
 use sdk_transport::Suggestion;
 use sdk_transport::text::{OneLine, into_one_line};
 
@@ -292,7 +292,7 @@ impl PlanView {
         self.problems = blockers.to_vec();
         for warning in own.cloned().chain(risks).map(Problem::into_warning) {
             // A warning that a rollout will wait names the error that it becomes if the plan is blocked.
-            let rule = warning.args.get("rule").and_then(|rule| rule.as_str());
+            let rule = warning.args.read(arg::RULE);
             let mut blockers = self.problems.iter_mut().filter(|it| it.is_error());
             match blockers.find(|it| rule == Some(&it.code) && it.path == warning.path) {
                 Some(blocker) => blocker.hint = warning.hint,
@@ -319,11 +319,11 @@ impl PlanView {
     /// Merges problems that many machines have for the same reason.
     pub(super) fn group_problems(&self) -> Vec<Problem> {
         let machine = |it: &Problem| {
-            let name = it.args.get("hostname").or(it.args.get("machine"));
+            let name = it.args.json(arg::HOSTNAME).or(it.args.json(arg::MACHINE));
             Some(name?.as_str()?.to_owned())
         };
         let key = |it: &Problem| {
-            let reason = machine(it).and(it.args.get("reason"))?;
+            let reason = machine(it).and(it.args.json(arg::REASON))?;
             Some((it.code.clone(), it.path.clone(), reason.to_string()))
         };
 

@@ -1,11 +1,11 @@
 //! Preflight checks of a cluster document against the MAAS inventory.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
     Code, Desired, Finding, Machine, ManagedBy, Millis, NetworkInput, NetworkOwner, Policy,
-    PoolCapacity, PoolSpec, Strategy, check_capacity, plan_network,
+    PoolCapacity, PoolSpec, Strategy, arg, check_capacity, plan_network,
 };
 use maas_client::VmHost;
 
@@ -163,10 +163,10 @@ pub(crate) fn check_pool_capacity(
 
     if is_vm_pool(pool) {
         // Physical machines are irrelevant to a pool of VMs.
-        finding.args.insert("excluded_by", serde_json::json!({}));
+        finding.args.set(arg::EXCLUDED_BY, BTreeMap::new());
     }
 
-    let problem = Problem::from(finding).arg("pool", name);
+    let problem = Problem::from(finding).with_arg(arg::POOL, name);
     if !is_vm_pool(pool) {
         let note = if problem.is_error() {
             inventory.vm_composition_note(pool)
@@ -231,7 +231,7 @@ pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<
         let problem = Problem::new(Code::MachineUnfit, "", message)
             .with_evidence("reason", reasons)
             .hint(hint);
-        problem.arg("machine", hostname.clone())
+        problem.with_arg(arg::MACHINE, hostname.clone())
     })
 }
 
@@ -263,7 +263,7 @@ pub(crate) fn ignored_constraint_warnings(
         let problem = Problem::new(Code::Unsupported, path, message)
             .with_evidence("reason", reason)
             .hint(hint);
-        problems.push(problem.arg("pool", pool.id.clone()).into_warning());
+        problems.push(problem.with_arg(arg::POOL, pool.id.clone()).into_warning());
     };
 
     let pools = pools_with_paths(&plan).into_iter();

@@ -4,7 +4,7 @@ use std::convert::Infallible;
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::Code;
+use lifecycle_core::{Code, arg};
 use sdk_transport::Error;
 
 use super::documents::uses_profile;
@@ -94,10 +94,10 @@ impl<'a> SetPlanner<'a> {
     /// A machine that an earlier document allocates still looks free in MAAS.
     async fn explain_shortage(&self, problem: &mut Problem) {
         let shortages = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
-        if !shortages.contains(&&*problem.code) && !problem.args["excluded_by"].is_object() {
+        if !shortages.contains(&&*problem.code) && !problem.args.has(arg::EXCLUDED_BY) {
             return;
         }
-        let resource_pool = problem.args["resource_pool"].as_str().unwrap_or_default();
+        let resource_pool = problem.args.read(arg::RESOURCE_POOL).unwrap_or_default();
         let allocated = self.forecast.describe_allocations(resource_pool).await;
         *problem = problem
             .clone()

@@ -164,7 +164,7 @@ fn start_pending_clusters<'f, 'a>(
         }
 
         if let Some(pool) = cluster.pools.iter().find(|p| p.target.is_none()) {
-            facts.insert("pool", pool.spec.id.as_str().into());
+            facts.set(arg::POOL, pool.spec.id.as_str());
             let code = ConditionCode::RepavePendingApproval;
             out.add_condition(cluster.id, code, facts.clone());
             let text = "queued at position {position}: pool \"{pool}\" is waiting for approval";
@@ -176,7 +176,7 @@ fn start_pending_clusters<'f, 'a>(
         // The cluster has no nodes left, but its earlier failures still delay it.
         let pools = cluster.pools.iter();
         if let Some(until) = pools.filter_map(|p| backoff_end_ms(fleet, out, p)).max() {
-            facts.insert("at_ms", until.into());
+            facts.set(arg::AT_MS, until);
             let text = "queued at position {position}: delaying the next attempt, because new nodes keep failing";
             out.explain_waiting((cluster.id, Rule::SuspendRollout), text, facts, until);
             out.schedule_wakeup(until);
@@ -220,7 +220,7 @@ fn explain_queued(
     out: &mut DecisionDraft<'_>,
 ) {
     if let Some(eta) = gateway::estimate_gateway_ready_ms(fleet, gateway) {
-        facts.insert("eta_ms", eta.into());
+        facts.set(arg::ETA_MS, eta);
     }
     out.add_condition(cluster.id, ConditionCode::QueuedBehindPcg, facts.clone());
 

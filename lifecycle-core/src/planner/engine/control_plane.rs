@@ -81,7 +81,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             let why = "etcd would lose quorum";
             (why, "repair the other unhealthy etcd members")
         };
-        let facts = facts! {"node": node, "why": why};
+        let facts = facts! {NODE: node, WHY: why};
         self.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
         let (text, until) = ("cannot remove {node}: {why}", (UnblockKind::Etcd, todo));
         out.explain_needs_operator(self.node_subject_and_rule(node), text, facts, until);
@@ -90,7 +90,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
     fn explain_etcd_not_observable(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
         self.add_cluster_condition(ConditionCode::EtcdNotObservable, &facts! {}, out);
         let text = "cannot remove {node} safely: the etcd member list is not available";
-        let (facts, todo) = (facts! {"node": node.id}, "replace the node manually");
+        let (facts, todo) = (facts! {NODE: node.id}, "replace the node manually");
         let about = self
             .with_rule(Rule::KnowEtcdMembers)
             .node_subject_and_rule(node.id);
@@ -125,7 +125,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
                 out.explain_needs_operator(
                     self.pool_subject_and_rule(),
                     text,
-                    facts! {"why": left_alone.why},
+                    facts! {WHY: left_alone.why},
                     left_alone.back,
                 );
             }
@@ -149,7 +149,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
             self.start_drain(node, why, out);
         } else {
             let text = "cannot remove {node} yet: another etcd member is unhealthy";
-            let facts = facts! {"node": node.id};
+            let facts = facts! {NODE: node.id};
             out.explain_waiting(
                 self.node_subject_and_rule(node.id),
                 text,
@@ -281,7 +281,7 @@ fn clean_up_failed_creation(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_
         return Stop;
     }
 
-    let facts = facts! {"node": node.id};
+    let facts = facts! {NODE: node.id};
     if let Some(left_alone) = node.left_alone {
         let text = "{node} did not become ready in time and is locked, so its etcd member cannot be removed and no other node can join";
         out.explain_needs_operator(
@@ -333,7 +333,7 @@ fn remove_members_without_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft
         if !member.learner {
             if let Some(machine) = allocated_machine_id(at, name) {
                 let why = "its machine is still running";
-                let facts = facts! {"node": label, "machine": machine, "why": why};
+                let facts = facts! {NODE: label, MACHINE: machine, WHY: why};
                 at.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
                 let text = "etcd member {node} has failed and has no Kubernetes node, but its machine {machine} is still running";
                 let todo = "restart the machine, or release it in MAAS";
@@ -457,7 +457,7 @@ fn wait_for_new_node(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> R
     let Some(node) = at.pool.nodes.iter().find(|node| node.phase.is_creating()) else {
         return Next;
     };
-    let facts = facts! {"node": node.id, "phase": node.phase.name(), "outdated": at.pool.outdated};
+    let facts = facts! {NODE: node.id, "phase": node.phase.name(), "outdated": at.pool.outdated};
     let doing = node.phase.describe();
     let text = format!("control-plane nodes change one at a time, and {{node}} is {doing}");
     out.explain_waiting(at.pool_subject_and_rule(), &text, facts, node);
@@ -518,7 +518,7 @@ fn postpone_replacements(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
         let why = node
             .left_alone
             .map_or("unhealthy", |left_alone| left_alone.why);
-        let facts = facts! {"node": node.id, "phase": node.phase.name(), "why": why};
+        let facts = facts! {NODE: node.id, "phase": node.phase.name(), WHY: why};
         let text = "control-plane replacements are on hold: {node} is {why}";
         match node.left_alone {
             Some(left_alone) => {

@@ -241,7 +241,7 @@ pub(crate) fn stop_for_invalid_spec(
     let rule = Rule::RefuseInvalidSpecification;
     cancel_drains(fleet, cluster, rule, Reason::Invalid, out);
     let facts = facts! {
-        "code": error.code.as_str(), "path": error.path.as_str(), "message": error.message.as_str(), "hint": error.hint.as_str(),
+        CODE: error.code, PATH: error.path.as_str(), "message": error.message.as_str(), "hint": error.hint.as_str(),
     };
     out.add_condition(cluster.id, ConditionCode::InvalidSpec, facts.clone());
     let todo = match error.hint.as_str() {

@@ -104,7 +104,7 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
             at.start_drain(k.node, Reason::Reclaimed, out);
         } else if let Some(action) = actions::release_node(&at, k.node) {
             let text = "releasing the machine of {node}: pool \"{for}\" has a higher priority and needs it";
-            let facts = facts! {"node": k.node.id, "for": wanted.key.as_str()};
+            let facts = facts! {NODE: k.node.id, "for": wanted.key.as_str()};
             out.act_and_explain(action, at.node_subject_and_rule(k.node.id), text, facts);
         }
     }

@@ -26,7 +26,7 @@ pub(crate) fn explain_remaining_nodes(
             .iter()
             .filter(|node| node.is_taken_out_of_service());
         for (node, left_alone) in absent.filter_map(|node| Some((node, node.left_alone?))) {
-            let facts = facts! {"node": node.id, "why": left_alone.why};
+            let facts = facts! {NODE: node.id, WHY: left_alone.why};
             at.add_cluster_condition(ConditionCode::OutOfService, &facts, out);
             if node.phase == Phase::Active {
                 let about = at
@@ -88,7 +88,7 @@ fn explain_stalled_drain(
     };
 
     let blocker = drain.blocker.as_deref().unwrap_or("its pods");
-    let mut facts = facts! {"node": node.id, "blocker": blocker};
+    let mut facts = facts! {NODE: node.id, "blocker": blocker};
     let mut text = "the drain of {node} is blocked by {blocker}".to_owned();
     if !drain.pods.is_empty() {
         facts.insert("pods", drain.pods.clone().into());
@@ -144,9 +144,9 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
         Phase::Suspect | Phase::Active => "{node} is unhealthy",
     };
 
-    let mut facts = facts! {"node": node.id, "machine": machine, "phase": node.phase.name()};
+    let mut facts = facts! {NODE: node.id, MACHINE: machine, "phase": node.phase.name()};
     if let Some(why) = unready.or(node.failure_reason()) {
-        facts.insert("why", why.into());
+        facts.set(arg::WHY, why);
     }
 
     let hands_off = if index.policy.remediation || unready.is_some() {
@@ -159,7 +159,7 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
         ))
     };
     if is_suspect && let Some((why, todo)) = hands_off {
-        facts.insert("why", why.into());
+        facts.set(arg::WHY, why);
         let text = "{node} is unhealthy and cannot be repaired automatically: {why}";
         let about = at
             .with_rule(Rule::RemediateMachine)
@@ -231,7 +231,7 @@ pub(crate) fn explain_terminating_cluster(
             _ => None,
         });
     let released: BTreeSet<String> = released.collect();
-    let is_giving_back = whole.verdict == Verdict::Waiting && whole.facts.contains_key("left");
+    let is_giving_back = whole.verdict == Verdict::Waiting && whole.facts.has(arg::LEFT);
 
     for at in RuleContext::for_all_pools(fleet, cluster).filter(|at| !at.pool.nodes.is_empty()) {
         let nodes = &at.pool.nodes;
@@ -249,7 +249,7 @@ pub(crate) fn explain_terminating_cluster(
         if left == 0 {
             continue;
         }
-        let facts = facts! {"left": left, "nodes": nodes.len()};
+        let facts = facts! {LEFT: left, "nodes": nodes.len()};
         let text = "waiting for {left} of {nodes:machine|machines} to be released";
         out.explain_waiting(
             at.pool_subject_and_rule(),
@@ -264,7 +264,7 @@ pub(crate) fn explain_terminating_cluster(
                 continue;
             }
             let (about, id) = (at.node_subject_and_rule(node.id), m.system_id.as_str());
-            let facts = facts! {"machine": id, "node": node.id};
+            let facts = facts! {MACHINE: id, NODE: node.id};
             if released.contains(id) {
                 out.explain_action(about, "releasing machine {machine} of node {node}", facts);
             } else if m.locked || m.status.is_maintenance() {
@@ -359,7 +359,7 @@ fn explain_from_cluster_wait(
     }
 
     if state == State::Pending {
-        let facts = facts! {"why": whole.message.as_str()};
+        let facts = facts! {WHY: whole.message.as_str()};
         let text = "provisioning has not started: {why}";
         return Some(copy_explanation(
             at.names(),
@@ -391,7 +391,7 @@ fn explain_from_node_action(
     let mut explanation =
         copy_explanation(at.names(), deed, key, Verdict::Waiting, "{deed}", facts);
     explanation.unblocks_when.clear();
-    let node = facts! {"node": &subject[nodes.len()..]};
+    let node = facts! {NODE: &subject[nodes.len()..]};
     (UnblockKind::Node, node).add_to(&mut explanation.unblocks_when);
     Some(explanation)
 }
@@ -411,12 +411,10 @@ fn explain_blocked_pool(
     let mut of_nodes =
         (at.pool.nodes.iter()).filter_map(|node| explanations.get(&*at.node_path(node.id)));
     let stops = of_nodes.find(|e| e.verdict == Verdict::Blocked)?;
-    let mut facts = facts! {"why": stops.message.as_str()};
-    for name in ["code", "node", "unusable_reason"] {
-        if let Some(fact) = stops.facts.get(name) {
-            facts.insert(name, fact.clone());
-        }
-    }
+    let mut facts = facts! {WHY: stops.message.as_str()};
+    facts.copy_from(&stops.facts, arg::CODE);
+    facts.copy_from(&stops.facts, arg::NODE);
+    facts.copy_from(&stops.facts, arg::UNUSABLE_REASON);
 
     let key = &at.pool.key;
     Some(copy_explanation(
@@ -435,7 +433,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
     let waits = Verdict::Waiting;
 
     if cluster.is_palette {
-        let facts = facts! {"live": pool.live, "size": pool.size, "outdated": pool.outdated};
+        let facts = facts! {LIVE: pool.live, SIZE: pool.size, "outdated": pool.outdated};
         let text = "Palette is updating the pool: {live} of {size:node|nodes}, {outdated} outdated";
         return build_explanation(
             at.names(),
@@ -472,7 +470,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
         .or_else(|| first(&|node| node.phase.is_joined_and_unhealthy()))
         .or_else(|| first(&|node| !node.phase.is_live() && !node.is_fully_removed()));
     if let Some(node) = busy {
-        let facts = facts! {"node": node.id, "phase": node.phase.name()};
+        let facts = facts! {NODE: node.id, "phase": node.phase.name()};
         let text = format!("{{node}} is {}", at.describe_phase(node.phase));
         return build_explanation(
             at.names(),
@@ -488,7 +486,7 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
         && let Some(node) = first(&|node| !node.up_to_date && node.left_alone.is_some())
         && let Some(left_alone) = node.left_alone
     {
-        let facts = facts! {"node": node.id, "why": left_alone.why};
+        let facts = facts! {NODE: node.id, WHY: left_alone.why};
         let text = "skipping {node}: it is {why}";
         return build_explanation(
             at.names(),
@@ -500,7 +498,8 @@ fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
         );
     }
 
-    let facts = facts! {"live": pool.live, "size": pool.size, "available": pool.avail, "outdated": pool.outdated};
+    let facts =
+        facts! {LIVE: pool.live, SIZE: pool.size, AVAILABLE: pool.avail, "outdated": pool.outdated};
     let text = "{live} of {size:node|nodes}, {available} available, {outdated} outdated";
     build_explanation(
         at.names(),
@@ -530,9 +529,9 @@ fn explain_outdated_nodes(
             continue;
         }
 
-        let mut facts = facts! {"node": node.id};
+        let mut facts = facts! {NODE: node.id};
         if let Some(left_alone) = node.left_alone {
-            facts.insert("why", left_alone.why.into());
+            facts.set(arg::WHY, left_alone.why);
             let text = if node.replacement_reason().is_some() {
                 "cannot replace {node}: it is {why}"
             } else {
@@ -551,7 +550,7 @@ fn explain_outdated_nodes(
         }
 
         let text = if let Some(why) = node.replacement_reason() {
-            facts.insert("why", why.into());
+            facts.set(arg::WHY, why);
             "{node} is queued for replacement: {why}"
         } else {
             "{node} is outdated and queued for replacement"

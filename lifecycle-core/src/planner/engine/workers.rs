@@ -290,7 +290,7 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
             .filter(|node| node.phase.is_live_and_not_draining());
         if let Some((node, left_alone)) = held.find_map(|node| Some((node, node.left_alone?))) {
             let text = "cannot scale down: {node} is {why}";
-            let facts = facts! {"node": node.id, "why": left_alone.why};
+            let facts = facts! {NODE: node.id, WHY: left_alone.why};
             out.explain_needs_operator(at.pool_subject_and_rule(), text, facts, left_alone.back);
         }
     }
@@ -314,7 +314,7 @@ fn replace_unhealthy_node(
 
     let (unhealthy, limit) = (at.count_unhealthy(), at.max_unhealthy_count());
     if unhealthy > limit {
-        let facts = facts! {"why": "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
+        let facts = facts! {WHY: "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
         at.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
         let text = "automatic replacement is on hold: {unhealthy:node is|nodes are} unhealthy, and the limit is {limit}";
         let todo = "find out why the nodes failed, and repair them";
@@ -403,19 +403,14 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
 
     if let Some(why) = control_plane_busy_reason(at.cluster, at.names()) {
         let text = "outdated workers are waiting for the control plane: {why}";
-        return at.explain_update_wait(text, facts! {"why": why}, UnblockKind::ControlPlane, out);
+        return at.explain_update_wait(text, facts! {WHY: why}, UnblockKind::ControlPlane, out);
     }
 
     // The control plane has settled, so a skipped node is holding the version back. Only an operator can resolve this.
     if let Some(why) = version_skew_reason(at.cluster, pool.target.and_then(|t| t.version)) {
         out.waiting.insert(pool.number);
         let todo = "unlock the outdated control-plane node, or choose another Kubernetes version";
-        out.explain_needs_operator(
-            at.pool_subject_and_rule(),
-            "{why}",
-            facts! {"why": why},
-            todo,
-        );
+        out.explain_needs_operator(at.pool_subject_and_rule(), "{why}", facts! {WHY: why}, todo);
         return false;
     }
 
@@ -433,7 +428,7 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
     if interval_s > 0 && index.now < until {
         out.schedule_wakeup(until);
         let text = "waiting for `node_repave_interval_s` to pass before the next node is replaced";
-        return at.explain_update_wait(text, facts! {"at_ms": until}, UnblockKind::Time, out);
+        return at.explain_update_wait(text, facts! {AT_MS: until}, UnblockKind::Time, out);
     }
 
     // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines.

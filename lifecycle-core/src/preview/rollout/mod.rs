@@ -579,7 +579,7 @@ impl Cluster {
         let blocked = pools.filter_map(|pool| {
             let name = &pool.spec.id;
             let mut nodes = pool.nodes.unready_nodes().map(|(_, node)| node);
-            let mut args = facts! {"pool": name.as_str()};
+            let mut args = facts! {POOL: name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
                 let needed = match pool.spec.has_deployment_per_zone(self.spec.managed_by) {
                     true => format!("{} more in zone \"{}\"", pool.waiting, pool.spec.azs[0]),
@@ -590,7 +590,7 @@ impl Cluster {
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
                 let node = w.names().node_name(id, &node.id);
-                args.insert("hostname", node.into());
+                args.set(arg::HOSTNAME, node);
                 let message = format!("the rolling update is blocked: {node} is not ready");
                 (Code::Stuck, message, "repair the node")
             };
@@ -648,7 +648,7 @@ _ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the 
             let why = format!("{name} is cordoned or in maintenance");
             let path = cluster_pool_key(&self.spec.id, &node.pool);
             let hint = "finish the node's maintenance first: the node will be replaced even if it is cordoned";
-            would_wait_warning(path, &why, hint, "M-2").arg("hostname", name)
+            would_wait_warning(path, &why, hint, "M-2").with_arg(arg::HOSTNAME, name)
         });
         findings.collect()
     }

@@ -5,7 +5,7 @@ use std::pin::pin;
 
 use futures_util::future::{BoxFuture, Either, select};
 use futures_util::stream::{FuturesUnordered, StreamExt};
-use lifecycle_core::{Millis, duration_text};
+use lifecycle_core::{Millis, arg, duration_text};
 use sdk_transport::Error;
 
 use super::hooks::{Hook, Hooks};
@@ -166,7 +166,7 @@ impl HookRuns {
         let seconds = u32::try_from(delay / 1000).unwrap_or(u32::MAX);
         problem.message = format!("`{}` hook failed for {name}: {}", key.0, problem.message);
         let problem = problem.with_evidence("retry in", duration_text(seconds));
-        report.warn(problem.arg("machine", name));
+        report.warn(problem.with_arg(arg::MACHINE, name));
 
         if key.0 == Hook::BeforeRelease {
             self.refused.push(key.1.clone());

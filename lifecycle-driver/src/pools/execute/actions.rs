@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Action, Erase, Millis, RecordField, Verb};
+use lifecycle_core::{Action, Erase, Millis, RecordField, Verb, arg};
 use maas_client::{AllocateOptions, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -119,7 +119,7 @@ impl<'a> Executor<'a> {
                 ]);
             self.tick
                 .report
-                .warn(Problem::from_error(&error).arg("machine", name));
+                .warn(Problem::from_error(&error).with_arg(arg::MACHINE, name));
         }
 
         Ok(())
@@ -254,7 +254,7 @@ impl<'a> Executor<'a> {
                     let mut problem = Problem::from_error(&error);
                     let (name, cause) = (&machine.hostname, &problem.message);
                     problem.message = format!("cannot release {name} yet: {cause}");
-                    self.warn(problem.arg("machine", &**name));
+                    self.warn(problem.with_arg(arg::MACHINE, &**name));
                     return Ok(());
                 }
 

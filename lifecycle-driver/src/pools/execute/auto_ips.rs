@@ -3,6 +3,7 @@
 //! MAAS releases them when the machine powers off in Failed testing or Broken, but the installed system keeps them.
 //! MAAS cannot reassign them to a deployed machine, so they are reserved until the machine itself is released.
 
+use lifecycle_core::arg;
 use maas_client::{IpAddressFilter, NodeStatus, ReleaseIpAddress, ReserveIpAddress};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
@@ -40,7 +41,7 @@ pub(crate) async fn reserve_unassigned_ips(
             .hint(format!(
                 "redeploy {name} to restore its address and DNS record in MAAS"
             ));
-        report.warn(warning.arg("machine", &**name));
+        report.warn(warning.with_arg(arg::MACHINE, &**name));
     }
     Ok(())
 }
@@ -95,7 +96,7 @@ pub(crate) async fn free_reserved_ips(ctx: &Context, machine: &Member, report: &
             let warning = Problem::warning(ADDRESS_RESERVED, message)
                 .with_evidence("cause", error.message())
                 .hint(message!["release the address with ", release]);
-            report.warn(warning.arg("machine", name));
+            report.warn(warning.with_arg(arg::MACHINE, name));
         }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::repair::{Membership, Retirement};
-use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Verb};
+use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Verb, arg};
 use maas_client::NodeStatus;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -512,7 +512,7 @@ impl Snapshot {
                 "`"
             ];
             let warning = Problem::warning(UNCLEAR_MACHINE, message).hint(hint);
-            warning.arg("machine", &**hostname)
+            warning.with_arg(arg::MACHINE, &**hostname)
         })
     }
 

@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::MachinePool;
-use lifecycle_core::{Action, Code, Erase, Plan, PlannedAllocation, Verb, World};
+use lifecycle_core::{Action, Code, Erase, Plan, PlannedAllocation, Verb, World, arg};
 use maas_client::{DeployFacts, DeployOptions, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
@@ -96,7 +96,7 @@ impl Candidates {
     pub(crate) fn add_unusable_reasons(&self, blockers: &mut [Problem]) {
         let capacity_codes = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
         for problem in &mut *blockers {
-            if problem.args.contains_key("unusable_reason") {
+            if problem.args.has(arg::UNUSABLE_REASON) {
                 let hint = "change the pool's settings, or add a machine that meets them";
                 hint.clone_into(&mut problem.hint);
             }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::PoolsDocument;
-use lifecycle_core::{Code, Finding};
+use lifecycle_core::{Code, Finding, arg};
 use maas_client::{BlockDevice, Filesystem};
 
 use crate::Problem;
@@ -59,7 +59,9 @@ pub(crate) fn obstacle_warning(machine: &Member, obstacle: &Obstacle) -> Problem
 fn machine_warning(code: &'static str, machine: &Member, reason: &str) -> Problem {
     let name = &*machine.hostname;
     let warning = Problem::warning(code, format!("{name}: {reason}"));
-    warning.arg("machine", name).arg("reason", reason)
+    warning
+        .with_arg(arg::MACHINE, name)
+        .with_arg(arg::REASON, reason)
 }
 
 fn filesystems(device: &BlockDevice) -> impl Iterator<Item = &Filesystem> {

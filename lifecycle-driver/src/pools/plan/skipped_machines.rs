@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Decision, Millis, Plan, Verb, Verdict, World, moment_text};
+use lifecycle_core::{Decision, Millis, Plan, Verb, Verdict, World, arg, moment_text};
 use sdk_transport::{Suggestion, message};
 
 use crate::Problem;
@@ -14,7 +14,7 @@ use crate::pools::store::member::Member;
 pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     let skipped = decision.explain.iter().filter(|entry| {
         entry.verdict == Verdict::Blocked
-            && entry.facts.contains_key("why")
+            && entry.facts.has(arg::WHY)
             && entry.subject.split('/').count() == 3
     });
     let warnings = skipped.map(|entry| {
@@ -23,8 +23,8 @@ pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
             Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default());
         let node = entry.subject.rsplit('/').next().unwrap_or_default();
         warning
-            .arg("machine", node)
-            .arg("reason", entry.facts.get("why").cloned())
+            .with_arg(arg::MACHINE, node)
+            .with_arg(arg::REASON, entry.facts.read(arg::WHY).unwrap_or_default())
     });
     warnings.collect()
 }
@@ -58,7 +58,7 @@ pub(crate) fn pending_step_warning(machine: &Member, now_ms: Millis) -> Option<P
             "a `service` run has claimed {hostname}, so the run waits until that step begins or the claim expires"
         ),
     };
-    Some(Problem::warning(LEFT_ALONE, message).arg("machine", hostname))
+    Some(Problem::warning(LEFT_ALONE, message).with_arg(arg::MACHINE, hostname))
 }
 
 /// Returns a warning for each excluded machine that the plan needs. A run may time out before the exclusion ends.
@@ -91,7 +91,7 @@ pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<
         let warning = Problem::warning(LEFT_ALONE, message).hint(hint);
         allocated
             .contains(&machine.system_id)
-            .then(|| warning.arg("machine", hostname))
+            .then(|| warning.with_arg(arg::MACHINE, hostname))
     });
     warnings.collect()
 }

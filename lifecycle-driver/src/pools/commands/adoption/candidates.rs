@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::arg;
 use maas_client::{Machine, MachineFilter, NodeStatus};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
@@ -99,8 +100,8 @@ pub(crate) fn not_adoptable(machine: &Member, reason: &str, hint: impl Into<Mess
         format!("cannot adopt {}: {reason}", machine.hostname),
     );
     Problem::from_error(&error.with_hint(hint.into()))
-        .arg("machine", &*machine.hostname)
-        .arg("reason", reason)
+        .with_arg(arg::MACHINE, &*machine.hostname)
+        .with_arg(arg::REASON, reason)
 }
 
 /// Checks everything that the machine's own fields show.

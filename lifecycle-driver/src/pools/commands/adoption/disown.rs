@@ -3,7 +3,7 @@
 use std::fmt;
 
 use call_definitions::data;
-use lifecycle_core::Millis;
+use lifecycle_core::{Millis, arg};
 use maas_client::NodeStatus;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
@@ -238,8 +238,8 @@ fn unfinished_work_warning(machine: &Member) -> Option<Problem> {
     Some(
         warning
             .hint(hint)
-            .arg("machine", &*machine.hostname)
-            .arg("reason", reason),
+            .with_arg(arg::MACHINE, &*machine.hostname)
+            .with_arg(arg::REASON, reason),
     )
 }
 

@@ -1,7 +1,7 @@
 //! Checks that machines fit a pool, and previews the `apply` that follows their adoption. Makes no writes.
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::Erase;
+use lifecycle_core::{Erase, arg};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::candidates::{check_holders, not_adoptable, select_machines};
@@ -208,8 +208,8 @@ fn unverified_warnings(machine: &Member) -> impl Iterator<Item = Problem> {
             );
             warning
                 .hint(hint)
-                .arg("machine", &*machine.hostname)
-                .arg("reason", reason)
+                .with_arg(arg::MACHINE, &*machine.hostname)
+                .with_arg(arg::REASON, reason)
         })
 }
 
@@ -424,8 +424,8 @@ impl<'a> TargetPool<'a> {
             let name = &*machine.hostname;
             Some((
                 problem(format!("{verb} {name}: it {reason}"))
-                    .arg("machine", name)
-                    .arg("reason", reason),
+                    .with_arg(arg::MACHINE, name)
+                    .with_arg(arg::REASON, reason),
                 fix,
             ))
         }));

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::change_rules::{Deployment, replacement_causes};
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
-use lifecycle_core::{Code, Erase, Finding, Plan, Verb};
+use lifecycle_core::{Code, Erase, Finding, Plan, Verb, arg};
 use maas_client::NodeStatus;
 
 use crate::Problem;
@@ -119,7 +119,11 @@ pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
             let message = format!("MAAS cannot power {hostname}: you must {task}");
             let warning = Problem::new(Code::ManualPower, "", message)
                 .hint("to automate this step, configure the machine's BMC in MAAS");
-            Some(warning.arg("machine", hostname).arg("reason", task))
+            Some(
+                warning
+                    .with_arg(arg::MACHINE, hostname)
+                    .with_arg(arg::REASON, task),
+            )
         });
     steps.collect()
 }
@@ -133,7 +137,7 @@ pub(crate) fn erasing_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Prob
         let hostname = &*machine.hostname;
         Problem::warning(ERASING, format!("the run waits until MAAS has erased the disks of {hostname}"))
             .hint("if the erasure makes no progress, check that the machine has booted, or abort it in MAAS")
-            .arg("machine", hostname)
+            .with_arg(arg::MACHINE, hostname)
     })
 }
 
@@ -155,7 +159,10 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
 pub(crate) fn allow_partial_plan(snapshot: &Snapshot, plan: &mut Plan) {
     let ambiguous = snapshot.workers.iter().flat_map(|it| it.ambiguous.values());
     let states = Vec::from_iter(ambiguous.map(Ambiguity::state));
-    let is_ambiguity = |blocker: &Finding| states.iter().any(|it| blocker.args["why"] == **it);
+    let is_ambiguity = |blocker: &Finding| {
+        let why = blocker.args.read(arg::WHY);
+        states.iter().any(|it| why == Some(it.as_str()))
+    };
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     let has_other_changes = actions.any(|action| {
         use Verb::{DeleteNodeObject, Deploy, PowerOn, Release};

@@ -8,7 +8,9 @@ pub(crate) mod report;
 pub(crate) mod view;
 
 use futures_util::future::BoxFuture;
-use lifecycle_core::{Plan, PreviewOptions, Verb, World, preview, preview_cancellable};
+use lifecycle_core::{
+    Constraint, Plan, PreviewOptions, Verb, World, arg, preview, preview_cancellable,
+};
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
@@ -177,7 +179,7 @@ async fn count_machines_in_other_resource_pools(
     plan: &mut Plan,
 ) -> Result<(), Error> {
     let blockers = plan.blockers.iter_mut();
-    let shortages = Vec::from_iter(blockers.filter(|it| it.args["excluded_by"].is_object()));
+    let shortages = Vec::from_iter(blockers.filter(|it| it.args.has(arg::EXCLUDED_BY)));
     if shortages.is_empty() {
         return Ok(());
     }
@@ -190,10 +192,9 @@ async fn count_machines_in_other_resource_pools(
     }
 
     for shortage in shortages {
-        let mut counts = shortage.args["excluded_by"].clone();
-        let counted = counts["resource_pool"].as_u64().unwrap_or(0);
-        counts["resource_pool"] = (counted + u64::from(omitted)).into();
-        shortage.args.insert("excluded_by", counts);
+        let mut counts = shortage.args.read(arg::EXCLUDED_BY).unwrap_or_default();
+        *counts.entry(Constraint::ResourcePool).or_default() += omitted;
+        shortage.args.set(arg::EXCLUDED_BY, counts);
     }
     Ok(())
 }

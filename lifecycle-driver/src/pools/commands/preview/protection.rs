@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::arg;
+
 use crate::Problem;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::{DATA_NOT_KEPT, NOT_RELEASABLE};
@@ -34,7 +36,9 @@ pub(crate) fn protection_problems(
         for machine in members {
             let protection = protections.of(machine, &pool.name);
             let mut held = holds.held().iter();
-            if let Some(problem) = held.find(|it| it.args["machine"] == *machine.hostname) {
+            if let Some(problem) =
+                held.find(|it| it.args.read(arg::MACHINE) == Some(&*machine.hostname))
+            {
                 let effect = "the run makes all other changes, and then fails";
                 found.push(match has_other_work {
                     true => problem

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Code, Finding, Plan, Verb, World, cluster_pool_key, decide, moment_text};
+use lifecycle_core::{
+    Code, Finding, Plan, Verb, World, arg, cluster_pool_key, decide, moment_text,
+};
 use sdk_transport::Error;
 
 use super::details::{
@@ -175,7 +177,7 @@ impl PreviewReport<'_> {
         // The engine's own warning about a skipped machine has neither the cause nor the remedy.
         let is_held = |warning: &Problem| {
             let mut held = self.state.holds.held().iter();
-            held.any(|it| it.args.get("machine") == warning.args.get("machine"))
+            held.any(|it| it.args.read(arg::MACHINE) == warning.args.read(arg::MACHINE))
         };
         warnings.retain(|it| it.code != LEFT_ALONE || !is_held(it));
         warnings
@@ -234,7 +236,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
         }
 
         for why in &mut step.why {
-            let id = why.facts.get("machine").and_then(|id| id.as_str());
+            let id = why.facts.read(arg::MACHINE);
             let pool = why.subject.split('/').nth(1);
             let pool = file
                 .document
@@ -242,8 +244,8 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
                 .iter()
                 .find(|it| Some(&*it.name) == pool);
             if let Some((hostname, pool)) = id.and_then(|id| hostnames.get(id)).zip(pool) {
-                why.facts.insert("hostname", hostname.as_str().into());
-                why.facts.insert("image", pool.image.as_str().into());
+                why.facts.set(arg::HOSTNAME, hostname.as_str());
+                why.facts.set(arg::IMAGE, pool.image.as_str());
             }
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
-use lifecycle_core::{Plan, Verb};
+use lifecycle_core::{Plan, Verb, arg};
 
 use crate::plan::line::LineKind;
 use crate::plan::pace::Pace;
@@ -81,7 +81,7 @@ fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
             let hostname = step
                 .why
                 .iter()
-                .filter(|why| why.facts["node"].as_str() == Some(node))
+                .filter(|why| why.facts.read(arg::NODE) == Some(node.as_str()))
                 .find_map(|why| why.subject.split('/').nth(2));
             let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
             pool.insert(hostname.unwrap_or(node));
@@ -121,18 +121,17 @@ impl PoolsPreview {
             .iter()
             .flat_map(|step| &step.why)
             .map(|it| &it.facts);
-        let by_machine = |name: &'static str| {
+        let by_machine = |key: arg::Key<arg::Text>| {
             let facts = facts.clone();
-            facts
-                .filter_map(move |it| Some((it.get("machine")?.as_str()?, it.get(name)?.as_str()?)))
+            facts.filter_map(move |it| Some((it.read(arg::MACHINE)?, it.read(key)?)))
         };
         let members = self
             .agreement
             .iter()
             .flat_map(|it| it.lost.iter().chain(&it.unfinished));
         let members = members.map(|it| (&*it.uid, &*it.name));
-        let hostnames: BTreeMap<&str, &str> = by_machine("hostname").chain(members).collect();
-        let images: BTreeMap<&str, &str> = by_machine("image").collect();
+        let hostnames: BTreeMap<&str, &str> = by_machine(arg::HOSTNAME).chain(members).collect();
+        let images: BTreeMap<&str, &str> = by_machine(arg::IMAGE).collect();
 
         for (pool, machines) in machines_to_power_on(&self.plan) {
             let names = Vec::from_iter(machines.into_iter().map(str::to_owned));
@@ -273,8 +272,8 @@ mod tests {
         let alike = |name: &String| {
             let warning = Problem::warning("W_SKIPPED", format!("skipping {name}: locked"));
             warning
-                .arg("machine", name.as_str())
-                .arg("reason", "locked")
+                .with_arg(arg::MACHINE, name.as_str())
+                .with_arg(arg::REASON, "locked")
         };
 
         let preview = json!({

@@ -1,7 +1,7 @@
 //! The preview of a repair: the state machine's first decision, with warnings.
 
-use lifecycle_core::duration_text;
 use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
+use lifecycle_core::{arg, duration_text};
 use sdk_transport::{Error, ErrorKind};
 
 use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
@@ -78,8 +78,8 @@ pub(crate) fn to_preview(
             let hostname = &*machine.hostname;
             let message = format!("{hostname} cannot be repaired automatically: {reason}");
             Problem::warning(LEFT_ALONE, message)
-                .arg("machine", hostname)
-                .arg("reason", reason)
+                .with_arg(arg::MACHINE, hostname)
+                .with_arg(arg::REASON, reason)
         }));
     }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::arg;
 use lifecycle_core::repair::{Blocker, Membership};
 use lifecycle_core::spec::fingerprint;
 use maas_client::{NodeStatus, Script};
@@ -426,8 +427,8 @@ fn unsafe_to_restart_problem(machine: &Member, reason: &str) -> Problem {
         "; it then counts toward ",
         Suggestion::Option("max_parallel")
     ];
-    let problem = restart_blocked_error(message, hint).arg("reason", reason);
-    problem.arg("machine", &*machine.hostname)
+    let problem = restart_blocked_error(message, hint).with_arg(arg::REASON, reason);
+    problem.with_arg(arg::MACHINE, &*machine.hostname)
 }
 
 /// Runs the state machine for the machine that the disruption rule treats most strictly. Runs no ready checks.
@@ -474,7 +475,9 @@ fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Optio
 fn skipped_machine_warning(machine: &Member, reason: &str) -> Problem {
     let name = &*machine.hostname;
     let warning = skip_or_delay_warning(format!("skipping {name}: {reason}"));
-    warning.arg("machine", name).arg("reason", reason)
+    warning
+        .with_arg(arg::MACHINE, name)
+        .with_arg(arg::REASON, reason)
 }
 
 fn skip_or_delay_warning(message: String) -> Problem {
@@ -492,6 +495,6 @@ fn members_in_transit_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Prob
         let name = &*machine.hostname;
         let message =
             format!("{name} {state}, so the other machines must wait until that has finished");
-        Some(skip_or_delay_warning(message).arg("machine", name))
+        Some(skip_or_delay_warning(message).with_arg(arg::MACHINE, name))
     })
 }

@@ -3,6 +3,7 @@
 //!
 //! A released machine keeps its pool's tag until its disks are hidden, so any later run can finish the work.
 
+use lifecycle_core::arg;
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
@@ -280,5 +281,5 @@ pub(crate) fn exposed_disks_warning(machine: &Member, list: &DiskList) -> Option
     let cause =
         format!("MAAS can hide disks only while a machine is Ready, and its status is {status}");
     let warning = Problem::warning(DISKS_EXPOSED, message).with_evidence("cause", cause);
-    Some(warning.hint(hint).arg("machine", name))
+    Some(warning.hint(hint).with_arg(arg::MACHINE, name))
 }

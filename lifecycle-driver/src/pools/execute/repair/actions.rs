@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Action, Attempt, Outcome, Retirement, Step, Trigger};
 use lifecycle_core::spec::{Repair, label_of};
+use lifecycle_core::{Millis, arg};
 use maas_client::{AllocateOptions, NodeStatus, PowerOffOptions, PowerState, TestOptions};
 use sdk_transport::Error;
 
@@ -223,7 +223,7 @@ impl ActionTarget {
                     let warning = Problem::warning(LEFT_ALONE, message)
                         .with_evidence("fault", &self.intent.reason)
                         .hint("tell the machine's new owner about the fault");
-                    report.warn(warning.arg("machine", name));
+                    report.warn(warning.with_arg(arg::MACHINE, name));
                 }
                 move_out_of_quarantine(ctx, machine).await?;
             }

@@ -8,10 +8,10 @@ pub(crate) mod state;
 
 use std::mem::discriminant;
 
-use lifecycle_core::Power;
 use lifecycle_core::repair::{
     Action, Attempt, Blocker, Ending, Label, Phase, State, Step, Trigger,
 };
+use lifecycle_core::{Power, arg};
 use sdk_transport::{Error, ErrorKind};
 
 use self::actions::ActionTarget;
@@ -183,7 +183,7 @@ impl Progress {
             report.warn(
                 Problem::warning(STUCK, message)
                     .hint(hint)
-                    .arg("machine", &**name),
+                    .with_arg(arg::MACHINE, &**name),
             );
         }
 
@@ -203,7 +203,8 @@ impl Progress {
             }
             Some((step, trigger, Ending::Failed(reason))) => {
                 let message = format!("repair step `{step}` failed for {name}: {reason}");
-                report.warn(Problem::warning(NOT_SERVICED, message).arg("machine", &**name));
+                report
+                    .warn(Problem::warning(NOT_SERVICED, message).with_arg(arg::MACHINE, &**name));
                 match trigger {
                     Trigger::Label => create_node_event(tick, plan, reason).await,
                     _ => drop(self.failed.insert(name.clone(), reason.clone())),
@@ -246,7 +247,7 @@ impl Progress {
                 report.warn(
                     warning
                         .with_evidence("trigger", plan.reason())
-                        .arg("machine", &**name),
+                        .with_arg(arg::MACHINE, &**name),
                 );
                 create_node_event(tick, plan, &blocker.to_string()).await;
             }

@@ -1,5 +1,6 @@
 //! What the decisions of repairs and rolling restarts change on Nodes outside an action: Events, and the end of a fence.
 
+use lifecycle_core::arg;
 use lifecycle_core::repair::{Incident, Phase, Step};
 use sdk_transport::Error;
 
@@ -51,7 +52,7 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
         && after.fence.failure != before.fence.failure
     {
         let warning = Problem::warning(FENCE_INCOMPLETE, format!("cannot fence {name}: {cause}"));
-        tick.report.warn(warning.hint("check the machine's BMC; a machine that ignores a shutdown needs `power_cycle_after_s`").arg("machine", &**name));
+        tick.report.warn(warning.hint("check the machine's BMC; a machine that ignores a shutdown needs `power_cycle_after_s`").with_arg(arg::MACHINE, &**name));
     }
 
     let was_on = matches!(phase(before), Some(Phase::Draining | Phase::PoweringOff));
@@ -106,6 +107,6 @@ fn warn_of_stuck_workloads(tick: Tick<'_>, plan: &MachinePlan, state: &str, stuc
     tick.report.warn(
         warning
             .hint("check their finalizers and the CSI driver")
-            .arg("machine", &*plan.hostname),
+            .with_arg(arg::MACHINE, &*plan.hostname),
     );
 }

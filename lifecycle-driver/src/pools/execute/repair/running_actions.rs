@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use futures_util::stream::{FuturesUnordered, StreamExt};
-use lifecycle_core::Millis;
 use lifecycle_core::repair::{self, Action, ActionReport, Outcome, Phase};
+use lifecycle_core::{Millis, arg};
 use sdk_transport::{Error, ErrorKind};
 
 use super::actions::{ActionMemory, ActionTarget};
@@ -147,7 +147,7 @@ impl Actions {
                     let (name, reason) = (target.name(), error.message());
                     let message = format!("cannot finish the repair of {name}: {reason}");
                     let warning = Problem::warning(STUCK, message).hint("check the machine's BMC");
-                    target.report.warn(warning.arg("machine", name));
+                    target.report.warn(warning.with_arg(arg::MACHINE, name));
                 }
                 let reason = error.message().to_owned();
                 target.memory.error = Some(error);

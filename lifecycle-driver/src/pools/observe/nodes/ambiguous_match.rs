@@ -1,5 +1,6 @@
 //! A member that may run any of several Kubernetes Nodes.
 
+use lifecycle_core::arg;
 use sdk_transport::Error;
 
 use crate::Problem;
@@ -56,6 +57,8 @@ impl Ambiguity {
         let (hostname, reason) = (&*self.hostname, self.reason());
         let message = format!("{hostname} will not be drained, restarted or released: {reason}");
         let warning = Problem::warning(LEFT_ALONE, message).hint(self.hint());
-        warning.arg("machine", hostname).arg("reason", reason)
+        warning
+            .with_arg(arg::MACHINE, hostname)
+            .with_arg(arg::REASON, reason)
     }
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lifecycle_core::arg;
 use maas_client::{HiddenDisks, ScriptStatus};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -145,8 +146,8 @@ impl Obstacle {
         };
         let problem = Problem::from_error(&self.to_error(machine));
         problem
-            .arg("machine", &*machine.hostname)
-            .arg("reason", reason)
+            .with_arg(arg::MACHINE, &*machine.hostname)
+            .with_arg(arg::REASON, reason)
     }
 }
 
