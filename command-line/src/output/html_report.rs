@@ -138,8 +138,8 @@ impl Timeline {
                 .get(index + 1)
                 .map_or(timeline.end, |next| seconds(next.at_ms));
             for action in &step.actions {
-                let mut parts = action.id.split('/').skip(1);
-                let (Some(pool), Some(name)) = (parts.next(), parts.next()) else {
+                let path = action.path();
+                let (Some(pool), Some(name)) = (path.pool(), path.node()) else {
                     continue;
                 };
                 match &action.verb {

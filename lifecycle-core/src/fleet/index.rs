@@ -2,7 +2,7 @@
 use crate::prelude::*;
 use crate::{
     Diagnostic, DiagnosticCode, Machine, MachineMemory, MachineStatus, Memory, Millis, NodeMemory,
-    Observed, Planner, Policy, Subnet, Verb, World,
+    Observed, Planner, Policy, SubjectPath, Subnet, Verb, World,
 };
 
 use crate::fleet::lookup::{SortedIdIndex, id_prefix, sort_deterministically};
@@ -124,7 +124,7 @@ impl<'a> WorldIndex<'a> {
                 .memory
                 .nodes
                 .iter()
-                .filter_map(|(k, m)| k.split_once('/').map(|k| (k, m)))
+                .filter_map(|(k, m)| Some((SubjectPath::parse(k).split_after_cluster()?, m)))
                 .collect(),
         };
 

@@ -4,7 +4,7 @@ use core::fmt;
 use super::defaults::default_u32;
 use super::table::{args_text, non_empty_fields_except};
 use crate::prelude::*;
-use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev};
+use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev, SubjectPath};
 
 /// One operation for the caller to execute, such as allocating a machine or draining a node.
 ///
@@ -74,7 +74,7 @@ impl Action {
     /// Returns the table cells for display: verb, subject, and the parameters that are not in the ID.
     pub(super) fn table_cells(&self) -> [String; 3] {
         let subject = self.id.strip_suffix(self.verb.name());
-        let subject = subject.unwrap_or(&self.id).trim_end_matches(['/', '-']);
+        let subject = SubjectPath::parse(subject.unwrap_or(&self.id)).without_placeholders();
         let mut values = non_empty_fields_except(&self.verb, &["verb", "node", "cluster", "field"]);
         if let Some(at) = values.remove("value") {
             values.insert("at_ms", at);
@@ -83,8 +83,15 @@ impl Action {
         [verb, subject.to_owned(), args_text(&values)]
     }
 
-    fn id_segment(&self, n: usize) -> Option<&str> {
-        self.id.split('/').nth(n).filter(|p| *p != "-")
+    /// Returns the parts of `id`, including placeholders.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn path(&self) -> SubjectPath<'_> {
+        SubjectPath::parse(&self.id)
+    }
+
+    fn unless_placeholder(part: &str) -> Option<&str> {
+        (part != "-").then_some(part)
     }
 
     /// Returns whether the action targets this pool.
@@ -95,19 +102,19 @@ impl Action {
     /// Returns the name of the cluster or gateway that the action targets.
     #[must_use]
     pub fn cluster(&self) -> Option<&str> {
-        self.id_segment(0)
+        Self::unless_placeholder(self.path().cluster())
     }
 
     /// Returns the name of the pool that the action targets, if any.
     #[must_use]
     pub fn pool(&self) -> Option<&str> {
-        self.id_segment(1)
+        Self::unless_placeholder(self.path().pool()?)
     }
 
     /// Returns the name of the node that the action targets, or the MAAS system ID for a machine without a node.
     #[must_use]
     pub fn node(&self) -> Option<&str> {
-        self.id_segment(2)
+        Self::unless_placeholder(self.path().node()?)
     }
 }
 

@@ -4,7 +4,7 @@ use core::fmt;
 use super::table::{Table, args_text};
 use super::text::json_name;
 use crate::prelude::*;
-use crate::{Action, Args, Id, Memory, Millis, moment_text};
+use crate::{Action, Args, Id, Memory, Millis, SubjectPath, moment_text};
 
 /// The result of `decide`: the actions to execute now, the current status, and the reasons for both.
 ///
@@ -392,6 +392,13 @@ pub struct Explain {
 }
 
 impl Explain {
+    /// Returns the parts of `subject`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn path(&self) -> SubjectPath<'_> {
+        SubjectPath::parse(&self.subject)
+    }
+
     /// Returns the table cells for display: verdict, rule, subject, and the message with any expected time or operator
     /// action.
     fn table_cells(&self) -> [String; 4] {

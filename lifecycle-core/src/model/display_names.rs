@@ -1,6 +1,7 @@
 //! Lookup of the names that messages show for nodes and machines.
-use crate::cluster_pool_key;
+use super::node_subject;
 use crate::prelude::*;
+use crate::{SubjectPath, cluster_pool_key};
 
 /// A view of [`World::display_names`](crate::World::display_names). Every lookup falls back to the ID itself.
 #[derive(Clone, Copy, Default)]
@@ -36,10 +37,9 @@ impl<'a> DisplayNames<'a> {
         if self.0.is_none() {
             return;
         }
-        let mut parts = subject.splitn(3, '/');
-        if let (Some(cluster), Some(pool), Some(node)) = (parts.next(), parts.next(), parts.next())
-        {
-            *subject = [cluster, pool, self.node_name(cluster, node)].join("/");
+        let path = SubjectPath::parse(subject);
+        if let Some((pool_key, node)) = path.split_after_pool() {
+            *subject = node_subject(pool_key, self.node_name(path.cluster(), node));
         }
     }
 }

@@ -36,6 +36,7 @@ mod plan_text;
 mod policy;
 mod request;
 mod shortage;
+mod subject;
 mod table;
 mod text;
 mod time;
@@ -82,6 +83,9 @@ pub(crate) use policy::total_p50_s;
 pub use policy::{EraseRate, Limits, Policy, StepTime, Timings};
 pub use request::Request;
 pub(crate) use shortage::{SHORTAGE_HINT, shortage_message};
+#[doc(hidden)]
+pub use subject::SubjectPath;
+pub(crate) use subject::node_subject;
 pub(crate) use text::{count_with_noun, json_name};
 pub(crate) use time::seconds_rounded_up;
 pub use time::{FORCE_DELETE_AFTER_MS, Millis, clock_text, duration_text, moment_text, ms_of};

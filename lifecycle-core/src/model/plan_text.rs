@@ -7,7 +7,8 @@ use crate::model::count_with_noun;
 use crate::prelude::*;
 use crate::spec::subnet_name;
 use crate::{
-    Action, Change, Finding, Plan, Planner, RecordField, Step, Verb, clock_text, duration_text,
+    Action, Change, Finding, Plan, Planner, RecordField, Step, SubjectPath, Verb, clock_text,
+    duration_text,
 };
 
 /// Longer lists of pools or actions are shortened.
@@ -50,7 +51,7 @@ fn describe_action(action: &Action, plan: &Plan) -> String {
     let node = match action.node() {
         Some(node) if !shows_pool => node,
         None if !shows_pool && action.pool().is_some() => "a node",
-        _ => match plan.short_path(subject.trim_end_matches(['/', '-'])) {
+        _ => match plan.short_path(SubjectPath::parse(subject).without_placeholders()) {
             "" => "the cluster",
             path => path,
         },
@@ -201,7 +202,7 @@ impl Plan {
         let [first, last] =
             [self.pools.first(), self.pools.last()].map(|pool| pool.map(|it| &it.cluster));
         match first == last && !path.starts_with('/') {
-            true => path.split_once('/').map_or("", |(_, rest)| rest),
+            true => SubjectPath::parse(path).without_cluster().unwrap_or(""),
             false => path,
         }
     }

@@ -3,7 +3,7 @@ use crate::prelude::*;
 use crate::{Action, Args, ConditionCode};
 
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool};
-use crate::model::DisplayNames;
+use crate::model::{DisplayNames, node_subject};
 use crate::planner::{DecisionDraft, Demand, Rule};
 
 /// The pool that a rule is evaluating, with its cluster and the fleet.
@@ -103,7 +103,7 @@ impl<'r, 'a> RuleContext<'r, 'a> {
 
     /// Returns a node's path, such as `c1/cp/cp-1`.
     pub(crate) fn node_path(&self, node: &str) -> String {
-        [&self.pool.key, "/", node].concat()
+        node_subject(&self.pool.key, node)
     }
 
     /// Builds a demand for one node in this pool.

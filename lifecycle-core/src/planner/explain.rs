@@ -1,6 +1,6 @@
 //! Construction of explanations from a rule, its facts and a message template.
 use crate::prelude::*;
-use crate::{Args, Explain, Millis, Unblock, UnblockKind, Verdict};
+use crate::{Args, Explain, Millis, SubjectPath, Unblock, UnblockKind, Verdict};
 
 use crate::fleet::NodeView;
 use crate::model::DisplayNames;
@@ -75,7 +75,7 @@ fn format_non_string_fact(fact: &str, value: &serde_json::Value) -> String {
 fn display_text<'a>(names: DisplayNames<'a>, subject: &str, fact: &str, value: &'a str) -> &'a str {
     match fact {
         "node" | "cordoned" | "member" => {
-            let cluster = subject.split('/').next().unwrap_or_default();
+            let cluster = SubjectPath::parse(subject).cluster();
             names.node_name(cluster, value)
         }
         "machine" | "machines" => names.machine_name(value),

@@ -2,7 +2,7 @@
 use crate::prelude::*;
 use crate::{
     Action, ConditionCode, DeployMode, Erase, Etcd, Machine, MachineStatus, Node, Planner, Power,
-    RecordField, UnblockKind, Verb,
+    RecordField, UnblockKind, Verb, cluster_pool_key,
 };
 
 use crate::fleet::etcd::{QuorumState, has_other_active_node};
@@ -10,6 +10,7 @@ use crate::fleet::evidence::may_still_run_pods;
 use crate::fleet::node::may_become_etcd_member;
 use crate::fleet::remediation::{PowerRepairStep, due_repair_step, power_cycle_due_ms};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, WorldIndex, returning};
+use crate::model::node_subject;
 use crate::planner::creation::CreationBlocker;
 use crate::planner::{DecisionDraft, Rule, RuleContext, actions, memory};
 
@@ -436,7 +437,7 @@ fn release_orphaned_machines(
         if m.status.is_returning() {
             // The node is no longer observed, but its release is retried like any other.
             let node = owner.and_then(|o| o.node.as_deref()).unwrap_or(id);
-            let subject = format!("{}/{pool}/{node}", cluster.id);
+            let subject = node_subject(&cluster_pool_key(cluster.id, pool), node);
             let again = || actions::release(cluster.id, pool, node, m, erase);
             monitor_release(&fleet.index, cluster.id, m, erase, subject, again, out);
             continue;

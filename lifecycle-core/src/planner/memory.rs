@@ -1,8 +1,8 @@
 //! Updates the memory between decisions.
 use crate::prelude::*;
 use crate::{
-    ClusterMemory, Machine, MachineMemory, Memory, Millis, NodeMemory, PoolMemory, Verb,
-    cluster_pool_key, ms_of,
+    ClusterMemory, Machine, MachineMemory, Memory, Millis, NodeMemory, PoolMemory, SubjectPath,
+    Verb, cluster_pool_key, ms_of,
 };
 
 use crate::fleet::index::is_free_status;
@@ -41,7 +41,7 @@ pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) 
 
     let mut nodes_by_cluster: BTreeMap<&str, BTreeMap<&str, &NodeView<'_>>> = BTreeMap::new();
     for (key, mem) in &old.nodes {
-        let known = key.split_once('/');
+        let known = SubjectPath::parse(key).split_after_cluster();
         let known = known.and_then(|(cluster, node)| Some((fleet.find_cluster(cluster)?, node)));
         let Some((c, node)) = known.filter(|(c, _)| !c.is_palette) else {
             continue;

@@ -75,9 +75,8 @@ fn summarize_explanations<'o>(
     let mut summary = ExplanationSummary::default();
     let mut near = 0;
     for e in &out.explain {
-        let mut parts = e.subject.splitn(3, '/');
-        let (cluster, pool, node) = (parts.next(), parts.next(), parts.next());
-        let Some(cluster_at) = cluster.and_then(|id| fleet.ids.find_with_hint(near, id)) else {
+        let path = e.path();
+        let Some(cluster_at) = fleet.ids.find_with_hint(near, path.cluster()) else {
             continue;
         };
         near = cluster_at;
@@ -85,17 +84,20 @@ fn summarize_explanations<'o>(
         match e.verdict {
             Verdict::Did => drop(summary.acts.insert(cluster_at)),
             Verdict::Blocked => drop(summary.stopped.insert(cluster_at)),
-            Verdict::Waiting if node.is_some() => continue,
+            Verdict::Waiting if path.node().is_some() => continue,
             _ => {}
         }
 
-        let Some(pool) = pool.and_then(|id| fleet.clusters[cluster_at].pool(id)) else {
+        let Some(pool) = path
+            .pool()
+            .and_then(|id| fleet.clusters[cluster_at].pool(id))
+        else {
             continue;
         };
         if e.verdict == Verdict::Blocked {
             summary.blocked.insert(pool.number);
         }
-        if node.is_none() && out.waiting.contains(&pool.number) {
+        if path.node().is_none() && out.waiting.contains(&pool.number) {
             summary.first.entry(pool.number).or_insert(e);
         }
     }

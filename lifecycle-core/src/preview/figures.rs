@@ -5,7 +5,8 @@ use crate::model::count_with_noun;
 use crate::prelude::*;
 use crate::{
     Code, Decision, Explain, Finding, ManagedBy, Millis, Node, Plan, Planner, PoolFigures,
-    PoolSpec, PoolStatus, Strategy, Verb, Verdict, World, cluster_pool_key, decide, duration_text,
+    PoolSpec, PoolStatus, Strategy, SubjectPath, Verb, Verdict, World, cluster_pool_key, decide,
+    duration_text,
 };
 
 /// Tracks a degraded period: its worst value and its total duration.
@@ -309,8 +310,7 @@ impl PreviewStatistics {
     pub(super) fn record_engine_warnings(&mut self, w: &World, pools: &BTreeSet<String>) {
         let waits = decide(w).explain.into_iter();
         for e in waits.filter(|e| e.verdict == Verdict::Blocked) {
-            let key: Vec<&str> = e.subject.splitn(3, '/').take(2).collect();
-            let key = key.join("/");
+            let key = e.path().pool_key().to_owned();
             if pools.contains(&key) {
                 self.would_wait.insert((key, e.rule), e.message);
             }
@@ -372,7 +372,7 @@ impl PreviewStatistics {
         plan.total_peak_machines = self.total_peak_machines;
         plan.total_min_available = self.total_min_available.unwrap_or(0);
         let pools = self.peak_machines.iter().filter_map(|(key, peak)| {
-            let (cluster, name) = key.split_once('/')?;
+            let (cluster, name) = SubjectPath::parse(key).split_after_cluster()?;
             Some(PoolFigures {
                 cluster: cluster.to_owned(),
                 name: name.to_owned(),
@@ -434,7 +434,7 @@ impl PreviewStatistics {
                         let args =
                             facts! {SECONDS: thin.total_seconds(), AVAILABLE: least, SIZE: of};
                         let of = count_with_noun(of, "node", "nodes");
-                        let pool = key.split_once('/').map_or(key.as_str(), |(_, pool)| pool);
+                        let pool = SubjectPath::parse(key).without_cluster().unwrap_or(key);
                         let text = match least == 0 && thin.of > 1 && served.has_parallel_zones {
 true => format!("the whole pool \"{pool}\" can be down: its zones are updated at the same time, which leaves 0 of {of} available {lasted}"),
 false => format!("pool \"{pool}\" has only {least} of {of} available {lasted}") };

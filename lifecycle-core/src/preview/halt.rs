@@ -3,14 +3,14 @@ use crate::admit::exclusion_counts;
 use crate::model::{SHORTAGE_HINT, shortage_message};
 use crate::prelude::*;
 use crate::{
-    Args, Code, Condition, ConditionCode, Decision, Explain, Finding, UnblockKind, Verdict, World,
+    Args, Code, Condition, ConditionCode, Decision, Explain, Finding, SubjectPath, UnblockKind,
+    Verdict, World,
 };
 
 /// Returns one blocker per cause, from the last decision's blocked explanations, or else from its waiting ones.
 pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Vec<Finding> {
     let with_verdict = |verdict: Verdict| -> Vec<&Explain> {
-        let of_subject =
-            |e: &&Explain| subject.is_none_or(|s| is_same_or_nested_subject(&e.subject, s));
+        let of_subject = |e: &&Explain| subject.is_none_or(|s| e.path().is_within(s));
         let all = decision.explain.iter().filter(of_subject);
         all.filter(|e| e.verdict == verdict).collect()
     };
@@ -21,11 +21,11 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
     }
 
     // Clusters first, then pools, then nodes, because pools and nodes repeat the explanation of their parent.
-    why.stable_sort_by_key(|e| e.subject.matches('/').count());
+    why.stable_sort_by_key(|e| e.path().depth());
     let mut causes: Vec<&Explain> = Vec::new();
     for e in why {
         let repeats = |known: &&Explain| {
-            is_same_or_nested_subject(&e.subject, &known.subject)
+            e.path().is_within(&known.subject)
                 && (known.message == e.message
                     || (known.subject != e.subject
                         && known.rule == e.rule
@@ -65,7 +65,7 @@ pub(super) fn add_blocker_details(blocker: &mut Finding, world: &World) {
 
 fn describe_shortage(blocker: &mut Finding, world: &World) {
     let args = &blocker.args;
-    let cluster = blocker.path.split('/').next().unwrap_or_default();
+    let cluster = SubjectPath::parse(&blocker.path).cluster();
     let pools = world.desired.pools().filter(|(id, _)| *id == cluster);
     let mut pools: Vec<_> = pools.map(|(_, pool)| pool).collect();
     if let Some(name) = args.read(arg::POOL) {
@@ -100,15 +100,8 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
     }
 }
 
-/// Returns whether `subject` equals `whole` or is nested in it, as `c1/w/w-1` is in `c1`.
-fn is_same_or_nested_subject(subject: &str, whole: &str) -> bool {
-    subject
-        .strip_prefix(whole)
-        .is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
 fn explanation_to_blocker(decision: &Decision, e: &Explain) -> Finding {
-    let cluster = e.subject.split('/').next().unwrap_or("");
+    let cluster = e.path().cluster();
     let status = decision.status.clusters.get(cluster);
     let condition = status
         .or_else(|| decision.status.pcgs.get(cluster))
@@ -126,7 +119,7 @@ fn explanation_to_blocker(decision: &Decision, e: &Explain) -> Finding {
     let finding = Finding::new(code, e.subject.clone(), e.message.clone());
     let finding = finding.hint(blocker_hint(code, e)).args(e.facts.clone());
     let mut finding = finding.with_arg(arg::RULE, e.rule.as_str());
-    if let Some(pool) = e.subject.split('/').nth(1) {
+    if let Some(pool) = e.path().pool() {
         finding = finding.with_arg(arg::POOL, pool);
     }
     finding

@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    ClusterSpec, Code, Machine, Plan, Request, Subnet, World, admit, arg, cluster_pool_key,
+    ClusterSpec, Code, Machine, Plan, Request, SubjectPath, Subnet, World, admit, arg,
+    cluster_pool_key,
 };
 use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
@@ -550,7 +551,7 @@ pub struct UpdatePreview {
 impl UpdatePreview {
     fn view(&self, shows_all: bool) -> PlanView {
         let pool = self.plan.min_available.keys().next();
-        let name = pool.and_then(|key| key.split('/').next());
+        let name = pool.map(|key| SubjectPath::parse(key).cluster());
         let blockers = plan_blocking_problems(&self.plan);
         let preview = ClusterPreview {
             feasible: blockers.is_empty(),

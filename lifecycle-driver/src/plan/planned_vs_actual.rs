@@ -139,14 +139,11 @@ fn is_machine_allocated(status: MachineStatus) -> bool {
 fn planned_counts_and_duration(plan: &Plan) -> Figures {
     let mut new_nodes: BTreeMap<String, u32> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
-        // Action IDs have the form "cluster/pool/node/verb".
+        let path = action.path();
         if let Verb::Deploy { .. } = action.verb
-            && let Some((cluster, rest)) = action.id.split_once('/')
-            && let Some((pool, _)) = rest.split_once('/')
+            && path.node().is_some()
         {
-            *new_nodes
-                .entry(cluster_pool_key(cluster, pool))
-                .or_default() += 1;
+            *new_nodes.entry(path.pool_key().to_owned()).or_default() += 1;
         }
     }
     Figures {

@@ -40,7 +40,7 @@ pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Er
     let mut ids: BTreeSet<&str> = ids.filter(|id| !id.is_empty()).collect();
     if !ids.is_empty() {
         // Nodes of machine pools are named after the system IDs of their machines.
-        ids.extend(actions.filter_map(|action| action.id.split('/').nth(2)));
+        ids.extend(actions.filter_map(|action| action.path().node()));
     }
     let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, maas).await?;
@@ -58,17 +58,17 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
         .collect();
 
     let mut plan = plan.clone();
-    let mut hosts = BTreeMap::new();
+    let mut hosts: BTreeMap<String, String> = BTreeMap::new();
     for action in plan.steps.iter_mut().flat_map(|step| &mut step.actions) {
-        let parts: Vec<String> = action.id.split('/').map(str::to_owned).collect();
-        let [_, pool, node, verb] = parts.as_slice() else {
+        let path = action.path();
+        let (Some(pool), Some(node), Some(verb)) = (path.pool(), path.node(), path.verb()) else {
             continue;
         };
 
         action.id = match &action.verb {
             Verb::Allocate { system_id, .. } => {
                 let host = hostnames.get(system_id).unwrap_or(system_id);
-                hosts.insert(node.clone(), host.clone());
+                hosts.insert(node.to_owned(), host.clone());
                 format!("allocate {host} for {pool}")
             }
             Verb::Release { system_id, .. }
@@ -86,7 +86,7 @@ pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>
             _ if node == "-" => format!("{verb} a node in {pool}"),
             _ => {
                 let host = hosts.get(node).or_else(|| hostnames.get(node));
-                let host = host.unwrap_or(node);
+                let host = host.map_or(node, String::as_str);
                 format!("{} {host}", verb.replace('_', " "))
             }
         };

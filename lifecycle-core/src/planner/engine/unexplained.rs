@@ -197,8 +197,7 @@ type ExplanationIndex<'o> = BTreeMap<&'o str, &'o Explain>;
 /// Indexes the first explanation for each subject, for every cluster.
 fn index_explanations<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<ExplanationIndex<'o>> {
     let all: Vec<&Explain> = explain.iter().collect();
-    let cluster = |e: &Explain| e.subject.find('/').unwrap_or(e.subject.len());
-    let (of_clusters, _) = fleet.ids.group_by_id(&all, |e| &e.subject[..cluster(e)]);
+    let (of_clusters, _) = fleet.ids.group_by_id(&all, |e| e.path().cluster());
     // For duplicate subjects the map keeps the last entry, so reverse the list.
     let first = |list: Vec<&'o Explain>| {
         let list = list.into_iter().rev();
@@ -383,7 +382,7 @@ fn explain_from_node_action(
     at: &RuleContext<'_, '_>,
 ) -> Option<Explain> {
     let key = &at.pool.key;
-    let nodes = format!("{key}/");
+    let nodes = at.node_path("");
     let about = explanations.range(nodes.as_str()..);
     let mut about = about.take_while(|(subject, _)| subject.starts_with(&nodes));
     let (subject, deed) = about.find(|(_, e)| e.verdict == Verdict::Did)?;
@@ -568,7 +567,7 @@ fn explain_outdated_nodes(
 fn explain_stuck(fleet: &Fleet<'_>, waits: &[&Cluster<'_>], out: &mut DecisionDraft<'_>) {
     let explanations = index_explanations(fleet, &out.explain);
     let blocks = out.explain.iter().filter(|e| e.verdict == Verdict::Blocked);
-    let blocked: BTreeSet<&str> = blocks.filter_map(|e| e.subject.split('/').next()).collect();
+    let blocked: BTreeSet<&str> = blocks.map(|e| e.path().cluster()).collect();
     let mut stuck: BTreeSet<&str> = BTreeSet::new();
     for cluster in waits.iter().filter(|c| !blocked.contains(c.id)) {
         let pools = cluster.pools.iter().filter(|p| is_unfinished(p));

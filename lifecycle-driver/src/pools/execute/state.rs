@@ -124,7 +124,7 @@ impl ReconcileState {
     pub(crate) fn waiting_reasons(&self, decision: &Decision, snapshot: &Snapshot) -> Vec<String> {
         let waits = decision.explain.iter();
         let waits = waits.filter(|entry| entry.verdict != Verdict::Did);
-        let waits = waits.map(|entry| match entry.subject.split('/').nth(1) {
+        let waits = waits.map(|entry| match entry.path().pool() {
             Some(pool) => format!("pool \"{pool}\": {}", entry.message),
             None => entry.message.clone(),
         });

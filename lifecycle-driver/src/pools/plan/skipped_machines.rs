@@ -13,15 +13,13 @@ use crate::pools::store::member::Member;
 /// Returns a warning for each outdated machine that the engine skips because it is locked or in maintenance.
 pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     let skipped = decision.explain.iter().filter(|entry| {
-        entry.verdict == Verdict::Blocked
-            && entry.facts.has(arg::WHY)
-            && entry.subject.split('/').count() == 3
+        entry.verdict == Verdict::Blocked && entry.facts.has(arg::WHY) && entry.path().is_node()
     });
     let warnings = skipped.map(|entry| {
         let unblock = entry.unblocks_when.first().map(ToString::to_string);
         let warning =
             Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default());
-        let node = entry.subject.rsplit('/').next().unwrap_or_default();
+        let node = entry.path().node().unwrap_or_default();
         warning
             .with_arg(arg::MACHINE, node)
             .with_arg(arg::REASON, entry.facts.read(arg::WHY).unwrap_or_default())

@@ -237,7 +237,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
 
         for why in &mut step.why {
             let id = why.facts.read(arg::MACHINE);
-            let pool = why.subject.split('/').nth(1);
+            let pool = why.path().pool();
             let pool = file
                 .document
                 .pools

@@ -82,7 +82,7 @@ fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
                 .why
                 .iter()
                 .filter(|why| why.facts.read(arg::NODE) == Some(node.as_str()))
-                .find_map(|why| why.subject.split('/').nth(2));
+                .find_map(|why| why.path().node());
             let pool = pools.entry(action.pool().unwrap_or_default()).or_default();
             pool.insert(hostname.unwrap_or(node));
         }
