@@ -598,8 +598,13 @@ impl ClientBuilder {
         let is_absent = |name: &str| var(name).is_none();
         let var = |name: &str| var(name).filter(|value| !value.trim().is_empty());
 
+        let alias_of = |name: &str, alias: &str| {
+            let value = var(alias)?;
+            is_absent(name).then_some(value)
+        };
+
         let host = || {
-            let host = var("SPECTROCLOUD_HOST").filter(|_| is_absent("PALETTE_URL"));
+            let host = alias_of("PALETTE_URL", "SPECTROCLOUD_HOST");
             host.map(|host| {
                 if host.contains("://") {
                     host
@@ -609,7 +614,7 @@ impl ClientBuilder {
             })
         };
         let url = var("PALETTE_URL").or_else(host);
-        let fallback_key = || var("SPECTROCLOUD_APIKEY").filter(|_| is_absent("PALETTE_API_KEY"));
+        let fallback_key = || alias_of("PALETTE_API_KEY", "SPECTROCLOUD_APIKEY");
         let key = var("PALETTE_API_KEY").or_else(fallback_key);
 
         match (url, key) {

@@ -11,17 +11,17 @@ pub(crate) struct Example {
     /// The argument expressions. `options` lists the types that they need imported.
     arguments: Vec<String>,
     options: Vec<String>,
-    answer: Type,
+    output: Type,
 }
 
 impl Example {
     /// Returns `None` if the call is generic or has a required argument.
-    pub(crate) fn from_signature(signature: &Signature, answer: &Type) -> Option<Self> {
+    pub(crate) fn from_signature(signature: &Signature, output: &Type) -> Option<Self> {
         let mut example = Self {
             name: signature.ident.to_string(),
             arguments: Vec::new(),
             options: Vec::new(),
-            answer: answer.clone(),
+            output: output.clone(),
         };
         if !signature.generics.params.is_empty() {
             return None;
@@ -91,10 +91,10 @@ impl Example {
         };
         let is_list = ["List", "Vec"]
             .iter()
-            .any(|kind| fields::type_argument_of(&self.answer, kind).is_some());
+            .any(|kind| fields::type_argument_of(&self.output, kind).is_some());
         let shown = if is_list {
             each(&call)
-        } else if fields::type_argument_of(&self.answer, "Pager").is_some() {
+        } else if fields::type_argument_of(&self.output, "Pager").is_some() {
             each(&format!("{call}.collect_all()"))
         } else {
             format!("println!(\"{{:?}}\", {call}.await?);")

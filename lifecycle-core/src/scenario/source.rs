@@ -107,16 +107,12 @@ fn align_cluster_specs(
     (before, old): (&ClusterDocument, &mut ClusterSpec),
     (after, new): (&ClusterDocument, &mut ClusterSpec),
 ) -> Vec<String> {
-    // Cluster API uses its own name for the control plane.
-    if let Some(pool) = old
-        .control_plane
-        .as_mut()
-        .filter(|_| after.managed_by == ManagedBy::ClusterApi)
-    {
-        pool.id.clone_from(&after.control_plane.name);
-    }
-
     if after.managed_by == ManagedBy::ClusterApi {
+        // Cluster API uses its own name for the control plane.
+        if let Some(pool) = &mut old.control_plane {
+            pool.id.clone_from(&after.control_plane.name);
+        }
+
         // The driver upgrades through each minor version, and passes new CIDRs on.
         old.network = new.network.clone();
         for pool in old.control_plane.iter_mut().chain(&mut old.workers) {
@@ -132,16 +128,15 @@ fn align_cluster_specs(
     }
 
     let rebuilds = rebuilds(before, &with_equivalent_lists_of(after, before));
-    let pools = new.control_plane.iter_mut().chain(&mut new.workers);
-    for (pool, rebuild) in pools
-        .zip(&rebuilds)
-        .filter(|_| after.managed_by.follows_cluster_api())
-    {
-        if let Some(current) = old.pool(&pool.id) {
-            let suffix = if rebuild.replaced { "-new" } else { "" };
-            pool.revision = format!("{}{suffix}", current.revision);
-            // `rebuilds` has already taken `skip_update` into account.
-            pool.skip_update &= !rebuild.replaced;
+    if after.managed_by.follows_cluster_api() {
+        let pools = new.control_plane.iter_mut().chain(&mut new.workers);
+        for (pool, rebuild) in pools.zip(&rebuilds) {
+            if let Some(current) = old.pool(&pool.id) {
+                let suffix = if rebuild.replaced { "-new" } else { "" };
+                pool.revision = format!("{}{suffix}", current.revision);
+                // `rebuilds` has already taken `skip_update` into account.
+                pool.skip_update &= !rebuild.replaced;
+            }
         }
     }
 

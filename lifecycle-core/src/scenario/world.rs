@@ -126,12 +126,12 @@ pub(super) fn world_before_change(
             .map(|(machine, number)| with_numbered_name(machine, "spare", number)),
     );
 
+    if current == target {
+        return world;
+    }
+
     // Admission rejects a new zone in which MAAS has no machine at all.
-    for zone in target
-        .pools()
-        .flat_map(|pool| &pool.azs)
-        .filter(|_| current != target)
-    {
+    for zone in target.pools().flat_map(|pool| &pool.azs) {
         if machines.iter().all(|machine| machine.zone != *zone) {
             let machine = Machine::ready(format!("other-{zone}"), zone, 0, 0, 0);
             machines.push(Machine {

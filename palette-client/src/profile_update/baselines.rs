@@ -109,9 +109,8 @@ impl ClusterHandle {
                 baselines.0.entry(key).or_insert_with(|| record.clone());
             }
         }
-        if let Some(text) = baselines
-            .to_annotation_value()
-            .filter(|_| baselines != stored)
+        if baselines != stored
+            && let Some(text) = baselines.to_annotation_value()
         {
             // Updates also work without a baseline, so continue if Palette rejects the annotation.
             ignore_permanent_error(

@@ -203,10 +203,10 @@ fn describe_arguments(command: &Command) -> Vec<String> {
 }
 
 fn describe_argument(argument: &Arg) -> String {
-    let short = argument
-        .get_short()
-        .filter(|_| argument.get_long().is_some());
-    let short = short.map(|short| format!("-{short}, ")).unwrap_or_default();
+    let short = match (argument.get_short(), argument.get_long()) {
+        (Some(short), Some(_)) => format!("-{short}, "),
+        _ => String::new(),
+    };
 
     let help = to_plain_text(argument.get_long_help().or(argument.get_help()));
     // Some help texts state the default themselves, in the format that clap uses.

@@ -329,11 +329,11 @@ impl<'a> Package<'a> {
         let mut text = String::new();
         for part in kind.split_inclusive(|other| !letter(other)) {
             let word = part.trim_end_matches(|other| !letter(other));
-            let elsewhere = self
+            let is_in_other_file = self
                 .files
                 .get(word)
                 .is_some_and(|file| *file != module.file);
-            if elsewhere {
+            if is_in_other_file {
                 text += &format!("{}.", self.client.module);
                 module.types += &format!("{} ", self.client.module);
             } else if BUILT_IN.contains(&word) && members.contains(word) {
@@ -776,7 +776,7 @@ impl<'a> Package<'a> {
 
         let pages = matches!(call.answer, Type::Pages(_));
         let coroutine = is_async && !pages;
-        let answer = self.result_type(&call.answer, is_async, false);
+        let return_type = self.result_type(&call.answer, is_async, false);
 
         let mut parameters = vec!["self".to_owned()];
         for (group, separator) in [(&positional, None), (&named, Some("*"))] {
@@ -802,13 +802,13 @@ impl<'a> Package<'a> {
             module.types += "Any ";
         }
 
-        let answer = self.qualify_annotation(&answer, members, module);
+        let return_type = self.qualify_annotation(&return_type, members, module);
         let parameters: Vec<_> = parameters.iter().map(String::as_str).collect();
         let asynchronous = if coroutine { "async " } else { "" };
         let head = |parameters: &[&str]| {
             bracketed_list(
                 &format!("    {asynchronous}def {}", call.function),
-                ["(", &format!(") -> {answer}:")],
+                ["(", &format!(") -> {return_type}:")],
                 parameters,
                 "    ",
             )
@@ -821,7 +821,7 @@ impl<'a> Package<'a> {
             class_name.trim_start_matches("Async"),
             call.function
         );
-        let returned = match (pages, coroutine, answer.as_str()) {
+        let returned = match (pages, coroutine, return_type.as_str()) {
             (true, ..) if is_async => "return AsyncPages(self._client, ",
             (true, ..) => "return Pages(self._client, ",
             (_, true, "None") => "await self._client.invoke(",

@@ -652,7 +652,7 @@ impl<'a> File<'a> {
             Some(_) => format!("{}({arguments})", self.import_name("named")),
             None => arguments,
         };
-        let answers = match call.answer {
+        let keyword = match call.answer {
             Type::Nothing => "await",
             _ => "return",
         };
@@ -682,7 +682,7 @@ impl<'a> File<'a> {
         }
 
         self.append_text(format!(
-            "  {before}{}: {kind} {{\n    {answers} this.{method}('{class}.{}', {arguments}, {given}, {});\n  }}\n",
+            "  {before}{}: {kind} {{\n    {keyword} this.{method}('{class}.{}', {arguments}, {given}, {});\n  }}\n",
             format_signature(&to_camel_case(call.function), &parameters),
             call.function,
             last.0,

@@ -201,8 +201,11 @@ fn translate_links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<
 
 /// Returns a model's field aliases, each with its path, such as `metadata.name`, and the target field.
 pub(crate) fn field_aliases(record: &Record) -> Vec<(&'static str, String, &'static Field)> {
+    if record.input.is_some() {
+        return Vec::new();
+    }
+
     let names = record.other_names().into_iter();
-    let names = names.filter(|_| record.input.is_none());
     names
         .filter_map(|(name, place)| Some((name, place.replace('/', "."), record.field_at(place)?)))
         .collect()

@@ -21,9 +21,9 @@ pub(crate) fn generate_file(root: &Path) -> Result<GeneratedFile, Box<dyn Error>
     let mut lines = Vec::new();
     for path in paths {
         let situation: Situation = serde_json::from_str(&fs::read_to_string(path)?)?;
-        let asked = situation.run_calls();
-        for (i, asked) in asked.iter().enumerate() {
-            lines.push(render_test_case(&situation.about, i + 1, asked)?);
+        let calls = situation.run_calls();
+        for (i, call) in calls.iter().enumerate() {
+            lines.push(render_test_case(&situation.about, i + 1, call)?);
         }
     }
     let text = format!("[\n{}\n]\n", lines.join(",\n"));
@@ -33,22 +33,22 @@ pub(crate) fn generate_file(root: &Path) -> Result<GeneratedFile, Box<dyn Error>
     ))
 }
 
-fn render_test_case(about: &str, number: usize, asked: &EngineCall) -> serde_json::Result<String> {
-    let expect = match &asked.answer {
-        Ok(answer) => json!({"value": answer}),
+fn render_test_case(about: &str, number: usize, call: &EngineCall) -> serde_json::Result<String> {
+    let expect = match &call.answer {
+        Ok(value) => json!({"value": value}),
         Err(refusal) => json!({"error": {
             "code": refusal["code"],
             "details": refusal["args"],
             "message_contains": [refusal["message"]],
         }}),
     };
-    let mut args = asked.args.clone();
+    let mut args = call.args.clone();
     if let Value::Object(args) = &mut args {
         args.retain(|_, value| !value.is_null());
     }
     canonical_json(&json!({
         "name": format!("situation: {about} ({number})"),
-        "call": asked.call,
+        "call": call.call,
         "args": args,
         "expect": expect,
     }))

@@ -80,7 +80,7 @@ impl CallFunction {
 
 impl PartsAttribute {
     /// Makes the function return the collection together with the list. The language bindings return only the list.
-    pub(super) fn wrap_result(&self, function: &mut CallFunction, answer: &Type) {
+    pub(super) fn wrap_result(&self, function: &mut CallFunction, output: &Type) {
         let Self { class, key } = self;
         let name = &function.signature.ident;
         let calls = format!(
@@ -93,7 +93,7 @@ impl PartsAttribute {
         };
         function.body = Ok(Group::new(Delimiter::Brace, body));
         function.signature.output =
-            syn::parse_quote!(-> ::sdk_transport::call::Parts<#answer, crate::#class>);
+            syn::parse_quote!(-> ::sdk_transport::call::Parts<#output, crate::#class>);
     }
 }
 
@@ -102,7 +102,7 @@ pub(super) fn request_fn_body(
     at: Span,
     is_client: bool,
     arguments: &[Argument],
-    answer: &Type,
+    output: &Type,
     signature: &Signature,
     calls: &Ident,
     index: usize,
@@ -133,14 +133,14 @@ pub(super) fn request_fn_body(
         quote! {
             let client = #client.clone();
             ::sdk_transport::call::Call::new(async move {
-                let answered: #outcome = client.#method(call, given).await;
-                answered
+                let result: #outcome = client.#method(call, given).await;
+                result
             })
         }
     };
 
-    let is_unit = matches!(answer, Type::Tuple(tuple) if tuple.elems.is_empty());
-    let is_bytes = answer.to_token_stream().to_string() == "Bytes";
+    let is_unit = matches!(output, Type::Tuple(tuple) if tuple.elems.is_empty());
+    let is_bytes = output.to_token_stream().to_string() == "Bytes";
     let send = if !signature.generics.params.is_empty() {
         // `Call` requires `'static`, which a type parameter may not satisfy.
         quote! { #client.elements_as(call, given).await }
@@ -148,9 +148,9 @@ pub(super) fn request_fn_body(
         owned("done")
     } else if is_bytes {
         owned("bytes")
-    } else if fields::type_argument_of(answer, "List").is_some() {
+    } else if fields::type_argument_of(output, "List").is_some() {
         owned("elements")
-    } else if fields::type_argument_of(answer, "Pager").is_some() {
+    } else if fields::type_argument_of(output, "Pager").is_some() {
         quote! { #client.pages(call, given) }
     } else {
         owned("json")

@@ -45,11 +45,13 @@ pub(super) fn struct_and_accessor(
         .filter(|attribute| attribute.path().is_ident("doc"))
         .collect();
     let has_example = document::doc_comment(attributes).contains("```");
-    let example = example.filter(|_| !has_example).map(|example| {
+    let example = if !has_example && let Some(example) = example {
         let keys: Vec<_> = names.iter().copied().zip(kinds.iter().copied()).collect();
         let text = example.render_doctest(accessor, &keys, &marks.noun.value());
-        quote! { #[doc = #text] }
-    });
+        Some(quote! { #[doc = #text] })
+    } else {
+        None
+    };
 
     Some(quote! {
         #(#attributes)*

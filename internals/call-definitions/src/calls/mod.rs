@@ -113,13 +113,13 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             }
         }
 
-        let answer = result_type(&function.signature)?;
+        let output = result_type(&function.signature)?;
         let reads = match &request {
             Some(request) => request.reads,
             None => paged_by.is_some() || function.signature.ident == "list",
         };
         if reads && is_public {
-            examples.extend(Example::from_signature(&function.signature, &answer));
+            examples.extend(Example::from_signature(&function.signature, &output));
         }
 
         let is_declared = function.body.is_err();
@@ -166,7 +166,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                 at,
                 is_client,
                 &parsed_arguments,
-                &answer,
+                &output,
                 &function.signature,
                 &constant,
                 entries.len(),
@@ -194,7 +194,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
                     doc: #doc,
                     public: #is_public && !#rust_only,
                     arguments: &[#(#fields),*],
-                    answer: <#answer as ::sdk_transport::definition::Described>::TYPE,
+                    answer: <#output as ::sdk_transport::definition::Described>::TYPE,
                     operation: #request,
                 },
                 by_hand: #by_hand,
@@ -209,7 +209,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             }
             // The future owns all its data, so callers can spawn, join or race it.
             function.signature.asyncness = None;
-            function.signature.output = syn::parse_quote!(-> ::sdk_transport::call::Call<#answer>);
+            function.signature.output = syn::parse_quote!(-> ::sdk_transport::call::Call<#output>);
             function.attributes.extend([
                 syn::parse_quote!(#[inline]),
                 syn::parse_quote!(#[allow(clippy::needless_pass_by_value, reason = "callers pass options by value")]),
@@ -217,7 +217,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         }
 
         if let Some(parts) = parts {
-            parts.wrap_result(&mut function, &answer);
+            parts.wrap_result(&mut function, &output);
         }
         emitted.push(function);
     }
