@@ -259,7 +259,7 @@ impl From<Finding> for Problem {
     }
 }
 
-/// `12:5: E_CAPACITY: message (hint)`. Shows the path if there is no position.
+/// `12:5: E_CAPACITY: message (hint)`. Shows the path if there is no position. A warning omits an error's code.
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.position {
@@ -267,7 +267,10 @@ impl fmt::Display for Problem {
             None if !self.path.is_empty() => write_escaped!(f, "{}: ", self.path)?,
             None => {}
         }
-        write_escaped!(f, "{}: {}", self.code, self.to_message(&self.message))?;
+        if self.is_error() || self.code.starts_with("W_") {
+            write_escaped!(f, "{}: ", self.code)?;
+        }
+        write_escaped!(f, "{}", self.to_message(&self.message))?;
         for Evidence { label, value } in &self.evidence {
             write_escaped!(f, "; {label}: {}", self.to_message(value))?;
         }

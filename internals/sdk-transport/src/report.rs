@@ -49,11 +49,12 @@ impl Report {
         }
     }
 
-    /// Starts the report of a warning. An empty `code` is omitted.
+    /// Starts the report of a warning. The code of an error is omitted, so that a search of the log finds only failures.
     pub fn warning(code: impl Into<String>, message: impl Into<Message>) -> Self {
+        let code = Some(code.into()).filter(|it| it.starts_with("W_"));
         Self {
             severity: "warning",
-            ..Self::error(code, message)
+            ..Self::error(code.unwrap_or_default(), message)
         }
     }
 

@@ -285,17 +285,24 @@ with_hint_and_arguments!(Finding Refusal);
 /// for the path, evidence and hint.
 impl fmt::Display for Finding {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // A warning can have the code of the error that it predicts, which would look like a failure in a log.
+        let shows_code = self.severity == Severity::Error || self.code.as_str().starts_with("W_");
         if f.alternate() {
             write!(
                 f,
-                "{}: {} [{}]",
+                "{}: {}",
                 json_name(&self.severity),
-                OneLine(&self.message),
-                self.code
+                OneLine(&self.message)
             )?;
+            if shows_code {
+                write!(f, " [{}]", self.code)?;
+            }
             return write_details(f, &self.path, &self.args.evidence(), &self.hint);
         }
-        write!(f, "{}: ", self.code)?;
+
+        if shows_code {
+            write!(f, "{}: ", self.code)?;
+        }
         if !self.path.is_empty() {
             write!(f, "{}: ", OneLine(&self.path))?;
         }

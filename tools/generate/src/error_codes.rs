@@ -92,7 +92,7 @@ fn render_page_from(texts: &str) -> Result<String, String> {
     page.add_paragraph(
         "Every palette-maas error has a code that is the same in the CLI, Python (`error.code`), Node.js (`error.code`) and Rust \
          (`Error::code()`). A code never changes its meaning, so make your scripts check the code instead of the message text. \
-         Codes that start with `W_` are warnings. To diagnose a problem by its symptoms, see the page [Troubleshooting](../troubleshooting.md).",
+         Codes that start with `W_` are warnings. A warning that predicts an error has that error's code, but only in JSON. To diagnose a problem by its symptoms, see the page [Troubleshooting](../troubleshooting.md).",
     );
     for (title, introduction, mut codes) in sections {
         page.add_heading(2, title);
