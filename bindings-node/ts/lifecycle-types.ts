@@ -320,7 +320,7 @@ export interface Check {
 }
 
 /** The subject of a preflight check. */
-export type CheckName = 'document' | 'maas_server' | 'palette_server' | 'maas_key' | 'palette_key' | 'project' | 'gateway' | 'cloud_account' | 'cluster_profile' | 'name' | 'dns' | 'clocks' | 'backups' | 'domain' | 'image' | 'placement' | 'machines' | 'network' | 'plan';
+export type CheckName = 'document' | 'maas_server' | 'palette_server' | 'maas_key' | 'palette_key' | 'project' | 'gateway' | 'cloud_account' | 'cluster_profile' | 'name' | 'dns' | 'clocks' | 'backups' | 'domain' | 'image' | 'placement' | 'machines' | 'network' | 'plan' | 'bootstrap_cluster';
 
 /** The outcome of a preflight check. */
 export type CheckOutcome = 'passed' | 'warned' | 'failed' | 'skipped';
@@ -660,7 +660,7 @@ export interface ClusterSpec {
 }
 
 /** The stable code of a refusal or a warning. */
-export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'E_NOT_MENTIONED';
+export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'W_EMPTY_VALUE' | 'E_NOT_MENTIONED';
 
 /** The planned and observed figures of an operation. */
 export interface Comparison {
@@ -712,7 +712,8 @@ export interface ControlPlaneDocument {
   machines: MachineRequirements;
   /**
    * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
-   * disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
+   * disables the replacement of unhealthy nodes. Only Cluster API uses this field.
+   * In a pool of one or two, `40%` allows one node. Default: `40%`.
    */
   max_unhealthy?: Pct;
   /**
@@ -1553,6 +1554,8 @@ export interface KubernetesWorkers {
 
 /** A resource that still exists after a deletion. */
 export interface Leftover {
+  /** The shell command that removes the resource, if its ID is known. First check that nothing uses the resource. */
+  command?: string | null;
   /** The reason why it counts as a leftover. */
   detail: string;
   /** The remaining resource. */
@@ -1775,7 +1778,7 @@ export interface MachineRequirements {
   min_cpu: number;
   /**
    * Minimum size of a machine's boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also
-   * select them with a MAAS tag or resource pool. Default: no minimum.
+   * select them with a MAAS tag or resource pool. Default: no minimum, or 65 for a gateway.
    */
   min_disk_gb?: number;
   /** Minimum memory that a machine must have, in MiB. */
@@ -1816,7 +1819,7 @@ export type Maintenance = 'none' | 'locked' | 'cordoned';
 /** A weekly period in which palette-maas may start to take healthy machines out of service. */
 export interface MaintenanceWindow {
   /** Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day. */
-  days?: string[] | null;
+  days?: string[] | string | null;
   /** How long the window stays open, in seconds of elapsed time. It may extend past midnight. Maximum: one week. */
   duration_s: number;
   /** Local time at which the window opens, such as `22:00` or `10pm`. */
@@ -3634,7 +3637,8 @@ export interface WorkerPoolDocument {
   max_size?: number | null;
   /**
    * Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-   * API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
+   * API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field.
+   * In a pool of one or two, `40%` allows one node. Default: `40%`.
    */
   max_unhealthy?: Pct;
   /** Minimum number of nodes for autoscaling. If you set this field, also set `max_size`. */

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { CacheSet } from './cache_set.js';
 import type { Partition } from './partition.js';
@@ -99,7 +99,7 @@ export class Bcaches extends Calls {
    *
    * @throws `BAD_REQUEST` if the cache set or the backing device is missing.
    */
-  async create(options?: BcacheOptions & CallOptions, call?: CallOptions): Promise<Bcache> {
+  async create(options?: AnyCase<BcacheOptions> & CallOptions, call?: CallOptions): Promise<Bcache> {
     return this._value('Bcaches.create', {}, options, call);
   }
 
@@ -108,7 +108,7 @@ export class Bcaches extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such bcache.
    */
-  async update(bcache: number | Pick<Bcache, 'id'>, options?: BcacheOptions & CallOptions, call?: CallOptions): Promise<Bcache> {
+  async update(bcache: number | Pick<Bcache, 'id'>, options?: AnyCase<BcacheOptions> & CallOptions, call?: CallOptions): Promise<Bcache> {
     return this._value('Bcaches.update', { bcache }, options, call);
   }
 

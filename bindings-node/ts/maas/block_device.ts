@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Filesystem, FormatOptions } from './filesystem.js';
 import type { Partition } from './partition.js';
 
@@ -144,13 +144,19 @@ export class BlockDevices extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such block device.
    */
-  create(given: ({ name: string; size: number; block_size: number } & CreateBlockDevice & CallOptions)): Promise<BlockDevice>;
-  create(name: string, size: number, block_size: number, options?: CreateBlockDevice & CallOptions, call?: CallOptions): Promise<BlockDevice>;
+  create(given: (AnyCase<{ name: string; size: number; block_size: number }> & AnyCase<CreateBlockDevice> & CallOptions)): Promise<BlockDevice>;
+  create(
+    name: string,
+    size: number,
+    block_size: number,
+    options?: AnyCase<CreateBlockDevice> & CallOptions,
+    call?: CallOptions,
+  ): Promise<BlockDevice>;
   async create(
-    name: string | ({ name: string; size: number; block_size: number } & CreateBlockDevice & CallOptions),
+    name: string | (AnyCase<{ name: string; size: number; block_size: number }> & AnyCase<CreateBlockDevice> & CallOptions),
     size?: number,
     block_size?: number,
-    options?: CreateBlockDevice & CallOptions,
+    options?: AnyCase<CreateBlockDevice> & CallOptions,
     call?: CallOptions,
   ): Promise<BlockDevice> {
     return this._value('BlockDevices.create', named({ name, size, block_size }), options, call);
@@ -164,7 +170,7 @@ export class BlockDevices extends Calls {
    */
   async update(
     device: number | string | Pick<BlockDevice, 'id'>,
-    options?: UpdateBlockDevice & CallOptions,
+    options?: AnyCase<UpdateBlockDevice> & CallOptions,
     call?: CallOptions,
   ): Promise<BlockDevice> {
     return this._value('BlockDevices.update', { device }, options, call);
@@ -230,7 +236,7 @@ export class BlockDevices extends Calls {
   async mount(
     device: number | string | Pick<BlockDevice, 'id'>,
     mount_point: string,
-    options?: { mount_options?: string | undefined } & CallOptions,
+    options?: AnyCase<{ mount_options?: string | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<BlockDevice> {
     return this._value('BlockDevices.mount', { device, mount_point }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type WaitOptions, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type WaitOptions, definite, named } from '../calls.js';
 import type { UploadOptions } from './upload.js';
 
 /**
@@ -139,12 +139,12 @@ export class BootResources extends Calls {
    *
    * @throws `BAD_REQUEST` if a field is invalid. The error names the field.
    */
-  create(given: ({ name: string; architecture: string } & CreateBootResource & CallOptions)): Promise<BootResource>;
-  create(name: string, architecture: string, options?: CreateBootResource & CallOptions, call?: CallOptions): Promise<BootResource>;
+  create(given: (AnyCase<{ name: string; architecture: string }> & AnyCase<CreateBootResource> & CallOptions)): Promise<BootResource>;
+  create(name: string, architecture: string, options?: AnyCase<CreateBootResource> & CallOptions, call?: CallOptions): Promise<BootResource>;
   async create(
-    name: string | ({ name: string; architecture: string } & CreateBootResource & CallOptions),
+    name: string | (AnyCase<{ name: string; architecture: string }> & AnyCase<CreateBootResource> & CallOptions),
     architecture?: string,
-    options?: CreateBootResource & CallOptions,
+    options?: AnyCase<CreateBootResource> & CallOptions,
     call?: CallOptions,
   ): Promise<BootResource> {
     return this._value('BootResources.create', named({ name, architecture }), options, call);
@@ -210,13 +210,19 @@ export class BootResources extends Calls {
    * @throws `INVALID_INPUT` if the file cannot be read. `BAD_REQUEST` if MAAS rejects the name, architecture or file
    * type.
    */
-  upload(given: ({ name: string; architecture: string; path: string } & UploadOptions & CallOptions)): Promise<BootResource>;
-  upload(name: string, architecture: string, path: string, options?: UploadOptions & CallOptions, call?: CallOptions): Promise<BootResource>;
+  upload(given: (AnyCase<{ name: string; architecture: string; path: string }> & AnyCase<UploadOptions> & CallOptions)): Promise<BootResource>;
+  upload(
+    name: string,
+    architecture: string,
+    path: string,
+    options?: AnyCase<UploadOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<BootResource>;
   async upload(
-    name: string | ({ name: string; architecture: string; path: string } & UploadOptions & CallOptions),
+    name: string | (AnyCase<{ name: string; architecture: string; path: string }> & AnyCase<UploadOptions> & CallOptions),
     architecture?: string,
     path?: string,
-    options?: UploadOptions & CallOptions,
+    options?: AnyCase<UploadOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<BootResource> {
     return this._value('BootResources.upload', named({ name, architecture, path }), options, call);

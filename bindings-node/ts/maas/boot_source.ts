@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 
 /** A boot source: a mirror that MAAS imports OS images from. */
 export interface BootSource {
@@ -189,14 +189,14 @@ export class BootSources extends Calls {
    * @throws The errors that any API call can return.
    */
   create(
-    url: string | ({ url: string } & CreateBootSource & CallOptions),
-    options?: CreateBootSource & CallOptions,
+    url: string | (AnyCase<{ url: string }> & AnyCase<CreateBootSource> & CallOptions),
+    options?: AnyCase<CreateBootSource> & CallOptions,
     call?: CallOptions,
   ): Promise<BootSource>;
-  create(url: string, options?: CreateBootSource & CallOptions, call?: CallOptions): Promise<BootSource>;
+  create(url: string, options?: AnyCase<CreateBootSource> & CallOptions, call?: CallOptions): Promise<BootSource>;
   async create(
-    url: string | ({ url: string } & CreateBootSource & CallOptions),
-    options?: CreateBootSource & CallOptions,
+    url: string | (AnyCase<{ url: string }> & AnyCase<CreateBootSource> & CallOptions),
+    options?: AnyCase<CreateBootSource> & CallOptions,
     call?: CallOptions,
   ): Promise<BootSource> {
     return this._value('BootSources.create', named({ url }), options, call);
@@ -208,7 +208,11 @@ export class BootSources extends Calls {
    * @throws `NOT_FOUND` if the boot source does not exist. `SERVER_ERROR` if you set a keyring file on a source that
    * has stored keyring data; recreate the source instead.
    */
-  async update(boot_source: number | Pick<BootSource, 'id'>, options?: UpdateBootSource & CallOptions, call?: CallOptions): Promise<BootSource> {
+  async update(
+    boot_source: number | Pick<BootSource, 'id'>,
+    options?: AnyCase<UpdateBootSource> & CallOptions,
+    call?: CallOptions,
+  ): Promise<BootSource> {
     return this._value('BootSources.update', { boot_source }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
@@ -63,7 +63,7 @@ export class CacheSets extends Calls {
    *
    * @throws `BAD_REQUEST` if the device is missing or already in use.
    */
-  async create(options?: CacheSetOptions & CallOptions, call?: CallOptions): Promise<CacheSet> {
+  async create(options?: AnyCase<CacheSetOptions> & CallOptions, call?: CallOptions): Promise<CacheSet> {
     return this._value('CacheSets.create', {}, options, call);
   }
 
@@ -72,7 +72,7 @@ export class CacheSets extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cache set.
    */
-  async update(cache_set: number | Pick<CacheSet, 'id'>, options?: CacheSetOptions & CallOptions, call?: CallOptions): Promise<CacheSet> {
+  async update(cache_set: number | Pick<CacheSet, 'id'>, options?: AnyCase<CacheSetOptions> & CallOptions, call?: CallOptions): Promise<CacheSet> {
     return this._value('CacheSets.update', { cache_set }, options, call);
   }
 

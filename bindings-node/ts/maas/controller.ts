@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
 import type { Domain } from './domain.js';
 import type { Interface } from './interface.js';
 import type { HardwareInfo, MachineFilter, PowerOffOptions, PowerOnOptions, PowerState, ScriptStatus, TestOptions } from './machine.js';
@@ -127,7 +127,7 @@ export class RackControllers extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Controller>> {
+  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<Controller>> {
     return this._list('RackControllers.list', {}, definite(filter), call);
   }
 
@@ -145,7 +145,11 @@ export class RackControllers extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
-  async update(system_id: string | Pick<Controller, 'system_id'>, options?: UpdateController & CallOptions, call?: CallOptions): Promise<Controller> {
+  async update(
+    system_id: string | Pick<Controller, 'system_id'>,
+    options?: AnyCase<UpdateController> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Controller> {
     return this._value('RackControllers.update', { system_id }, options, call);
   }
 
@@ -157,7 +161,7 @@ export class RackControllers extends Calls {
    */
   async delete(
     system_id: string | Pick<Controller, 'system_id'>,
-    options?: { force?: boolean | undefined } & CallOptions,
+    options?: AnyCase<{ force?: boolean | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<boolean> {
     return this._value('RackControllers.delete', { system_id }, options, call);
@@ -196,7 +200,11 @@ export class RackControllers extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
-  async powerOn(system_id: string | Pick<Controller, 'system_id'>, options?: PowerOnOptions & CallOptions, call?: CallOptions): Promise<Controller> {
+  async powerOn(
+    system_id: string | Pick<Controller, 'system_id'>,
+    options?: AnyCase<PowerOnOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Controller> {
     return this._value('RackControllers.power_on', { system_id }, options, call);
   }
 
@@ -205,7 +213,11 @@ export class RackControllers extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
-  async powerOff(system_id: string | Pick<Controller, 'system_id'>, options?: PowerOffOptions & CallOptions, call?: CallOptions): Promise<Controller | null> {
+  async powerOff(
+    system_id: string | Pick<Controller, 'system_id'>,
+    options?: AnyCase<PowerOffOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Controller | null> {
     return this._value('RackControllers.power_off', { system_id }, options, call);
   }
 
@@ -214,7 +226,11 @@ export class RackControllers extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such rack controller. `FAILED_STATE` if `wait` is set and a test fails.
    */
-  async test(system_id: string | Pick<Controller, 'system_id'>, options?: TestOptions & CallOptions, call?: CallOptions): Promise<Controller> {
+  async test(
+    system_id: string | Pick<Controller, 'system_id'>,
+    options?: AnyCase<TestOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Controller> {
     return this._value('RackControllers.test', { system_id }, options, call);
   }
 
@@ -225,7 +241,7 @@ export class RackControllers extends Calls {
    */
   async overrideFailedTesting(
     system_id: string | Pick<Controller, 'system_id'>,
-    options?: { comment?: string | undefined } & CallOptions,
+    options?: AnyCase<{ comment?: string | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<Controller> {
     return this._value('RackControllers.override_failed_testing', { system_id }, options, call);
@@ -238,7 +254,7 @@ export class RackControllers extends Calls {
    */
   async abort(
     system_id: string | Pick<Controller, 'system_id'>,
-    options?: { comment?: string | undefined } & CallOptions,
+    options?: AnyCase<{ comment?: string | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<Controller> {
     return this._value('RackControllers.abort', { system_id }, options, call);
@@ -286,7 +302,10 @@ export class RackControllers extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async allPowerParameters(options?: { system_ids?: Many<string | Pick<Controller, 'system_id'>> } & CallOptions, call?: CallOptions): Promise<Secret<Record<string, unknown>>> {
+  async allPowerParameters(
+    options?: AnyCase<{ system_ids?: Many<string | Pick<Controller, 'system_id'>> }> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Secret<Record<string, unknown>>> {
     return this._secret('RackControllers.all_power_parameters', {}, options, call);
   }
 
@@ -316,7 +335,7 @@ export class RegionControllers extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Controller>> {
+  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<Controller>> {
     return this._list('RegionControllers.list', {}, definite(filter), call);
   }
 
@@ -334,7 +353,11 @@ export class RegionControllers extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */
-  async update(system_id: string | Pick<Controller, 'system_id'>, options?: UpdateController & CallOptions, call?: CallOptions): Promise<Controller> {
+  async update(
+    system_id: string | Pick<Controller, 'system_id'>,
+    options?: AnyCase<UpdateController> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Controller> {
     return this._value('RegionControllers.update', { system_id }, options, call);
   }
 
@@ -346,7 +369,7 @@ export class RegionControllers extends Calls {
    */
   async delete(
     system_id: string | Pick<Controller, 'system_id'>,
-    options?: { force?: boolean | undefined } & CallOptions,
+    options?: AnyCase<{ force?: boolean | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<boolean> {
     return this._value('RegionControllers.delete', { system_id }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
 import type { Domain } from './domain.js';
 import type { Interface } from './interface.js';
 import type { Machine, MachineFilter } from './machine.js';
@@ -85,7 +85,7 @@ export class Devices extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Device>> {
+  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<Device>> {
     return this._list('Devices.list', {}, definite(filter), call);
   }
 
@@ -103,7 +103,7 @@ export class Devices extends Calls {
    *
    * @throws `ALREADY_EXISTS` if another node has one of the MAC addresses.
    */
-  async create(mac_addresses: Many<string>, options?: CreateDevice & CallOptions, call?: CallOptions): Promise<Device> {
+  async create(mac_addresses: Many<string>, options?: AnyCase<CreateDevice> & CallOptions, call?: CallOptions): Promise<Device> {
     return this._value('Devices.create', { mac_addresses }, options, call);
   }
 
@@ -112,7 +112,11 @@ export class Devices extends Calls {
    *
    * @throws `NOT_FOUND` if the device does not exist.
    */
-  async update(system_id: string | Pick<Device, 'system_id'>, options?: UpdateDevice & CallOptions, call?: CallOptions): Promise<Device> {
+  async update(
+    system_id: string | Pick<Device, 'system_id'>,
+    options?: AnyCase<UpdateDevice> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Device> {
     return this._value('Devices.update', { system_id }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, named } from '../calls.js';
 import type { IpRange } from './ip_range.js';
 import type { Machine } from './machine.js';
 import type { Subnet } from './subnet.js';
@@ -107,12 +107,12 @@ export class DhcpSnippets extends Calls {
    *
    * @throws `BAD_REQUEST` if the DHCP server rejects the snippet.
    */
-  create(given: ({ name: string; value: string } & CreateDhcpSnippet & CallOptions)): Promise<DhcpSnippet>;
-  create(name: string, value: string, options?: CreateDhcpSnippet & CallOptions, call?: CallOptions): Promise<DhcpSnippet>;
+  create(given: (AnyCase<{ name: string; value: string }> & AnyCase<CreateDhcpSnippet> & CallOptions)): Promise<DhcpSnippet>;
+  create(name: string, value: string, options?: AnyCase<CreateDhcpSnippet> & CallOptions, call?: CallOptions): Promise<DhcpSnippet>;
   async create(
-    name: string | ({ name: string; value: string } & CreateDhcpSnippet & CallOptions),
+    name: string | (AnyCase<{ name: string; value: string }> & AnyCase<CreateDhcpSnippet> & CallOptions),
     value?: string,
-    options?: CreateDhcpSnippet & CallOptions,
+    options?: AnyCase<CreateDhcpSnippet> & CallOptions,
     call?: CallOptions,
   ): Promise<DhcpSnippet> {
     return this._value('DhcpSnippets.create', named({ name, value }), options, call);
@@ -124,7 +124,11 @@ export class DhcpSnippets extends Calls {
    *
    * @throws `NOT_FOUND` if the snippet does not exist. `BAD_REQUEST` if the DHCP server rejects it.
    */
-  async update(dhcp_snippet: number | Pick<DhcpSnippet, 'id'>, options?: UpdateDhcpSnippet & CallOptions, call?: CallOptions): Promise<DhcpSnippet> {
+  async update(
+    dhcp_snippet: number | Pick<DhcpSnippet, 'id'>,
+    options?: AnyCase<UpdateDhcpSnippet> & CallOptions,
+    call?: CallOptions,
+  ): Promise<DhcpSnippet> {
     return this._value('DhcpSnippets.update', { dhcp_snippet }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Reference } from './reference.js';
 
 /** The discovery data to clear. Set at least one field. */
@@ -152,7 +152,7 @@ export class Discoveries extends Calls {
    *
    * @throws `BAD_REQUEST` if no network is given and `force` is not set.
    */
-  async scan(options?: ScanOptions & CallOptions, call?: CallOptions): Promise<ScanResult> {
+  async scan(options?: AnyCase<ScanOptions> & CallOptions, call?: CallOptions): Promise<ScanResult> {
     return this._value('Discoveries.scan', {}, options, call);
   }
 }

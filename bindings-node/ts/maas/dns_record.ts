@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, definite, named } from '../calls.js';
 import type { Domain } from './domain.js';
 
 /** A DNS record other than an address record, such as `CNAME`, `MX`, `SRV` or `TXT`. */
@@ -93,7 +93,11 @@ export class DnsRecords extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such dns record.
    */
-  async update(dns_record: number | Pick<DnsRecord, 'id'>, options?: UpdateDnsRecord & CallOptions, call?: CallOptions): Promise<DnsRecord> {
+  async update(
+    dns_record: number | Pick<DnsRecord, 'id'>,
+    options?: AnyCase<UpdateDnsRecord> & CallOptions,
+    call?: CallOptions,
+  ): Promise<DnsRecord> {
     return this._value('DnsRecords.update', { dns_record }, options, call);
   }
 

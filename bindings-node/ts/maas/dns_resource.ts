@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, definite, named } from '../calls.js';
 import type { Domain } from './domain.js';
 import type { IpAddress } from './ip_address.js';
 
@@ -105,14 +105,14 @@ export class DnsResources extends Calls {
    * @throws `NOT_FOUND` if the domain does not exist.
    */
   create(
-    fqdn: string | ({ fqdn: string } & CreateDnsResource & CallOptions),
-    options?: CreateDnsResource & CallOptions,
+    fqdn: string | (AnyCase<{ fqdn: string }> & AnyCase<CreateDnsResource> & CallOptions),
+    options?: AnyCase<CreateDnsResource> & CallOptions,
     call?: CallOptions,
   ): Promise<DnsResource>;
-  create(fqdn: string, options?: CreateDnsResource & CallOptions, call?: CallOptions): Promise<DnsResource>;
+  create(fqdn: string, options?: AnyCase<CreateDnsResource> & CallOptions, call?: CallOptions): Promise<DnsResource>;
   async create(
-    fqdn: string | ({ fqdn: string } & CreateDnsResource & CallOptions),
-    options?: CreateDnsResource & CallOptions,
+    fqdn: string | (AnyCase<{ fqdn: string }> & AnyCase<CreateDnsResource> & CallOptions),
+    options?: AnyCase<CreateDnsResource> & CallOptions,
     call?: CallOptions,
   ): Promise<DnsResource> {
     return this._value('DnsResources.create', named({ fqdn }), options, call);
@@ -123,7 +123,11 @@ export class DnsResources extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such dns resource.
    */
-  async update(dns_resource: number | Pick<DnsResource, 'id'>, options?: UpdateDnsResource & CallOptions, call?: CallOptions): Promise<DnsResource> {
+  async update(
+    dns_resource: number | Pick<DnsResource, 'id'>,
+    options?: AnyCase<UpdateDnsResource> & CallOptions,
+    call?: CallOptions,
+  ): Promise<DnsResource> {
     return this._value('DnsResources.update', { dns_resource }, options, call);
   }
 

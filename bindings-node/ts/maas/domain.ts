@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 
 /** Optional settings for a new domain. */
 export interface CreateDomain {
@@ -78,14 +78,14 @@ export class Domains extends Calls {
    * @throws `ALREADY_EXISTS` if the name is in use.
    */
   create(
-    name: string | ({ name: string } & CreateDomain & CallOptions),
-    options?: CreateDomain & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateDomain> & CallOptions),
+    options?: AnyCase<CreateDomain> & CallOptions,
     call?: CallOptions,
   ): Promise<Domain>;
-  create(name: string, options?: CreateDomain & CallOptions, call?: CallOptions): Promise<Domain>;
+  create(name: string, options?: AnyCase<CreateDomain> & CallOptions, call?: CallOptions): Promise<Domain>;
   async create(
-    name: string | ({ name: string } & CreateDomain & CallOptions),
-    options?: CreateDomain & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateDomain> & CallOptions),
+    options?: AnyCase<CreateDomain> & CallOptions,
     call?: CallOptions,
   ): Promise<Domain> {
     return this._value('Domains.create', named({ name }), options, call);
@@ -96,7 +96,7 @@ export class Domains extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such domain.
    */
-  async update(domain: number | string | Pick<Domain, 'id'>, options?: UpdateDomain & CallOptions, call?: CallOptions): Promise<Domain> {
+  async update(domain: number | string | Pick<Domain, 'id'>, options?: AnyCase<UpdateDomain> & CallOptions, call?: CallOptions): Promise<Domain> {
     return this._value('Domains.update', { domain }, options, call);
   }
 

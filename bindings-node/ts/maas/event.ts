@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, definite } from '../calls.js';
 import type { Machine } from './machine.js';
 import type { Zone } from './zone.js';
 
@@ -74,7 +74,7 @@ export class Events extends Calls {
    *
    * @throws `BAD_REQUEST` for an unknown level or a limit above 1000.
    */
-  async query(filter?: EventFilter & CallOptions, call?: CallOptions): Promise<EventPage> {
+  async query(filter?: AnyCase<EventFilter> & CallOptions, call?: CallOptions): Promise<EventPage> {
     return this._value('Events.query', {}, definite(filter), call);
   }
 
@@ -83,7 +83,7 @@ export class Events extends Calls {
    *
    * @throws The same errors as `Events.query`.
    */
-  async list(filter?: EventFilter & CallOptions, call?: CallOptions): Promise<List<Event>> {
+  async list(filter?: AnyCase<EventFilter> & CallOptions, call?: CallOptions): Promise<List<Event>> {
     return this._list('Events.list', {}, definite(filter), call);
   }
 }

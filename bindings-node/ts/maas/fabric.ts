@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List } from '../calls.js';
 import type { Vlan } from './vlan.js';
 
 /** A fabric: a group of interconnected switches that carry the same VLANs. */
@@ -54,7 +54,7 @@ export class Fabrics extends Calls {
    *
    * @throws `BAD_REQUEST` for a reserved name such as `fabric-1`.
    */
-  async create(options?: FabricOptions & CallOptions, call?: CallOptions): Promise<Fabric> {
+  async create(options?: AnyCase<FabricOptions> & CallOptions, call?: CallOptions): Promise<Fabric> {
     return this._value('Fabrics.create', {}, options, call);
   }
 
@@ -63,7 +63,11 @@ export class Fabrics extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such fabric.
    */
-  async update(fabric: number | string | Pick<Fabric, 'id'>, options?: FabricOptions & CallOptions, call?: CallOptions): Promise<Fabric> {
+  async update(
+    fabric: number | string | Pick<Fabric, 'id'>,
+    options?: AnyCase<FabricOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Fabric> {
     return this._value('Fabrics.update', { fabric }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { Subnet } from './subnet.js';
 import type { Vlan } from './vlan.js';
 
@@ -363,14 +363,14 @@ export class Interfaces extends Calls {
    * @throws `ALREADY_EXISTS` if another interface has this MAC address.
    */
   createPhysical(
-    mac_address: string | ({ mac_address: string } & CreatePhysical & CallOptions),
-    options?: CreatePhysical & CallOptions,
+    mac_address: string | (AnyCase<{ mac_address: string }> & AnyCase<CreatePhysical> & CallOptions),
+    options?: AnyCase<CreatePhysical> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface>;
-  createPhysical(mac_address: string, options?: CreatePhysical & CallOptions, call?: CallOptions): Promise<Interface>;
+  createPhysical(mac_address: string, options?: AnyCase<CreatePhysical> & CallOptions, call?: CallOptions): Promise<Interface>;
   async createPhysical(
-    mac_address: string | ({ mac_address: string } & CreatePhysical & CallOptions),
-    options?: CreatePhysical & CallOptions,
+    mac_address: string | (AnyCase<{ mac_address: string }> & AnyCase<CreatePhysical> & CallOptions),
+    options?: AnyCase<CreatePhysical> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {
     return this._value('Interfaces.create_physical', named({ mac_address }), options, call);
@@ -381,17 +381,19 @@ export class Interfaces extends Calls {
    *
    * @throws `BAD_REQUEST` if the interfaces are on different VLANs, or one is already in a bond.
    */
-  createBond(given: ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond & CallOptions)): Promise<Interface>;
+  createBond(
+    given: (AnyCase<{ name: string; parents: Many<number | Pick<Interface, 'id'>> }> & AnyCase<CreateBond> & CallOptions),
+  ): Promise<Interface>;
   createBond(
     name: string,
     parents: Many<number | Pick<Interface, 'id'>>,
-    options?: CreateBond & CallOptions,
+    options?: AnyCase<CreateBond> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface>;
   async createBond(
-    name: string | ({ name: string; parents: Many<number | Pick<Interface, 'id'>> } & CreateBond & CallOptions),
+    name: string | (AnyCase<{ name: string; parents: Many<number | Pick<Interface, 'id'>> }> & AnyCase<CreateBond> & CallOptions),
     parents?: Many<number | Pick<Interface, 'id'>>,
-    options?: CreateBond & CallOptions,
+    options?: AnyCase<CreateBond> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {
     return this._value('Interfaces.create_bond', named({ name, parents }), options, call);
@@ -402,7 +404,7 @@ export class Interfaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such interface.
    */
-  async createBridge(parent: number | Pick<Interface, 'id'>, options?: CreateBridge & CallOptions, call?: CallOptions): Promise<Interface> {
+  async createBridge(parent: number | Pick<Interface, 'id'>, options?: AnyCase<CreateBridge> & CallOptions, call?: CallOptions): Promise<Interface> {
     return this._value('Interfaces.create_bridge', { parent }, options, call);
   }
 
@@ -414,7 +416,7 @@ export class Interfaces extends Calls {
   async createVlan(
     parent: number | Pick<Interface, 'id'>,
     vlan: number | Pick<Vlan, 'id'>,
-    options?: CreateVlanInterface & CallOptions,
+    options?: AnyCase<CreateVlanInterface> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {
     return this._value('Interfaces.create_vlan', { parent, vlan }, options, call);
@@ -429,7 +431,7 @@ export class Interfaces extends Calls {
    */
   async update(
     interface_: number | string | Pick<Interface, 'id'>,
-    options?: UpdateInterface & CallOptions,
+    options?: AnyCase<UpdateInterface> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {
     return this._value('Interfaces.update', { interface: interface_ }, options, call);
@@ -452,7 +454,7 @@ export class Interfaces extends Calls {
   async linkSubnet(
     interface_: number | string | Pick<Interface, 'id'>,
     mode: LinkMode,
-    options?: LinkOptions & CallOptions,
+    options?: AnyCase<LinkOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<Interface> {
     return this._value('Interfaces.link_subnet', { interface: interface_, mode }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, definite, named } from '../calls.js';
 import type { Interface } from './interface.js';
 import type { Subnet } from './subnet.js';
 import type { User } from './user.js';
@@ -78,7 +78,7 @@ export class IpAddresses extends Calls {
    * @throws `ALREADY_EXISTS` if the address is in use. `NOT_FOUND` if it is in a reserved range. `UNAVAILABLE` if
    * the subnet has no free addresses.
    */
-  async reserve(options?: ReserveIpAddress & CallOptions, call?: CallOptions): Promise<IpAddress> {
+  async reserve(options?: AnyCase<ReserveIpAddress> & CallOptions, call?: CallOptions): Promise<IpAddress> {
     return this._value('IpAddresses.reserve', {}, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Subnet } from './subnet.js';
 import type { User } from './user.js';
 
@@ -86,13 +86,21 @@ export class IpRanges extends Calls {
    *
    * @throws `BAD_REQUEST` if an address is in use, in another range or outside the subnet.
    */
-  create(given: ({ kind: IpRangeType; start_ip: string; end_ip: string } & CreateIpRange & CallOptions)): Promise<IpRange>;
-  create(kind: IpRangeType, start_ip: string, end_ip: string, options?: CreateIpRange & CallOptions, call?: CallOptions): Promise<IpRange>;
+  create(
+    given: (AnyCase<{ kind: IpRangeType; start_ip: string; end_ip: string }> & AnyCase<CreateIpRange> & CallOptions),
+  ): Promise<IpRange>;
+  create(
+    kind: IpRangeType,
+    start_ip: string,
+    end_ip: string,
+    options?: AnyCase<CreateIpRange> & CallOptions,
+    call?: CallOptions,
+  ): Promise<IpRange>;
   async create(
-    kind: IpRangeType | ({ kind: IpRangeType; start_ip: string; end_ip: string } & CreateIpRange & CallOptions),
+    kind: IpRangeType | (AnyCase<{ kind: IpRangeType; start_ip: string; end_ip: string }> & AnyCase<CreateIpRange> & CallOptions),
     start_ip?: string,
     end_ip?: string,
-    options?: CreateIpRange & CallOptions,
+    options?: AnyCase<CreateIpRange> & CallOptions,
     call?: CallOptions,
   ): Promise<IpRange> {
     return this._value('IpRanges.create', named({ kind, start_ip, end_ip }), options, call);
@@ -103,7 +111,7 @@ export class IpRanges extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ip range.
    */
-  async update(ip_range: number | Pick<IpRange, 'id'>, options?: UpdateIpRange & CallOptions, call?: CallOptions): Promise<IpRange> {
+  async update(ip_range: number | Pick<IpRange, 'id'>, options?: AnyCase<UpdateIpRange> & CallOptions, call?: CallOptions): Promise<IpRange> {
     return this._value('IpRanges.update', { ip_range }, options, call);
   }
 

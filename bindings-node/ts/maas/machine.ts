@@ -1,7 +1,7 @@
 // Made by `make generate` from the definitions in maas-client.
 
 import { BorrowCalls } from '../borrow.js';
-import { type CallOptions, Calls, type Endless, type List, type Many, type Secret, type WaitOptions, definite, definiteWithin, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Endless, type List, type Many, type Secret, type WaitOptions, definite, definiteWithin, named } from '../calls.js';
 import type { Bcache, CacheMode } from './bcache.js';
 import type { BlockDevice } from './block_device.js';
 import type { CacheSet } from './cache_set.js';
@@ -906,6 +906,8 @@ export interface Machine {
   resource_uri: string;
   /** Alias of `memory`. This property is not enumerable. */
   readonly memory_mib: number;
+  /** Alias of `hardware_info.system_serial`. This property is not enumerable. */
+  readonly serial_number: string;
   /** Alias of `interface_set`. This property is not enumerable. */
   readonly interfaces: Interface[];
   /** Alias of `blockdevice_set`. This property is not enumerable. */
@@ -1219,7 +1221,7 @@ export class MachineHandle extends Calls {
    * @throws `BAD_REQUEST` if a field is invalid. The error names the field. `INVALID_INPUT` if you clear a swap
    * size, which MAAS cannot do.
    */
-  async update(options?: MachineUpdate & CallOptions, call?: CallOptions): Promise<Machine> {
+  async update(options?: AnyCase<MachineUpdate> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.update', {}, options, call);
   }
 
@@ -1238,7 +1240,7 @@ export class MachineHandle extends Calls {
    * @throws `BAD_REQUEST` if the machine's status does not allow commissioning or a script is unknown. `UNAVAILABLE`
    * if the BMC is unreachable. With `wait`, also the errors of `MachineHandle.waitTested`.
    */
-  async commission(options?: CommissionOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async commission(options?: AnyCase<CommissionOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.commission', {}, options, call);
   }
 
@@ -1248,7 +1250,7 @@ export class MachineHandle extends Calls {
    * @throws `BAD_REQUEST` if the machine's status does not allow testing, or a test is unknown or does not apply.
    * With `wait`, also the errors of `MachineHandle.waitTested`.
    */
-  async test(options?: TestOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async test(options?: AnyCase<TestOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.test', {}, options, call);
   }
 
@@ -1287,14 +1289,14 @@ export class MachineHandle extends Calls {
    * its disks. `INVALID_INPUT` if MAAS would not use `cache_device`.
    */
   setStorageLayout(
-    storage_layout: StorageLayout | ({ storage_layout: StorageLayout } & StorageLayoutOptions & CallOptions),
-    options?: StorageLayoutOptions & CallOptions,
+    storage_layout: StorageLayout | (AnyCase<{ storage_layout: StorageLayout }> & AnyCase<StorageLayoutOptions> & CallOptions),
+    options?: AnyCase<StorageLayoutOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<Machine>;
-  setStorageLayout(storage_layout: StorageLayout, options?: StorageLayoutOptions & CallOptions, call?: CallOptions): Promise<Machine>;
+  setStorageLayout(storage_layout: StorageLayout, options?: AnyCase<StorageLayoutOptions> & CallOptions, call?: CallOptions): Promise<Machine>;
   async setStorageLayout(
-    storage_layout: StorageLayout | ({ storage_layout: StorageLayout } & StorageLayoutOptions & CallOptions),
-    options?: StorageLayoutOptions & CallOptions,
+    storage_layout: StorageLayout | (AnyCase<{ storage_layout: StorageLayout }> & AnyCase<StorageLayoutOptions> & CallOptions),
+    options?: AnyCase<StorageLayoutOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<Machine> {
     return this._value('MachineHandle.set_storage_layout', named({ storage_layout }), options, call);
@@ -1305,17 +1307,19 @@ export class MachineHandle extends Calls {
    *
    * @throws `BAD_REQUEST` if the mount point is already in use.
    */
-  mountSpecial(given: ({ fstype: string; mount_point: string } & { mount_options?: string | undefined } & CallOptions)): Promise<Machine>;
+  mountSpecial(
+    given: (AnyCase<{ fstype: string; mount_point: string }> & AnyCase<{ mount_options?: string | undefined }> & CallOptions),
+  ): Promise<Machine>;
   mountSpecial(
     fstype: string,
     mount_point: string,
-    options?: { mount_options?: string | undefined } & CallOptions,
+    options?: AnyCase<{ mount_options?: string | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<Machine>;
   async mountSpecial(
-    fstype: string | ({ fstype: string; mount_point: string } & { mount_options?: string | undefined } & CallOptions),
+    fstype: string | (AnyCase<{ fstype: string; mount_point: string }> & AnyCase<{ mount_options?: string | undefined }> & CallOptions),
     mount_point?: string,
-    options?: { mount_options?: string | undefined } & CallOptions,
+    options?: AnyCase<{ mount_options?: string | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<Machine> {
     return this._value('MachineHandle.mount_special', named({ fstype, mount_point }), options, call);
@@ -1408,7 +1412,7 @@ export class MachineHandle extends Calls {
    * becomes Allocated. With `keep_disks`, `INVALID_INPUT` if a disk cannot be kept and `FORBIDDEN` if you are not an
    * admin, both before anything changes. With `wait`, also the errors of `MachineHandle.waitDeployed`.
    */
-  async deploy(options?: DeployOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async deploy(options?: AnyCase<DeployOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.deploy', {}, options, call);
   }
 
@@ -1422,7 +1426,7 @@ export class MachineHandle extends Calls {
    * @throws `FORBIDDEN` if the machine is locked or belongs to another user. `STATE_CONFLICT` if its status does not
    * allow a release. With `wait`, also the errors of `MachineHandle.waitReleased`.
    */
-  async release(options?: ReleaseOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async release(options?: AnyCase<ReleaseOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.release', {}, options, call);
   }
 
@@ -1441,7 +1445,7 @@ export class MachineHandle extends Calls {
    *
    * @throws `STATE_CONFLICT` if the machine is not allocated.
    */
-  async powerOn(options?: PowerOnOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async powerOn(options?: AnyCase<PowerOnOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.power_on', {}, options, call);
   }
 
@@ -1451,7 +1455,7 @@ export class MachineHandle extends Calls {
    *
    * @throws `FORBIDDEN` if the machine is locked. `UNAVAILABLE` if the BMC is unreachable.
    */
-  async powerOff(options?: PowerOffOptions & CallOptions, call?: CallOptions): Promise<Machine | null> {
+  async powerOff(options?: AnyCase<PowerOffOptions> & CallOptions, call?: CallOptions): Promise<Machine | null> {
     return this._value('MachineHandle.power_off', {}, options, call);
   }
 
@@ -1556,7 +1560,7 @@ export class MachineHandle extends Calls {
    * destroy something that it does not mention. `STATE_CONFLICT` if disks or interfaces differ but cannot be changed
    * in the machine's current status.
    */
-  async plan(description?: MachineDescription & CallOptions, call?: CallOptions): Promise<Difference[]> {
+  async plan(description?: AnyCase<MachineDescription> & CallOptions, call?: CallOptions): Promise<Difference[]> {
     return this._value('MachineHandle.plan', {}, description, call);
   }
 
@@ -1575,7 +1579,7 @@ export class MachineHandle extends Calls {
    * changed. In the error details, `done`, `put_back` and `different` show what was applied, what was rolled back
    * and what still differs.
    */
-  async apply(description?: MachineDescription & CallOptions, call?: CallOptions): Promise<string[]> {
+  async apply(description?: AnyCase<MachineDescription> & CallOptions, call?: CallOptions): Promise<string[]> {
     return this._value('MachineHandle.apply', {}, description, call);
   }
 
@@ -1652,7 +1656,7 @@ export class MachineHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
-  async scriptResults(filter?: ScriptResultFilter & CallOptions, call?: CallOptions): Promise<List<ScriptSet>> {
+  async scriptResults(filter?: AnyCase<ScriptResultFilter> & CallOptions, call?: CallOptions): Promise<List<ScriptSet>> {
     return this._list('MachineHandle.script_results', {}, definite(filter), call);
   }
 
@@ -1690,7 +1694,7 @@ export class MachineHandle extends Calls {
    * leave it off. Also the errors of `MachineHandle.powerOff`, `MachineHandle.waitPower` and
    * `MachineHandle.powerOn`.
    */
-  async powerCycle(options?: PowerOffOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async powerCycle(options?: AnyCase<PowerOffOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('MachineHandle.power_cycle', {}, options, call);
   }
 
@@ -1767,7 +1771,7 @@ export class Machines extends BorrowCalls {
    *
    * @throws The same errors as `Machines.list`. An error for a single machine is reported in that machine's result.
    */
-  async planEach(description: MachineDescription = {}, machines?: MachineFilter & CallOptions, call?: CallOptions): Promise<Planned[]> {
+  async planEach(description: MachineDescription = {}, machines?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<Planned[]> {
     return this._value('Machines.plan_each', { description }, definite(machines), call);
   }
 
@@ -1780,7 +1784,7 @@ export class Machines extends BorrowCalls {
    * @throws `INVALID_INPUT` if the description requires a filter and the filter is empty, or the errors of
    * `Machines.list`. An error for a single machine is reported in that machine's result.
    */
-  async applyEach(description: MachineDescription = {}, machines?: MachineFilter & CallOptions, call?: CallOptions): Promise<Applied[]> {
+  async applyEach(description: MachineDescription = {}, machines?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<Applied[]> {
     return this._value('Machines.apply_each', { description }, definite(machines), call);
   }
 
@@ -1793,7 +1797,7 @@ export class Machines extends BorrowCalls {
    * @throws `BAD_REQUEST` if a zone, resource pool or tag does not exist. A machine that cannot be parsed is
    * reported in `List.unreadable`.
    */
-  async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Machine>> {
+  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<Machine>> {
     return this._list('Machines.list', {}, definite(filter), call);
   }
 
@@ -1829,7 +1833,7 @@ export class Machines extends BorrowCalls {
    * @throws `NO_MATCHING_MACHINE` if no machine matches. `BAD_REQUEST` if a constraint refers to something that does
    * not exist. `OUTCOME_UNKNOWN` if the response was lost.
    */
-  async allocate(options?: AllocateOptions & CallOptions, call?: CallOptions): Promise<Machine> {
+  async allocate(options?: AnyCase<AllocateOptions> & CallOptions, call?: CallOptions): Promise<Machine> {
     return this._value('Machines.allocate', {}, definite(options), call);
   }
 
@@ -1850,7 +1854,7 @@ export class Machines extends BorrowCalls {
    */
   async releaseMany(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
-    options?: ReleaseOptions & CallOptions,
+    options?: AnyCase<ReleaseOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<string[]> {
     return this._value('Machines.release_many', { system_ids }, options, call);
@@ -1864,12 +1868,17 @@ export class Machines extends BorrowCalls {
    * no image for the architecture or the power parameters are invalid. `INVALID_INPUT` if an option requires an
    * admin and you are not one.
    */
-  create(given: ({ architecture: string; mac_addresses: Many<string> } & CreateMachine & CallOptions)): Promise<Machine>;
-  create(architecture: string, mac_addresses: Many<string>, options?: CreateMachine & CallOptions, call?: CallOptions): Promise<Machine>;
+  create(given: (AnyCase<{ architecture: string; mac_addresses: Many<string> }> & AnyCase<CreateMachine> & CallOptions)): Promise<Machine>;
+  create(
+    architecture: string,
+    mac_addresses: Many<string>,
+    options?: AnyCase<CreateMachine> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Machine>;
   async create(
-    architecture: string | ({ architecture: string; mac_addresses: Many<string> } & CreateMachine & CallOptions),
+    architecture: string | (AnyCase<{ architecture: string; mac_addresses: Many<string> }> & AnyCase<CreateMachine> & CallOptions),
     mac_addresses?: Many<string>,
-    options?: CreateMachine & CallOptions,
+    options?: AnyCase<CreateMachine> & CallOptions,
     call?: CallOptions,
   ): Promise<Machine> {
     return this._value('Machines.create', named({ architecture, mac_addresses }), options, call);
@@ -1882,12 +1891,12 @@ export class Machines extends BorrowCalls {
    * @throws `BAD_REQUEST` if the chassis type is unknown; the error lists the valid types. `UNAVAILABLE` if no rack
    * controller is connected.
    */
-  addChassis(given: ({ chassis_type: string; hostname: string } & AddChassisOptions & CallOptions)): Promise<void>;
-  addChassis(chassis_type: string, hostname: string, options?: AddChassisOptions & CallOptions, call?: CallOptions): Promise<void>;
+  addChassis(given: (AnyCase<{ chassis_type: string; hostname: string }> & AnyCase<AddChassisOptions> & CallOptions)): Promise<void>;
+  addChassis(chassis_type: string, hostname: string, options?: AnyCase<AddChassisOptions> & CallOptions, call?: CallOptions): Promise<void>;
   async addChassis(
-    chassis_type: string | ({ chassis_type: string; hostname: string } & AddChassisOptions & CallOptions),
+    chassis_type: string | (AnyCase<{ chassis_type: string; hostname: string }> & AnyCase<AddChassisOptions> & CallOptions),
     hostname?: string,
-    options?: AddChassisOptions & CallOptions,
+    options?: AnyCase<AddChassisOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('Machines.add_chassis', named({ chassis_type, hostname }), options, call);
@@ -1950,7 +1959,7 @@ export class Machines extends BorrowCalls {
    *
    * @throws The errors that any API call can return.
    */
-  async powerParameters(options?: { system_ids?: Many<string | Pick<Machine, 'system_id'>> } & CallOptions, call?: CallOptions): Promise<Secret<Record<string, unknown>>> {
+  async powerParameters(options?: AnyCase<{ system_ids?: Many<string | Pick<Machine, 'system_id'>> }> & CallOptions, call?: CallOptions): Promise<Secret<Record<string, unknown>>> {
     return this._secret('Machines.power_parameters', {}, options, call);
   }
 
@@ -1987,9 +1996,17 @@ export class Machines extends BorrowCalls {
    * `machines` that remain Deployed, the number `missing`, the machines that `failed` (each with a diagnosis) and
    * those that were `skipped`.
    */
-  deploy(count: number | ({ count: number } & DeployAny & CallOptions), options?: DeployAny, wait?: WaitOptions): Promise<Deployments>;
-  deploy(count: number, options: DeployAny, wait?: WaitOptions): Promise<Deployments>;
-  async deploy(count: number | ({ count: number } & DeployAny & CallOptions), options?: DeployAny, wait?: WaitOptions): Promise<Deployments> {
+  deploy(
+    count: number | (AnyCase<{ count: number }> & AnyCase<DeployAny> & CallOptions),
+    options?: AnyCase<DeployAny>,
+    wait?: WaitOptions,
+  ): Promise<Deployments>;
+  deploy(count: number, options: AnyCase<DeployAny>, wait?: WaitOptions): Promise<Deployments>;
+  async deploy(
+    count: number | (AnyCase<{ count: number }> & AnyCase<DeployAny> & CallOptions),
+    options?: AnyCase<DeployAny>,
+    wait?: WaitOptions,
+  ): Promise<Deployments> {
     return this._wait('Machines.deploy', named({ count }), definiteWithin(options, 'machines'), wait);
   }
 
@@ -2002,7 +2019,7 @@ export class Machines extends BorrowCalls {
    * @throws `NO_MATCHING_MACHINE` if no machine is available. `FAILED_STATE` if every attempt failed, or `TIMEOUT`
    * if the attempts took too long. The error details contain a diagnosis of each attempt.
    */
-  async deployAny(options: DeployAny, wait?: WaitOptions): Promise<Deployment> {
+  async deployAny(options: AnyCase<DeployAny>, wait?: WaitOptions): Promise<Deployment> {
     return this._wait('Machines.deploy_any', {}, definiteWithin(options, 'machines'), wait);
   }
 
@@ -2015,7 +2032,7 @@ export class Machines extends BorrowCalls {
    *
    * @throws The same errors as `Machines.list`. A machine that cannot be parsed gets a result that reports this.
    */
-  async checkDeployment(options: DeployAny & CallOptions, call?: CallOptions): Promise<DeployCheck[]> {
+  async checkDeployment(options: AnyCase<DeployAny> & CallOptions, call?: CallOptions): Promise<DeployCheck[]> {
     return this._value('Machines.check_deployment', {}, definiteWithin(options, 'machines'), call);
   }
 
@@ -2034,7 +2051,7 @@ export class Machines extends BorrowCalls {
    * names the machines, and nothing is changed. `FORBIDDEN`, before any change, if a change is needed and you are
    * not an admin. `FAILED_STATE`, with a diagnosis, if commissioning or a test fails.
    */
-  async ensure(machine: EnsureMachine, wait?: WaitOptions): Promise<Machine> {
+  async ensure(machine: AnyCase<EnsureMachine>, wait?: WaitOptions): Promise<Machine> {
     return this._wait('Machines.ensure', {}, machine, wait);
   }
 
@@ -2045,7 +2062,7 @@ export class Machines extends BorrowCalls {
    */
   async commissionEach(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
-    options?: CommissionOptions & CallOptions,
+    options?: AnyCase<CommissionOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<Outcome[]> {
     return this._value('Machines.commission_each', { system_ids }, options, call);
@@ -2056,7 +2073,11 @@ export class Machines extends BorrowCalls {
    *
    * @throws None. Failures are reported in each machine's outcome.
    */
-  async testEach(system_ids: Many<string | Pick<Machine, 'system_id'>>, options?: TestOptions & CallOptions, call?: CallOptions): Promise<Outcome[]> {
+  async testEach(
+    system_ids: Many<string | Pick<Machine, 'system_id'>>,
+    options?: AnyCase<TestOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Outcome[]> {
     return this._value('Machines.test_each', { system_ids }, options, call);
   }
 
@@ -2067,7 +2088,7 @@ export class Machines extends BorrowCalls {
    */
   async deployEach(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
-    options?: DeployOptions & CallOptions,
+    options?: AnyCase<DeployOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<Outcome[]> {
     return this._value('Machines.deploy_each', { system_ids }, options, call);
@@ -2081,7 +2102,7 @@ export class Machines extends BorrowCalls {
    */
   async releaseEach(
     system_ids: Many<string | Pick<Machine, 'system_id'>>,
-    options?: ReleaseOptions & CallOptions,
+    options?: AnyCase<ReleaseOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<Outcome[]> {
     return this._value('Machines.release_each', { system_ids }, options, call);
@@ -2106,7 +2127,7 @@ export class Machines extends BorrowCalls {
    * @throws Yields an error from `Machines.list` in place of an item, which ends the watch. If MAAS is unreachable,
    * the watch retries for 15 minutes first.
    */
-  watch(filter?: MachineFilter & CallOptions, call?: CallOptions): Endless<MachineChange> {
+  watch(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Endless<MachineChange> {
     return this._endless('Machines.watch', {}, () => definite(filter), call);
   }
 }

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, definite } from '../calls.js';
 import type { Machine, MachineFilter } from './machine.js';
 import type { Zone } from './zone.js';
 
@@ -24,7 +24,7 @@ export class Nodes extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: MachineFilter & CallOptions, call?: CallOptions): Promise<List<Machine>> {
+  async list(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Promise<List<Machine>> {
     return this._list('Nodes.list', {}, definite(filter), call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, definite } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Interface } from './interface.js';
 import type { HardwareType, HardwareTypeName } from './script.js';
@@ -102,7 +102,7 @@ export class NodeDevices extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such node device.
    */
-  async list(filter?: NodeDeviceFilter & CallOptions, call?: CallOptions): Promise<List<NodeDevice>> {
+  async list(filter?: AnyCase<NodeDeviceFilter> & CallOptions, call?: CallOptions): Promise<List<NodeDevice>> {
     return this._list('NodeDevices.list', {}, definite(filter), call);
   }
 

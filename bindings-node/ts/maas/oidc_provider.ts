@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type Secret, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Secret, named } from '../calls.js';
 
 /** Optional settings for a new OIDC provider. */
 export interface CreateOidcProvider {
@@ -95,7 +95,7 @@ export class OidcProviders extends Calls {
    * @throws `STATE_CONFLICT` if the name is in use or another provider is already enabled.
    */
   create(
-    given: ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider & CallOptions),
+    given: (AnyCase<{ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string }> & AnyCase<CreateOidcProvider> & CallOptions),
   ): Promise<OidcProvider>;
   create(
     name: string,
@@ -103,16 +103,16 @@ export class OidcProviders extends Calls {
     client_id: string,
     client_secret: string | Secret,
     redirect_uri: string,
-    options?: CreateOidcProvider & CallOptions,
+    options?: AnyCase<CreateOidcProvider> & CallOptions,
     call?: CallOptions,
   ): Promise<OidcProvider>;
   async create(
-    name: string | ({ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string } & CreateOidcProvider & CallOptions),
+    name: string | (AnyCase<{ name: string; issuer_url: string; client_id: string; client_secret: string | Secret; redirect_uri: string }> & AnyCase<CreateOidcProvider> & CallOptions),
     issuer_url?: string,
     client_id?: string,
     client_secret?: string | Secret,
     redirect_uri?: string,
-    options?: CreateOidcProvider & CallOptions,
+    options?: AnyCase<CreateOidcProvider> & CallOptions,
     call?: CallOptions,
   ): Promise<OidcProvider> {
     return this._value('OidcProviders.create', named({ name, issuer_url, client_id, client_secret, redirect_uri }), options, call);
@@ -123,7 +123,11 @@ export class OidcProviders extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such oidc provider.
    */
-  async update(provider: number | Pick<OidcProvider, 'id'>, options?: UpdateOidcProvider & CallOptions, call?: CallOptions): Promise<OidcProvider> {
+  async update(
+    provider: number | Pick<OidcProvider, 'id'>,
+    options?: AnyCase<UpdateOidcProvider> & CallOptions,
+    call?: CallOptions,
+  ): Promise<OidcProvider> {
     return this._value('OidcProviders.update', { provider }, options, call);
   }
 

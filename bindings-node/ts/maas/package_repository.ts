@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 
 /** Optional settings for a new package repository. */
 export interface CreatePackageRepository {
@@ -103,12 +103,12 @@ export class PackageRepositories extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  create(given: ({ name: string; url: string } & CreatePackageRepository & CallOptions)): Promise<PackageRepository>;
-  create(name: string, url: string, options?: CreatePackageRepository & CallOptions, call?: CallOptions): Promise<PackageRepository>;
+  create(given: (AnyCase<{ name: string; url: string }> & AnyCase<CreatePackageRepository> & CallOptions)): Promise<PackageRepository>;
+  create(name: string, url: string, options?: AnyCase<CreatePackageRepository> & CallOptions, call?: CallOptions): Promise<PackageRepository>;
   async create(
-    name: string | ({ name: string; url: string } & CreatePackageRepository & CallOptions),
+    name: string | (AnyCase<{ name: string; url: string }> & AnyCase<CreatePackageRepository> & CallOptions),
     url?: string,
-    options?: CreatePackageRepository & CallOptions,
+    options?: AnyCase<CreatePackageRepository> & CallOptions,
     call?: CallOptions,
   ): Promise<PackageRepository> {
     return this._value('PackageRepositories.create', named({ name, url }), options, call);
@@ -121,7 +121,7 @@ export class PackageRepositories extends Calls {
    */
   async update(
     repository: number | Pick<PackageRepository, 'id'>,
-    options?: UpdatePackageRepository & CallOptions,
+    options?: AnyCase<UpdatePackageRepository> & CallOptions,
     call?: CallOptions,
   ): Promise<PackageRepository> {
     return this._value('PackageRepositories.update', { repository }, options, call);

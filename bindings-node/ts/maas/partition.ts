@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List } from '../calls.js';
 import type { Filesystem, FormatOptions } from './filesystem.js';
 
 /** Optional settings for a new partition. */
@@ -145,7 +145,7 @@ export class Partitions extends Calls {
   async mount(
     partition: number | Pick<Partition, 'id'>,
     mount_point: string,
-    options?: { mount_options?: string | undefined } & CallOptions,
+    options?: AnyCase<{ mount_options?: string | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<Partition> {
     return this._value('Partitions.mount', { partition, mount_point }, options, call);

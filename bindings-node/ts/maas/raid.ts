@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
@@ -130,14 +130,14 @@ export class Raids extends Calls {
    * @throws `BAD_REQUEST` if there are too few devices or one is already in use.
    */
   create(
-    level: RaidLevel | ({ level: RaidLevel } & CreateRaid & CallOptions),
-    options?: CreateRaid & CallOptions,
+    level: RaidLevel | (AnyCase<{ level: RaidLevel }> & AnyCase<CreateRaid> & CallOptions),
+    options?: AnyCase<CreateRaid> & CallOptions,
     call?: CallOptions,
   ): Promise<Raid>;
-  create(level: RaidLevel, options?: CreateRaid & CallOptions, call?: CallOptions): Promise<Raid>;
+  create(level: RaidLevel, options?: AnyCase<CreateRaid> & CallOptions, call?: CallOptions): Promise<Raid>;
   async create(
-    level: RaidLevel | ({ level: RaidLevel } & CreateRaid & CallOptions),
-    options?: CreateRaid & CallOptions,
+    level: RaidLevel | (AnyCase<{ level: RaidLevel }> & AnyCase<CreateRaid> & CallOptions),
+    options?: AnyCase<CreateRaid> & CallOptions,
     call?: CallOptions,
   ): Promise<Raid> {
     return this._value('Raids.create', named({ level }), options, call);
@@ -148,7 +148,7 @@ export class Raids extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such raid.
    */
-  async update(raid: number | Pick<Raid, 'id'>, options?: UpdateRaid & CallOptions, call?: CallOptions): Promise<Raid> {
+  async update(raid: number | Pick<Raid, 'id'>, options?: AnyCase<UpdateRaid> & CallOptions, call?: CallOptions): Promise<Raid> {
     return this._value('Raids.update', { raid }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Subnet } from './subnet.js';
 
 /** Optional settings for a new IP reservation. */
@@ -62,12 +62,12 @@ export class ReservedIps extends Calls {
    *
    * @throws `BAD_REQUEST` if the IP or MAC address already has a reservation, or no subnet contains the IP address.
    */
-  create(given: ({ ip: string; mac_address: string } & CreateReservedIp & CallOptions)): Promise<ReservedIp>;
-  create(ip: string, mac_address: string, options?: CreateReservedIp & CallOptions, call?: CallOptions): Promise<ReservedIp>;
+  create(given: (AnyCase<{ ip: string; mac_address: string }> & AnyCase<CreateReservedIp> & CallOptions)): Promise<ReservedIp>;
+  create(ip: string, mac_address: string, options?: AnyCase<CreateReservedIp> & CallOptions, call?: CallOptions): Promise<ReservedIp>;
   async create(
-    ip: string | ({ ip: string; mac_address: string } & CreateReservedIp & CallOptions),
+    ip: string | (AnyCase<{ ip: string; mac_address: string }> & AnyCase<CreateReservedIp> & CallOptions),
     mac_address?: string,
-    options?: CreateReservedIp & CallOptions,
+    options?: AnyCase<CreateReservedIp> & CallOptions,
     call?: CallOptions,
   ): Promise<ReservedIp> {
     return this._value('ReservedIps.create', named({ ip, mac_address }), options, call);
@@ -78,7 +78,11 @@ export class ReservedIps extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such reserved ip.
    */
-  async update(reserved_ip: number | Pick<ReservedIp, 'id'>, options?: UpdateReservedIp & CallOptions, call?: CallOptions): Promise<ReservedIp> {
+  async update(
+    reserved_ip: number | Pick<ReservedIp, 'id'>,
+    options?: AnyCase<UpdateReservedIp> & CallOptions,
+    call?: CallOptions,
+  ): Promise<ReservedIp> {
     return this._value('ReservedIps.update', { reserved_ip }, options, call);
   }
 

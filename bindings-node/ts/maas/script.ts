@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, definite, named } from '../calls.js';
 
 /**
  * The hardware category of a script or device.
@@ -291,7 +291,7 @@ export class Scripts extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: ScriptFilter & CallOptions, call?: CallOptions): Promise<List<Script>> {
+  async list(filter?: AnyCase<ScriptFilter> & CallOptions, call?: CallOptions): Promise<List<Script>> {
     return this._list('Scripts.list', {}, definite(filter), call);
   }
 
@@ -302,7 +302,7 @@ export class Scripts extends Calls {
    */
   async get(
     script: string | Pick<Script, 'name'>,
-    options?: { include_script?: boolean | undefined } & CallOptions,
+    options?: AnyCase<{ include_script?: boolean | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<Script> {
     return this._value('Scripts.get', { script }, options, call);
@@ -313,12 +313,12 @@ export class Scripts extends Calls {
    *
    * @throws `BAD_REQUEST` if the name is in use or the content is not a valid script.
    */
-  create(given: ({ name: string; script: string } & CreateScript & CallOptions)): Promise<Script>;
-  create(name: string, script: string, options?: CreateScript & CallOptions, call?: CallOptions): Promise<Script>;
+  create(given: (AnyCase<{ name: string; script: string }> & AnyCase<CreateScript> & CallOptions)): Promise<Script>;
+  create(name: string, script: string, options?: AnyCase<CreateScript> & CallOptions, call?: CallOptions): Promise<Script>;
   async create(
-    name: string | ({ name: string; script: string } & CreateScript & CallOptions),
+    name: string | (AnyCase<{ name: string; script: string }> & AnyCase<CreateScript> & CallOptions),
     script?: string,
-    options?: CreateScript & CallOptions,
+    options?: AnyCase<CreateScript> & CallOptions,
     call?: CallOptions,
   ): Promise<Script> {
     return this._value('Scripts.create', named({ name, script }), options, call);
@@ -329,7 +329,7 @@ export class Scripts extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such script.
    */
-  async update(name: string | Pick<Script, 'name'>, options?: UpdateScript & CallOptions, call?: CallOptions): Promise<Script> {
+  async update(name: string | Pick<Script, 'name'>, options?: AnyCase<UpdateScript> & CallOptions, call?: CallOptions): Promise<Script> {
     return this._value('Scripts.update', { name }, options, call);
   }
 

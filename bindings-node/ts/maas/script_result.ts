@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, definite } from '../calls.js';
 import type { Machine, ScriptStatus } from './machine.js';
 import type { Reference } from './reference.js';
 import type { HardwareTypeName } from './script.js';
@@ -204,7 +204,7 @@ export class NodeResults extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: NodeResultFilter & CallOptions, call?: CallOptions): Promise<List<NodeResult>> {
+  async list(filter?: AnyCase<NodeResultFilter> & CallOptions, call?: CallOptions): Promise<List<NodeResult>> {
     return this._list('NodeResults.list', {}, definite(filter), call);
   }
 }
@@ -227,7 +227,7 @@ export class ScriptResults extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
-  async list(filter?: ScriptResultFilter & CallOptions, call?: CallOptions): Promise<List<ScriptSet>> {
+  async list(filter?: AnyCase<ScriptResultFilter> & CallOptions, call?: CallOptions): Promise<List<ScriptSet>> {
     return this._list('ScriptResults.list', {}, definite(filter), call);
   }
 
@@ -236,7 +236,11 @@ export class ScriptResults extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
-  async get(result: number | string | Pick<ScriptSet, 'id'>, parts?: ScriptResultParts & CallOptions, call?: CallOptions): Promise<ScriptSet> {
+  async get(
+    result: number | string | Pick<ScriptSet, 'id'>,
+    parts?: AnyCase<ScriptResultParts> & CallOptions,
+    call?: CallOptions,
+  ): Promise<ScriptSet> {
     return this._value('ScriptResults.get', { result }, definite(parts), call);
   }
 
@@ -245,7 +249,11 @@ export class ScriptResults extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
-  async update(result: number | string | Pick<ScriptSet, 'id'>, options?: UpdateScriptResult & CallOptions, call?: CallOptions): Promise<ScriptSet> {
+  async update(
+    result: number | string | Pick<ScriptSet, 'id'>,
+    options?: AnyCase<UpdateScriptResult> & CallOptions,
+    call?: CallOptions,
+  ): Promise<ScriptSet> {
     return this._value('ScriptResults.update', { result }, options, call);
   }
 
@@ -263,7 +271,11 @@ export class ScriptResults extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such script result.
    */
-  async download(result: number | string | Pick<ScriptSet, 'id'>, options?: DownloadResult & CallOptions, call?: CallOptions): Promise<Uint8Array> {
+  async download(
+    result: number | string | Pick<ScriptSet, 'id'>,
+    options?: AnyCase<DownloadResult> & CallOptions,
+    call?: CallOptions,
+  ): Promise<Uint8Array> {
     return this._bytes('ScriptResults.download', { result }, definite(options), call);
   }
 }

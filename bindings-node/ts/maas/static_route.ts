@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List } from '../calls.js';
 import type { Subnet } from './subnet.js';
 
 /** Optional settings for a new static route. */
@@ -71,7 +71,7 @@ export class StaticRoutes extends Calls {
     source: number | string | Pick<Subnet, 'id'>,
     destination: number | string | Pick<Subnet, 'id'>,
     gateway_ip: string,
-    options?: CreateStaticRoute & CallOptions,
+    options?: AnyCase<CreateStaticRoute> & CallOptions,
     call?: CallOptions,
   ): Promise<StaticRoute> {
     return this._value('StaticRoutes.create', { source, destination, gateway_ip }, options, call);
@@ -82,7 +82,11 @@ export class StaticRoutes extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such static route.
    */
-  async update(static_route: number | Pick<StaticRoute, 'id'>, options?: UpdateStaticRoute & CallOptions, call?: CallOptions): Promise<StaticRoute> {
+  async update(
+    static_route: number | Pick<StaticRoute, 'id'>,
+    options?: AnyCase<UpdateStaticRoute> & CallOptions,
+    call?: CallOptions,
+  ): Promise<StaticRoute> {
     return this._value('StaticRoutes.update', { static_route }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { Fabric } from './fabric.js';
 import type { Vlan } from './vlan.js';
 
@@ -246,14 +246,14 @@ export class Subnets extends Calls {
    * the field. `INVALID_INPUT` if `vid` contradicts `vlan`.
    */
   create(
-    cidr: string | ({ cidr: string } & CreateSubnet & CallOptions),
-    options?: CreateSubnet & CallOptions,
+    cidr: string | (AnyCase<{ cidr: string }> & AnyCase<CreateSubnet> & CallOptions),
+    options?: AnyCase<CreateSubnet> & CallOptions,
     call?: CallOptions,
   ): Promise<Subnet>;
-  create(cidr: string, options?: CreateSubnet & CallOptions, call?: CallOptions): Promise<Subnet>;
+  create(cidr: string, options?: AnyCase<CreateSubnet> & CallOptions, call?: CallOptions): Promise<Subnet>;
   async create(
-    cidr: string | ({ cidr: string } & CreateSubnet & CallOptions),
-    options?: CreateSubnet & CallOptions,
+    cidr: string | (AnyCase<{ cidr: string }> & AnyCase<CreateSubnet> & CallOptions),
+    options?: AnyCase<CreateSubnet> & CallOptions,
     call?: CallOptions,
   ): Promise<Subnet> {
     return this._value('Subnets.create', named({ cidr }), options, call);
@@ -264,7 +264,7 @@ export class Subnets extends Calls {
    *
    * @throws `NOT_FOUND` if the subnet does not exist. `INVALID_INPUT` if `fabric` or `vid` contradicts `vlan`.
    */
-  async update(subnet: number | string | Pick<Subnet, 'id'>, options?: UpdateSubnet & CallOptions, call?: CallOptions): Promise<Subnet> {
+  async update(subnet: number | string | Pick<Subnet, 'id'>, options?: AnyCase<UpdateSubnet> & CallOptions, call?: CallOptions): Promise<Subnet> {
     return this._value('Subnets.update', { subnet }, options, call);
   }
 
@@ -287,7 +287,11 @@ export class Subnets extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such subnet.
    */
-  async ipAddresses(subnet: number | string | Pick<Subnet, 'id'>, options?: UsedAddressOptions & CallOptions, call?: CallOptions): Promise<List<UsedAddress>> {
+  async ipAddresses(
+    subnet: number | string | Pick<Subnet, 'id'>,
+    options?: AnyCase<UsedAddressOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<List<UsedAddress>> {
     return this._list('Subnets.ip_addresses', { subnet }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { Controller } from './controller.js';
 import type { Device } from './device.js';
 import type { Machine } from './machine.js';
@@ -102,14 +102,14 @@ export class Tags extends Calls {
    * @throws `ALREADY_EXISTS` if the name is in use.
    */
   create(
-    name: string | ({ name: string } & CreateTag & CallOptions),
-    options?: CreateTag & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateTag> & CallOptions),
+    options?: AnyCase<CreateTag> & CallOptions,
     call?: CallOptions,
   ): Promise<Tag>;
-  create(name: string, options?: CreateTag & CallOptions, call?: CallOptions): Promise<Tag>;
+  create(name: string, options?: AnyCase<CreateTag> & CallOptions, call?: CallOptions): Promise<Tag>;
   async create(
-    name: string | ({ name: string } & CreateTag & CallOptions),
-    options?: CreateTag & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateTag> & CallOptions),
+    options?: AnyCase<CreateTag> & CallOptions,
     call?: CallOptions,
   ): Promise<Tag> {
     return this._value('Tags.create', named({ name }), options, call);
@@ -120,7 +120,7 @@ export class Tags extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tag.
    */
-  async update(tag: string | Pick<Tag, 'name'>, options?: UpdateTag & CallOptions, call?: CallOptions): Promise<Tag> {
+  async update(tag: string | Pick<Tag, 'name'>, options?: AnyCase<UpdateTag> & CallOptions, call?: CallOptions): Promise<Tag> {
     return this._value('Tags.update', { tag }, options, call);
   }
 
@@ -141,7 +141,7 @@ export class Tags extends Calls {
    * names the node, the other nodes are still tagged, and `details` contains the response as `answer`. `BAD_REQUEST`
    * if the tag has a definition.
    */
-  async updateNodes(tag: string | Pick<Tag, 'name'>, options?: UpdateTagNodes & CallOptions, call?: CallOptions): Promise<TagUpdate> {
+  async updateNodes(tag: string | Pick<Tag, 'name'>, options?: AnyCase<UpdateTagNodes> & CallOptions, call?: CallOptions): Promise<TagUpdate> {
     return this._value('Tags.update_nodes', { tag }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Secret, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Secret, named } from '../calls.js';
 
 /** Optional settings for a new user. */
 export interface CreateUser {
@@ -49,19 +49,21 @@ export class Users extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the username is in use. `FORBIDDEN` if you are not an admin.
    */
-  create(given: ({ username: string; email: string; password: string | Secret } & CreateUser & CallOptions)): Promise<User>;
+  create(
+    given: (AnyCase<{ username: string; email: string; password: string | Secret }> & AnyCase<CreateUser> & CallOptions),
+  ): Promise<User>;
   create(
     username: string,
     email: string,
     password: string | Secret,
-    options?: CreateUser & CallOptions,
+    options?: AnyCase<CreateUser> & CallOptions,
     call?: CallOptions,
   ): Promise<User>;
   async create(
-    username: string | ({ username: string; email: string; password: string | Secret } & CreateUser & CallOptions),
+    username: string | (AnyCase<{ username: string; email: string; password: string | Secret }> & AnyCase<CreateUser> & CallOptions),
     email?: string,
     password?: string | Secret,
-    options?: CreateUser & CallOptions,
+    options?: AnyCase<CreateUser> & CallOptions,
     call?: CallOptions,
   ): Promise<User> {
     return this._value('Users.create', named({ username, email, password }), options, call);
@@ -75,7 +77,7 @@ export class Users extends Calls {
    */
   async delete(
     username: string | Pick<User, 'username'>,
-    options?: { transfer_resources_to?: string | Pick<User, 'username'> } & CallOptions,
+    options?: AnyCase<{ transfer_resources_to?: string | Pick<User, 'username'> }> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('Users.delete', { username }, options, call);

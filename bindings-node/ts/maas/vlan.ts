@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, named } from '../calls.js';
 import type { Controller } from './controller.js';
 import type { Fabric } from './fabric.js';
 import type { Space } from './space.js';
@@ -123,7 +123,7 @@ export class Vlans extends Calls {
    * @throws `NOT_FOUND` if the VLAN does not exist. `BAD_REQUEST` if MAAS rejects the change, such as enabling DHCP
    * without a dynamic range.
    */
-  async update(vlan: number | string | Pick<Vlan, 'vid'>, options?: UpdateVlan & CallOptions, call?: CallOptions): Promise<Vlan> {
+  async update(vlan: number | string | Pick<Vlan, 'vid'>, options?: AnyCase<UpdateVlan> & CallOptions, call?: CallOptions): Promise<Vlan> {
     return this._value('Vlans.update', { vlan }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List } from '../calls.js';
 import type { Reference } from './reference.js';
 import type { ResourcePool } from './resource_pool.js';
 import type { Zone } from './zone.js';
@@ -78,7 +78,11 @@ export class VmClusters extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such vm cluster.
    */
-  async update(vm_cluster: number | Pick<VmCluster, 'id'>, options?: UpdateVmCluster & CallOptions, call?: CallOptions): Promise<VmCluster> {
+  async update(
+    vm_cluster: number | Pick<VmCluster, 'id'>,
+    options?: AnyCase<UpdateVmCluster> & CallOptions,
+    call?: CallOptions,
+  ): Promise<VmCluster> {
     return this._value('VmClusters.update', { vm_cluster }, options, call);
   }
 
@@ -90,7 +94,7 @@ export class VmClusters extends Calls {
    */
   async delete(
     vm_cluster: number | Pick<VmCluster, 'id'>,
-    options?: { decompose?: boolean | undefined } & CallOptions,
+    options?: AnyCase<{ decompose?: boolean | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<boolean> {
     return this._value('VmClusters.delete', { vm_cluster }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, type Secret, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, named } from '../calls.js';
 import type { Domain } from './domain.js';
 import type { Reference } from './reference.js';
 import type { ResourcePool } from './resource_pool.js';
@@ -186,12 +186,12 @@ export class VmHosts extends Calls {
    *
    * @throws `UNAVAILABLE` if no rack controller can reach the host.
    */
-  create(given: ({ kind: string; power_address: string } & CreateVmHost & CallOptions)): Promise<VmHost>;
-  create(kind: string, power_address: string, options?: CreateVmHost & CallOptions, call?: CallOptions): Promise<VmHost>;
+  create(given: (AnyCase<{ kind: string; power_address: string }> & AnyCase<CreateVmHost> & CallOptions)): Promise<VmHost>;
+  create(kind: string, power_address: string, options?: AnyCase<CreateVmHost> & CallOptions, call?: CallOptions): Promise<VmHost>;
   async create(
-    kind: string | ({ kind: string; power_address: string } & CreateVmHost & CallOptions),
+    kind: string | (AnyCase<{ kind: string; power_address: string }> & AnyCase<CreateVmHost> & CallOptions),
     power_address?: string,
-    options?: CreateVmHost & CallOptions,
+    options?: AnyCase<CreateVmHost> & CallOptions,
     call?: CallOptions,
   ): Promise<VmHost> {
     return this._value('VmHosts.create', named({ kind, power_address }), options, call);
@@ -202,7 +202,7 @@ export class VmHosts extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such vm host.
    */
-  async update(vm_host: number | Pick<VmHost, 'id'>, options?: UpdateVmHost & CallOptions, call?: CallOptions): Promise<VmHost> {
+  async update(vm_host: number | Pick<VmHost, 'id'>, options?: AnyCase<UpdateVmHost> & CallOptions, call?: CallOptions): Promise<VmHost> {
     return this._value('VmHosts.update', { vm_host }, options, call);
   }
 
@@ -215,7 +215,7 @@ export class VmHosts extends Calls {
    */
   async delete(
     vm_host: number | Pick<VmHost, 'id'>,
-    options?: { decompose?: boolean | undefined } & CallOptions,
+    options?: AnyCase<{ decompose?: boolean | undefined }> & CallOptions,
     call?: CallOptions,
   ): Promise<boolean> {
     return this._value('VmHosts.delete', { vm_host }, options, call);
@@ -238,7 +238,7 @@ export class VmHosts extends Calls {
    * @throws `BAD_REQUEST` if the host does not have enough free resources. `INVALID_INPUT` if you request pinned
    * cores or huge pages on a virsh host.
    */
-  async compose(vm_host: number | Pick<VmHost, 'id'>, options?: ComposeOptions & CallOptions, call?: CallOptions): Promise<Reference> {
+  async compose(vm_host: number | Pick<VmHost, 'id'>, options?: AnyCase<ComposeOptions> & CallOptions, call?: CallOptions): Promise<Reference> {
     return this._value('VmHosts.compose', { vm_host }, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Filesystem } from './filesystem.js';
 import type { Partition } from './partition.js';
@@ -89,14 +89,14 @@ export class VmfsDatastores extends Calls {
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
   create(
-    name: string | ({ name: string } & CreateVmfsDatastore & CallOptions),
-    options?: CreateVmfsDatastore & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateVmfsDatastore> & CallOptions),
+    options?: AnyCase<CreateVmfsDatastore> & CallOptions,
     call?: CallOptions,
   ): Promise<VmfsDatastore>;
-  create(name: string, options?: CreateVmfsDatastore & CallOptions, call?: CallOptions): Promise<VmfsDatastore>;
+  create(name: string, options?: AnyCase<CreateVmfsDatastore> & CallOptions, call?: CallOptions): Promise<VmfsDatastore>;
   async create(
-    name: string | ({ name: string } & CreateVmfsDatastore & CallOptions),
-    options?: CreateVmfsDatastore & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateVmfsDatastore> & CallOptions),
+    options?: AnyCase<CreateVmfsDatastore> & CallOptions,
     call?: CallOptions,
   ): Promise<VmfsDatastore> {
     return this._value('VmfsDatastores.create', named({ name }), options, call);
@@ -107,7 +107,11 @@ export class VmfsDatastores extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such vmfs datastore.
    */
-  async update(datastore: number | Pick<VmfsDatastore, 'id'>, options?: UpdateVmfsDatastore & CallOptions, call?: CallOptions): Promise<VmfsDatastore> {
+  async update(
+    datastore: number | Pick<VmfsDatastore, 'id'>,
+    options?: AnyCase<UpdateVmfsDatastore> & CallOptions,
+    call?: CallOptions,
+  ): Promise<VmfsDatastore> {
     return this._value('VmfsDatastores.update', { datastore }, options, call);
   }
 

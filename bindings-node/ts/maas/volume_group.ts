@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in maas-client.
 
-import { type CallOptions, Calls, type List, type Many, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, named } from '../calls.js';
 import type { BlockDevice } from './block_device.js';
 import type { Partition } from './partition.js';
 
@@ -110,14 +110,14 @@ export class VolumeGroups extends Calls {
    * @throws `BAD_REQUEST` if no device is given or a device is already in use.
    */
   create(
-    name: string | ({ name: string } & CreateVolumeGroup & CallOptions),
-    options?: CreateVolumeGroup & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateVolumeGroup> & CallOptions),
+    options?: AnyCase<CreateVolumeGroup> & CallOptions,
     call?: CallOptions,
   ): Promise<VolumeGroup>;
-  create(name: string, options?: CreateVolumeGroup & CallOptions, call?: CallOptions): Promise<VolumeGroup>;
+  create(name: string, options?: AnyCase<CreateVolumeGroup> & CallOptions, call?: CallOptions): Promise<VolumeGroup>;
   async create(
-    name: string | ({ name: string } & CreateVolumeGroup & CallOptions),
-    options?: CreateVolumeGroup & CallOptions,
+    name: string | (AnyCase<{ name: string }> & AnyCase<CreateVolumeGroup> & CallOptions),
+    options?: AnyCase<CreateVolumeGroup> & CallOptions,
     call?: CallOptions,
   ): Promise<VolumeGroup> {
     return this._value('VolumeGroups.create', named({ name }), options, call);
@@ -128,7 +128,11 @@ export class VolumeGroups extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such volume group.
    */
-  async update(volume_group: number | Pick<VolumeGroup, 'id'>, options?: UpdateVolumeGroup & CallOptions, call?: CallOptions): Promise<VolumeGroup> {
+  async update(
+    volume_group: number | Pick<VolumeGroup, 'id'>,
+    options?: AnyCase<UpdateVolumeGroup> & CallOptions,
+    call?: CallOptions,
+  ): Promise<VolumeGroup> {
     return this._value('VolumeGroups.update', { volume_group }, options, call);
   }
 
@@ -150,7 +154,7 @@ export class VolumeGroups extends Calls {
   async createLogicalVolume(
     volume_group: number | Pick<VolumeGroup, 'id'>,
     name: string,
-    options?: CreateLogicalVolume & CallOptions,
+    options?: AnyCase<CreateLogicalVolume> & CallOptions,
     call?: CallOptions,
   ): Promise<BlockDevice> {
     return this._value('VolumeGroups.create_logical_volume', { volume_group, name }, options, call);

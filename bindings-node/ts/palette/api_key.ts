@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Secret } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Secret } from '../calls.js';
 import type { Metadata } from './metadata.js';
 import type { UserAccount } from './user.js';
 
@@ -12,10 +12,14 @@ export interface ApiKey {
   spec: ApiKeySpec;
   /** The current status of the API key. */
   status: ApiKeyStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Settings for a new API key. Mirrors `v1ApiKeyEntity`. */
@@ -88,7 +92,7 @@ export class ApiKeys extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: ApiKeyOptions & CallOptions, call?: CallOptions): Promise<Secret> {
+  async create(options: AnyCase<ApiKeyOptions> & CallOptions, call?: CallOptions): Promise<Secret> {
     return this._secret('ApiKeys.create', {}, options, call);
   }
 

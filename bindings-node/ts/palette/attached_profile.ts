@@ -19,10 +19,14 @@ export interface AttachedPack {
   readonly tag: string;
   /** The pack's layer. This property is not enumerable. */
   readonly layer: PackLayer | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /**
@@ -34,14 +38,20 @@ export interface AttachedProfile {
   metadata: Metadata;
   /** The specification of the attached profile. */
   spec: AttachedProfileSpec;
+  /** The profile's version, such as `1.1.0`. Empty for the profile of a cluster group. */
+  profile_version: string;
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The specification of an attached profile. Mirrors `v1SpectroClusterProfileSpec`. */
@@ -50,7 +60,7 @@ export interface AttachedProfileSpec {
   cloud_type: string;
   /** The profile type, such as `cluster`, `infra` or `add-on`. */
   kind: string;
-  /** A revision counter that increases when the profile changes. */
+  /** A revision counter. For the profile's version, such as `1.1.0`, see `AttachedProfile.profile_version`. */
   version: number;
   /** The packs in the profile. */
   packs: AttachedPack[];

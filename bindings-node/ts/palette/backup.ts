@@ -106,10 +106,14 @@ export interface Backups {
   spec: BackupsSpec;
   /** The cluster's existing backups. */
   status: BackupsStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The backup schedule of a cluster. Mirrors `v1ClusterBackupSpec`. */
@@ -192,10 +196,14 @@ export interface Restores {
   spec: RestoresSpec;
   /** The cluster's restore operations and their results. */
   status: RestoresStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Identifies the cluster that backups were restored to. Mirrors `v1ClusterRestoreSpec`. */

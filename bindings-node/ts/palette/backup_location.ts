@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, definite } from '../calls.js';
 import type { AwsAccount, AwsCredentials } from './aws.js';
 import type { Metadata, Reference } from './metadata.js';
 
@@ -25,10 +25,14 @@ export interface BackupLocation {
   metadata: Metadata;
   /** The specification of the backup location. */
   spec: BackupLocationSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Filter and sort options for listing backup locations. */
@@ -91,10 +95,14 @@ export interface BucketLocation {
   metadata: Metadata;
   /** The bucket settings of the backup location. */
   spec: BucketLocationSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The desired configuration of a backup location in an S3 or MinIO bucket. Mirrors `v1UserAssetsLocationS3`. */
@@ -144,7 +152,7 @@ export class BackupLocations extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: BackupLocationFilter & CallOptions, call?: CallOptions): Promise<List<BackupLocation>> {
+  async list(filter?: AnyCase<BackupLocationFilter> & CallOptions, call?: CallOptions): Promise<List<BackupLocation>> {
     return this._list('BackupLocations.list', {}, definite(filter), call);
   }
 
@@ -177,7 +185,7 @@ export class BackupLocations extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async createS3(options: BucketLocationOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async createS3(options: AnyCase<BucketLocationOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('BackupLocations.create_s3', {}, options, call);
   }
 
@@ -188,7 +196,7 @@ export class BackupLocations extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async validateS3(options: BucketCheckOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async validateS3(options: AnyCase<BucketCheckOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('BackupLocations.validate_s3', {}, options, call);
   }
 
@@ -199,7 +207,7 @@ export class BackupLocations extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async createMinio(options: BucketLocationOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async createMinio(options: AnyCase<BucketLocationOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('BackupLocations.create_minio', {}, options, call);
   }
 
@@ -212,7 +220,7 @@ export class BackupLocations extends Calls {
    */
   async updateS3(
     uid: string | Pick<BackupLocation, 'metadata'>,
-    options: BucketLocationOptions & CallOptions,
+    options: AnyCase<BucketLocationOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('BackupLocations.update_s3', { uid }, options, call);
@@ -227,7 +235,7 @@ export class BackupLocations extends Calls {
    */
   async updateMinio(
     uid: string | Pick<BackupLocation, 'metadata'>,
-    options: BucketLocationOptions & CallOptions,
+    options: AnyCase<BucketLocationOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('BackupLocations.update_minio', { uid }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, type Secret, key, named } from '../calls.js';
+import { type AnyCase, type CallOptions, type Secret, key, named } from '../calls.js';
 import { AnyClient } from '../client.js';
 import { ApiKeys } from './api_key.js';
 import { BackupLocations } from './backup_location.js';
@@ -245,7 +245,7 @@ export abstract class ClientCalls extends AnyClient {
    *
    * @throws The errors that any API call can return.
    */
-  async validateCloudwatch(options: CloudWatchOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async validateCloudwatch(options: AnyCase<CloudWatchOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Client.validate_cloudwatch', {}, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many, type Pages, type Secret, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, type Secret, definite } from '../calls.js';
 import type { Gateway } from './gateway.js';
 import type { MaasDomain, MaasResourcePool, MaasSubnet, MaasTag, MaasZone } from './maas_properties.js';
 import type { Metadata } from './metadata.js';
@@ -22,14 +22,24 @@ export interface CloudAccount {
   status: CloudAccountStatus | null;
   /** The state that Palette reports. This property is not enumerable. */
   readonly state: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Filter and sort options for listing cloud accounts. */
 export interface CloudAccountFilter {
+  /** Only cloud accounts with exactly this name. */
+  name?: string;
+  /** Only cloud accounts in one of these states. */
+  state?: Many<string>;
+  /** Only cloud accounts that have all of these tags, each written as `key:value` or `key`. */
+  tags?: Many<string>;
   /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
   /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
@@ -48,8 +58,14 @@ export interface CloudAccountOptions {
   gateway_uid?: string | Pick<Gateway, 'metadata'> | undefined;
   /** The labels of the cloud account. The Palette console shows them as tags. */
   labels?: Record<string, string> | undefined;
-  /** The MAAS endpoint and API key. Include the key in every update, because Palette does not return it. */
+  /** `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields. */
   credentials: MaasCredentials;
+  /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`. */
+  endpoint?: string | undefined;
+  /** The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`. */
+  api_key?: string | Secret | undefined;
+  /** The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name. */
+  preferred_subnets?: Many<string> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -87,16 +103,26 @@ export interface CloudAccountSummary {
   spec: CloudAccountSummarySpec;
   /** The current status of the cloud account. */
   status: CloudAccountStatus;
-  /** The state that Palette reports. This property is not enumerable. */
-  readonly state: string;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** Filter and sort options for listing the cloud accounts of all cloud types. */
 export interface CloudAccountSummaryFilter {
+  /** Only cloud accounts with exactly this name. */
+  name?: string;
+  /** Only cloud accounts in one of these states. */
+  state?: Many<string>;
+  /** Only cloud accounts that have all of these tags, each written as `key:value` or `key`. */
+  tags?: Many<string>;
   /** A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`, without spaces. */
   filters?: string;
   /** The sort order, such as `metadata.name=1`. Use `-1` for descending order. */
@@ -146,7 +172,10 @@ export class CloudAccountHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cloud account.
    */
-  async update(options: CloudAccountOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    options: AnyCase<Omit<CloudAccountOptions, 'credentials'> & Partial<CloudAccountOptions>> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('CloudAccountHandle.update', {}, options, call);
   }
 
@@ -252,7 +281,7 @@ export class CloudAccounts extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: CloudAccountFilter & CallOptions, call?: CallOptions): Pages<CloudAccount> {
+  list(filter?: AnyCase<CloudAccountFilter> & CallOptions, call?: CallOptions): Pages<CloudAccount> {
     return this._pages('CloudAccounts.list', {}, () => definite(filter), call);
   }
 
@@ -284,7 +313,10 @@ export class CloudAccounts extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the name is in use.
    */
-  async create(options: CloudAccountOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(
+    options: AnyCase<Omit<CloudAccountOptions, 'credentials'> & Partial<CloudAccountOptions>> & CallOptions,
+    call?: CallOptions,
+  ): Promise<string> {
     return this._value('CloudAccounts.create', {}, options, call);
   }
 
@@ -296,7 +328,7 @@ export class CloudAccounts extends Calls {
    *
    * @throws `BAD_REQUEST`, with the reason, if MAAS rejects the credentials.
    */
-  async validate(credentials: MaasCredentials & CallOptions, call?: CallOptions): Promise<void> {
+  async validate(credentials: AnyCase<MaasCredentials> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('CloudAccounts.validate', {}, credentials, call);
   }
 
@@ -307,7 +339,7 @@ export class CloudAccounts extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  summaries(filter?: CloudAccountSummaryFilter & CallOptions, call?: CallOptions): Pages<CloudAccountSummary> {
+  summaries(filter?: AnyCase<CloudAccountSummaryFilter> & CallOptions, call?: CallOptions): Pages<CloudAccountSummary> {
     return this._pages('CloudAccounts.summaries', {}, () => definite(filter), call);
   }
 }

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many } from '../calls.js';
 import type { PoolMachines } from './machine.js';
 import type { Condition, Metadata, Reference } from './metadata.js';
 import type { NodePool, NodePoolOptions } from './node_pool.js';
@@ -17,10 +17,14 @@ export interface CloudConfig {
   spec: CloudConfigSpec;
   /** The cluster's provisioning status and node image. */
   status: CloudConfigStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The cloud account, cluster-wide MAAS settings and node pools of a cluster. Mirrors `v1MaasCloudConfigSpec`. */
@@ -122,7 +126,7 @@ export class CloudConfigHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cloud config.
    */
-  async update(options: MaasConfigOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(options: AnyCase<MaasConfigOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('CloudConfigHandle.update', {}, options, call);
   }
 
@@ -152,7 +156,7 @@ export class CloudConfigHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cloud config.
    */
-  async createNodePool(options: NodePoolOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async createNodePool(options: AnyCase<NodePoolOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('CloudConfigHandle.create_node_pool', {}, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many, type Pages, type Secret, type WaitOptions, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, type Secret, type WaitOptions, definite } from '../calls.js';
 import type { AttachedProfile, ClusterDefinitionOptions, PackUpdatesOptions } from './attached_profile.js';
 import type { Backup, BackupRequest, Backups, Restore, RestoreOptions, Restores } from './backup.js';
 import type { NodeCertificates } from './certificate.js';
@@ -145,18 +145,22 @@ export interface Cluster {
   status: ClusterStatus | null;
   /** The cluster's state, such as `Running`. This property is not enumerable. */
   readonly state: ClusterState | null;
-  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
-  readonly tags: string[];
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ClusterProfileTemplate[];
   /** The packs of all attached profiles. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
+  /** Alias of `metadata.deletion_timestamp`. This property is not enumerable. */
+  readonly deleted_at: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The status of a cluster's profiles. Mirrors `v1ProfileStatus`. */
@@ -305,7 +309,7 @@ export class ClusterHandle extends Calls {
   }
 
   /** Sets the schedule and content of the cluster's backups. */
-  async setBackupPolicy(policy: BackupPolicy & CallOptions, call?: CallOptions): Promise<void> {
+  async setBackupPolicy(policy: AnyCase<BackupPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_backup_policy', {}, policy, call);
   }
 
@@ -327,7 +331,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such backup.
    */
-  async backUp(options: BackupPolicy & CallOptions, call?: CallOptions): Promise<string> {
+  async backUp(options: AnyCase<BackupPolicy> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterHandle.back_up', {}, options, call);
   }
 
@@ -365,7 +369,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such backup.
    */
-  async restore(options: RestoreOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async restore(options: AnyCase<RestoreOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterHandle.restore', {}, options, call);
   }
 
@@ -403,7 +407,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Gets a summary of the cluster, without its health.
+   * Gets the console's summary of the cluster. Use `ClusterHandle.get` instead for the whole cluster.
    *
    * Calls `GET /v1/dashboard/spectroclusters/{uid}`.
    *
@@ -414,7 +418,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Gets a summary of the cluster, including its health.
+   * Gets the console's summary with the cluster's health. Use `ClusterHandle.get` for everything else.
    *
    * Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
    *
@@ -425,10 +429,11 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
-   * `ClusterHandle.waitDeleted` to wait for the result.
+   * Deletes the cluster and releases its machines. The driver's `delete` also protects machines in maintenance,
+   * waits for the release, deletes a cloud account that it created, and reports leftovers.
    *
-   * If the cluster is still being provisioned, this aborts provisioning.
+   * The cluster's gateway must be running. If the cluster is still being provisioned, this aborts provisioning. Use
+   * `ClusterHandle.waitDeleted` to wait for the result.
    *
    * Calls `DELETE /v1/spectroclusters/{uid}`.
    *
@@ -440,7 +445,7 @@ export class ClusterHandle extends Calls {
 
   /**
    * Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
-   * clean them up manually.
+   * clean them up manually. The driver's `force_delete` also lists those leftovers, with their cleanup commands.
    *
    * Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
    *
@@ -529,7 +534,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such notification.
    */
-  notifications(filter?: NotificationFilter & CallOptions, call?: CallOptions): Pages<Notification> {
+  notifications(filter?: AnyCase<NotificationFilter> & CallOptions, call?: CallOptions): Pages<Notification> {
     return this._pages('ClusterHandle.notifications', {}, () => definite(filter), call);
   }
 
@@ -573,7 +578,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
-  async setLocation(location?: Location & CallOptions, call?: CallOptions): Promise<void> {
+  async setLocation(location?: AnyCase<Location> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_location', {}, location, call);
   }
 
@@ -595,7 +600,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
-  async setOsPatchPolicy(policy?: OsPatchPolicy & CallOptions, call?: CallOptions): Promise<void> {
+  async setOsPatchPolicy(policy?: AnyCase<OsPatchPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_os_patch_policy', {}, policy, call);
   }
 
@@ -606,7 +611,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster.
    */
-  async setHostCluster(options?: HostClusterOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setHostCluster(options?: AnyCase<HostClusterOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_host_cluster', {}, options, call);
   }
 
@@ -651,7 +656,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such event.
    */
-  events(filter?: EventFilter & CallOptions, call?: CallOptions): Pages<Event> {
+  events(filter?: AnyCase<EventFilter> & CallOptions, call?: CallOptions): Pages<Event> {
     return this._pages('ClusterHandle.events', {}, () => definite(filter), call);
   }
 
@@ -714,7 +719,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `FAILED_STATE` if the collection fails. `TIMEOUT` if the wait times out. `CANCELLED` if it is cancelled.
    */
-  async logs(options?: LogOptions, wait?: WaitOptions): Promise<string> {
+  async logs(options?: AnyCase<LogOptions>, wait?: WaitOptions): Promise<string> {
     return this._wait('ClusterHandle.logs', {}, options, wait);
   }
 
@@ -725,7 +730,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such log.
    */
-  async requestLogs(options?: LogOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async requestLogs(options?: AnyCase<LogOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterHandle.request_logs', {}, options, call);
   }
 
@@ -769,7 +774,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such namespace.
    */
-  async replaceNamespaceLimits(options?: NamespacesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async replaceNamespaceLimits(options?: AnyCase<NamespacesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.replace_namespace_limits', {}, options, call);
   }
 
@@ -782,7 +787,7 @@ export class ClusterHandle extends Calls {
    */
   async updateNamespaceLimits(
     namespace: string | Pick<NamespaceLimits, 'metadata'>,
-    options: NamespaceOptions & CallOptions,
+    options: AnyCase<NamespaceOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('ClusterHandle.update_namespace_limits', { namespace }, options, call);
@@ -803,7 +808,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws The same errors as `ClusterHandle.get` and `CloudConfigHandle.createNodePool`.
    */
-  async addNodePool(options: NodePoolOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async addNodePool(options: AnyCase<NodePoolOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterHandle.add_node_pool', {}, options, call);
   }
 
@@ -888,7 +893,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.
    */
-  async updateProfiles(options?: ProfilesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updateProfiles(options?: AnyCase<ProfilesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update_profiles', {}, options, call);
   }
 
@@ -899,7 +904,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.
    */
-  async replaceProfiles(options?: ProfilesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async replaceProfiles(options?: AnyCase<ProfilesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.replace_profiles', {}, options, call);
   }
 
@@ -932,7 +937,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `STATE_CONFLICT`, before any change, if an override cannot be kept.
    */
-  async updatePacks(options?: PackUpdatesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updatePacks(options?: AnyCase<PackUpdatesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update_packs', {}, options, call);
   }
 
@@ -986,7 +991,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such rbac.
    */
-  async replaceRbacs(options?: RbacsOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async replaceRbacs(options?: AnyCase<RbacsOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.replace_rbacs', {}, options, call);
   }
 
@@ -1008,7 +1013,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such rbac.
    */
-  async updateRbac(rbac: string | Pick<Rbac, 'metadata'>, options?: RbacOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updateRbac(rbac: string | Pick<Rbac, 'metadata'>, options?: AnyCase<RbacOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update_rbac', { rbac }, options, call);
   }
 
@@ -1051,7 +1056,7 @@ export class ClusterHandle extends Calls {
   }
 
   /** Sets the schedules of the cluster's compliance scans. */
-  async setScanPolicy(policy?: ScanPolicy & CallOptions, call?: CallOptions): Promise<void> {
+  async setScanPolicy(policy?: AnyCase<ScanPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_scan_policy', {}, policy, call);
   }
 
@@ -1062,7 +1067,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such scan.
    */
-  async scan(options?: ScanOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async scan(options?: AnyCase<ScanOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterHandle.scan', {}, options, call);
   }
 
@@ -1194,7 +1199,7 @@ export class Clusters extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: ClusterFilter & CallOptions, call?: CallOptions): Pages<ClusterSummary> {
+  list(filter?: AnyCase<ClusterFilter> & CallOptions, call?: CallOptions): Pages<ClusterSummary> {
     return this._pages('Clusters.list', {}, () => definite(filter), call);
   }
 
@@ -1239,7 +1244,7 @@ export class Clusters extends Calls {
    * @throws Fails if Palette cannot validate the request at all, for example because the cloud account does not
    * exist.
    */
-  async validate(options: ClusterOptions & CallOptions, call?: CallOptions): Promise<ClusterProblem[]> {
+  async validate(options: AnyCase<ClusterOptions> & CallOptions, call?: CallOptions): Promise<ClusterProblem[]> {
     return this._value('Clusters.validate', {}, options, call);
   }
 
@@ -1250,7 +1255,7 @@ export class Clusters extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the name is in use. `BAD_REQUEST` if Palette rejects the options.
    */
-  async create(options: ClusterOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<ClusterOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Clusters.create', {}, options, call);
   }
 
@@ -1261,7 +1266,7 @@ export class Clusters extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async rate(options: ClusterRateOptions & CallOptions, call?: CallOptions): Promise<ClusterRate> {
+  async rate(options: AnyCase<ClusterRateOptions> & CallOptions, call?: CallOptions): Promise<ClusterRate> {
     return this._value('Clusters.rate', {}, options, call);
   }
 
@@ -1273,7 +1278,7 @@ export class Clusters extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async downloadDefinition(options: ClusterDefinitionOptions & CallOptions, call?: CallOptions): Promise<Uint8Array> {
+  async downloadDefinition(options: AnyCase<ClusterDefinitionOptions> & CallOptions, call?: CallOptions): Promise<Uint8Array> {
     return this._bytes('Clusters.download_definition', {}, options, call);
   }
 
@@ -1286,7 +1291,7 @@ export class Clusters extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async importExisting(options: ImportOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async importExisting(options: AnyCase<ImportOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Clusters.import_existing', {}, options, call);
   }
 
@@ -1298,7 +1303,7 @@ export class Clusters extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async importGeneric(options: ImportOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async importGeneric(options: AnyCase<ImportOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Clusters.import_generic', {}, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Cluster } from './cluster.js';
 import type { HostEndpointType } from './cluster_options.js';
 import type { ProfileSummary } from './cluster_overview.js';
@@ -43,10 +43,14 @@ export interface ClusterGroup {
   spec: ClusterGroupSpec;
   /** The current status of the cluster group. */
   status: ClusterGroupStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The settings for the virtual clusters in a cluster group. Mirrors `v1ClusterGroupClustersConfig`. */
@@ -175,10 +179,14 @@ export interface ClusterGroupSummary {
   metadata: Metadata;
   /** The specification of the cluster group. */
   spec: ClusterGroupSummarySpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The settings of a cluster group, as shown in a summary of the group. Mirrors `v1ClusterGroupSummarySpec`. */
@@ -272,7 +280,7 @@ export class ClusterGroups extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: ClusterGroupOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<ClusterGroupOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterGroups.create', {}, options, call);
   }
 
@@ -283,7 +291,11 @@ export class ClusterGroups extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
    */
-  async update(uid: string | Pick<ClusterGroup, 'metadata'>, options?: UpdateClusterGroup & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    uid: string | Pick<ClusterGroup, 'metadata'>,
+    options?: AnyCase<UpdateClusterGroup> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('ClusterGroups.update', { uid }, options, call);
   }
 

@@ -42,10 +42,16 @@ export interface LogRequest {
   spec: LogRequestSpec;
   /** The current status of the log request. */
   status: LogRequestStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** The cluster and log file of a log collection request. Mirrors `v1ClusterLogFetcherSpec`. */

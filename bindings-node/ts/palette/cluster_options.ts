@@ -2,7 +2,7 @@
 
 import type { Many } from '../calls.js';
 import type { CloudAccount } from './cloud_account.js';
-import type { ApplyAction, Cluster, ClusterType } from './cluster.js';
+import type { ApplyAction, Cluster, ClusterState, ClusterType } from './cluster.js';
 import type { ProfileOptions } from './cluster_profile.js';
 import type { ClusterTemplate } from './cluster_template.js';
 import type { NodePoolOptions } from './node_pool.js';
@@ -84,6 +84,10 @@ export interface ClusterFilter {
   name?: string;
   /** Only clusters whose name contains this text. */
   name_contains?: string;
+  /** Only clusters in one of these states. */
+  state?: Many<ClusterState>;
+  /** Only clusters that have all of these tags, each written as `key:value` or `key`. */
+  tags?: Many<string>;
   /** Only clusters of this cloud type, such as `maas`. */
   cloud?: string;
   /** Whether to list deleted clusters instead of existing ones. */

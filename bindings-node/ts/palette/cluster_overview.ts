@@ -94,20 +94,24 @@ export interface ClusterOverview {
   status: ClusterOverviewStatus;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
-  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
-  readonly tags: string[];
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ProfileSummary[];
   /** The packs of all attached profiles. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
-  /** Alias of `status.state`. This property is not enumerable. */
-  readonly state: ClusterState | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
+  /** Alias of `metadata.deletion_timestamp`. This property is not enumerable. */
+  readonly deleted_at: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: ClusterState | null;
 }
 
 /**
@@ -189,20 +193,24 @@ export interface ClusterSummary {
   status: ClusterSummaryStatus;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
-  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
-  readonly tags: string[];
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ProfileSummary[];
   /** The packs of all attached profiles. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
-  /** Alias of `status.state`. This property is not enumerable. */
-  readonly state: ClusterState | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
+  /** Alias of `metadata.deletion_timestamp`. This property is not enumerable. */
+  readonly deleted_at: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: ClusterState | null;
 }
 
 /**
@@ -304,7 +312,10 @@ export interface ProfileSummary {
   name: string;
   /** The profile type, such as `cluster`, `infra` or `add-on`. */
   kind: string;
-  /** A revision counter that increases when the profile changes. */
+  /**
+   * A revision counter. For the profile's version, such as `1.1.0`, call the cluster's `get` or `profiles`, and read
+   * `profile_version`.
+   */
   version: number;
   /** The packs in the profile. */
   packs: Pack[];

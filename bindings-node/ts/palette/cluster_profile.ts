@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many, type Pages, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, definite, named } from '../calls.js';
 import type { AttachedPack, AttachedProfile, PackUpdateOptions } from './attached_profile.js';
 import type { ClusterFips } from './cluster_overview.js';
 import type { ClusterProblem } from './cluster_validation.js';
@@ -84,18 +84,20 @@ export interface ClusterProfile {
   spec: ClusterProfileSpec;
   /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
-  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
-  readonly tags: string[];
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `spec.version`. This property is not enumerable. */
   readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** A filter for listing cluster profiles. Mirrors `v1ClusterProfileFilterSpec`. */
@@ -192,18 +194,20 @@ export interface ClusterProfileSummary {
   spec: ClusterProfileSpec;
   /** The profile's status, including the clusters that use it. */
   status: ClusterProfileStatus;
-  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
-  readonly tags: string[];
   /** The profile's packs. This property is not enumerable. */
   readonly packs: Pack[];
   /** The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack. This property is not enumerable. */
   readonly kubernetes_version: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `spec.version`. This property is not enumerable. */
   readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The content of a cluster profile: its type and its packs. Mirrors `v1ClusterProfileTemplate`. */
@@ -220,7 +224,7 @@ export interface ClusterProfileTemplate {
   packs: Pack[];
   /** The profile's version. */
   profile_version: string;
-  /** A revision counter that increases when the profile changes. */
+  /** A revision counter. For the profile's version, such as `1.1.0`, see `profile_version`. */
   version: number;
   /** The resource that this copy of the profile belongs to. */
   related_object: Reference | null;
@@ -270,10 +274,14 @@ export interface Manifest {
   metadata: Metadata;
   /** The specification of the manifest. */
   spec: ManifestSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The content of a manifest. Mirrors `v1ManifestData`. */
@@ -308,6 +316,11 @@ export interface ProfileName {
   metadata: Reference;
   /** The version and cloud type of the profile. */
   spec: ProfileNameSpec;
+  /**
+   * When the resource was created. Palette usually omits this from this list, so use `get`. This property is not
+   * enumerable.
+   */
+  readonly created_at: string | null;
   /** The version, such as `1.0.0`. This property is not enumerable. */
   readonly version: string;
   /** Alias of `metadata.name`. This property is not enumerable. */
@@ -454,7 +467,7 @@ export class ClusterProfileHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
    */
-  async update(options: UpdateClusterProfile & CallOptions, call?: CallOptions): Promise<void> {
+  async update(options: AnyCase<UpdateClusterProfile> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterProfileHandle.update', {}, options, call);
   }
 
@@ -481,7 +494,8 @@ export class ClusterProfileHandle extends Calls {
   }
 
   /**
-   * Deletes the profile.
+   * Deletes the profile. The driver's `delete_profile` also names the clusters that use it, and follows a saved
+   * plan.
    *
    * Calls `DELETE /v1/clusterprofiles/{uid}`.
    *
@@ -496,7 +510,10 @@ export class ClusterProfileHandle extends Calls {
    *
    * Calls `POST /v1/clusterprofiles/{uid}/clone`.
    */
-  async copy(options: Omit<CopyProfileOptions, 'scope'> & Partial<CopyProfileOptions> & CallOptions, call?: CallOptions): Promise<string> {
+  async copy(
+    options: AnyCase<Omit<CopyProfileOptions, 'scope'> & Partial<CopyProfileOptions>> & CallOptions,
+    call?: CallOptions,
+  ): Promise<string> {
     return this._value('ClusterProfileHandle.copy', {}, options, call);
   }
 
@@ -538,7 +555,7 @@ export class ClusterProfileHandle extends Calls {
    *
    * Calls `POST /v1/clusterprofiles/{uid}/packs`.
    */
-  async addPack(options: ProfilePackOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async addPack(options: AnyCase<ProfilePackOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfileHandle.add_pack', {}, options, call);
   }
 
@@ -605,7 +622,7 @@ export class ClusterProfileHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
    */
-  async replaceVariables(options?: VariablesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async replaceVariables(options?: AnyCase<VariablesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterProfileHandle.replace_variables', {}, options, call);
   }
 
@@ -616,7 +633,7 @@ export class ClusterProfileHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
    */
-  async updateVariables(options?: VariablesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updateVariables(options?: AnyCase<VariablesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterProfileHandle.update_variables', {}, options, call);
   }
 
@@ -641,7 +658,7 @@ export class ClusterProfiles extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: ClusterProfileFilter & CallOptions, call?: CallOptions): Pages<ClusterProfileSummary> {
+  list(filter?: AnyCase<ClusterProfileFilter> & CallOptions, call?: CallOptions): Pages<ClusterProfileSummary> {
     return this._pages('ClusterProfiles.list', {}, () => definite(filter), call);
   }
 
@@ -693,7 +710,7 @@ export class ClusterProfiles extends Calls {
    *
    * Calls `POST /v1/clusterprofiles`.
    */
-  async create(options: ClusterProfileOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<ClusterProfileOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterProfiles.create', {}, options, call);
   }
 
@@ -702,7 +719,7 @@ export class ClusterProfiles extends Calls {
    *
    * Calls `POST /v1/clusterprofiles/validate/packs`.
    */
-  async validate(options: ClusterProfileOptions & CallOptions, call?: CallOptions): Promise<ClusterProblem[]> {
+  async validate(options: AnyCase<ClusterProfileOptions> & CallOptions, call?: CallOptions): Promise<ClusterProblem[]> {
     return this._value('ClusterProfiles.validate', {}, options, call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
 import type { Cluster } from './cluster.js';
 import type { ClusterProfile } from './cluster_profile.js';
 import type { MaintenancePolicy } from './maintenance_policy.js';
@@ -68,10 +68,16 @@ export interface ClusterTemplate {
   spec: ClusterTemplateSpec;
   /** The current status of the cluster template. */
   status: ClusterTemplateStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** A filter for listing cluster templates. Mirrors `v1ClusterTemplatesFilterSpec`. */
@@ -142,10 +148,16 @@ export interface ClusterTemplateSummary {
   spec: ClusterTemplateSummarySpec;
   /** The current status of the cluster template. */
   status: ClusterTemplateSummaryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /**
@@ -354,7 +366,7 @@ export class ClusterTemplates extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: ClusterTemplateFilter & CallOptions, call?: CallOptions): Pages<ClusterTemplateSummary> {
+  list(filter?: AnyCase<ClusterTemplateFilter> & CallOptions, call?: CallOptions): Pages<ClusterTemplateSummary> {
     return this._pages('ClusterTemplates.list', {}, () => definite(filter), call);
   }
 
@@ -376,7 +388,7 @@ export class ClusterTemplates extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: ClusterTemplateOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<ClusterTemplateOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('ClusterTemplates.create', {}, options, call);
   }
 
@@ -419,7 +431,7 @@ export class ClusterTemplates extends Calls {
    */
   async replaceProfiles(
     uid: string | Pick<ClusterTemplate, 'metadata'>,
-    options?: TemplateProfilesOptions & CallOptions,
+    options?: AnyCase<TemplateProfilesOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('ClusterTemplates.replace_profiles', { uid }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls } from '../calls.js';
 import type { AwsAccount, AwsCredentials } from './aws.js';
 import type { Metadata } from './metadata.js';
 
@@ -57,10 +57,14 @@ export interface DataSink {
   metadata: Metadata;
   /** The specification of the data sink. */
   spec: DataSinkSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The desired configuration of the audit log's data sink. Mirrors `v1DataSinkConfig`. */
@@ -107,7 +111,7 @@ export class DataSinks extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such data sink.
    */
-  async create(options: DataSinkOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<DataSinkOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('DataSinks.create', {}, options, call);
   }
 
@@ -118,7 +122,7 @@ export class DataSinks extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such data sink.
    */
-  async update(options: DataSinkOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(options: AnyCase<DataSinkOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('DataSinks.update', {}, options, call);
   }
 

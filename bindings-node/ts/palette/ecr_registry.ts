@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Secret, type WaitOptions } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Secret, type WaitOptions } from '../calls.js';
 import type { AwsAccount, AwsCredentials } from './aws.js';
 import type { Metadata } from './metadata.js';
 import type { OciContent, OciRegistryStatus } from './oci_registry.js';
@@ -16,10 +16,14 @@ export interface EcrRegistry {
   spec: EcrRegistrySpec;
   /** The current status of the ECR registry. */
   status: OciRegistryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The ECR registry settings to validate. Mirrors `v1EcrRegistrySpec`. */
@@ -142,7 +146,7 @@ export class EcrRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async validate(registry: EcrRegistryCheck & CallOptions, call?: CallOptions): Promise<void> {
+  async validate(registry: AnyCase<EcrRegistryCheck> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('EcrRegistries.validate', {}, registry, call);
   }
 
@@ -153,7 +157,7 @@ export class EcrRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: EcrRegistryOptions & { skip_sync?: boolean | undefined } & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<EcrRegistryOptions & { skip_sync?: boolean | undefined }> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('EcrRegistries.create', {}, options, call);
   }
 
@@ -164,7 +168,11 @@ export class EcrRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ecr registry.
    */
-  async update(uid: string | Pick<EcrRegistry, 'metadata'>, options: EcrRegistryOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    uid: string | Pick<EcrRegistry, 'metadata'>,
+    options: AnyCase<EcrRegistryOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('EcrRegistries.update', { uid }, options, call);
   }
 

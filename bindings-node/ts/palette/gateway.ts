@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many, type Secret, type WaitOptions } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Secret, type WaitOptions, definite } from '../calls.js';
 import type { MaasCredentials } from './cloud_account.js';
 import type { ClusterSummary } from './cluster_overview.js';
 import type { ClusterProfile, ClusterProfileTemplate, ProfileOptions } from './cluster_profile.js';
@@ -20,20 +20,30 @@ export interface Gateway {
   spec: GatewaySpec;
   /** The current status of the gateway. */
   status: GatewayStatus;
-  /** The state that Palette reports. This property is not enumerable. */
-  readonly state: string;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** Settings for creating a gateway's own cloud account. Mirrors `v1OverlordMaasAccountCreate`. */
 export interface GatewayAccountOptions {
-  /** The MAAS endpoint and API key that the gateway uses. */
+  /** `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields. */
   credentials: MaasCredentials;
+  /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`. */
+  endpoint?: string | undefined;
+  /** The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`. */
+  api_key?: string | Secret | undefined;
+  /** The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name. */
+  preferred_subnets?: Many<string> | undefined;
   /** The name of the cloud account. This is usually the gateway's name. */
   name: string;
   /** Whether all projects can use the cloud account. */
@@ -79,6 +89,18 @@ export interface GatewayConfigOptions {
   use_lxd_vm?: boolean | undefined;
   /** The number of nodes: 1 or 3. A gateway can scale up but not down. */
   size: number;
+  /** Additional request values that this version has no field for, keyed by their path in the request. */
+  extra?: Record<string, unknown>;
+}
+
+/** A filter for listing gateways. A gateway must match every field that you set. */
+export interface GatewayFilter {
+  /** Only gateways with exactly this name. */
+  name?: string;
+  /** Only gateways in one of these states. */
+  state?: Many<string>;
+  /** Only gateways that have all of these tags, each written as `key:value` or `key`. */
+  tags?: Many<string>;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -145,8 +167,14 @@ export interface SelfHostedGatewayOptions {
 
 /** The fields to update on a gateway's own cloud account. Mirrors `v1OverlordMaasAccountEntity`. */
 export interface UpdateGatewayAccount {
-  /** The MAAS endpoint and API key that the gateway uses. Include the key in every update. */
+  /** `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields. */
   credentials: MaasCredentials;
+  /** The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass `credentials`. */
+  endpoint?: string | undefined;
+  /** The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`. */
+  api_key?: string | Secret | undefined;
+  /** The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API server's DNS name. */
+  preferred_subnets?: Many<string> | undefined;
   /** Whether all projects can use the cloud account. */
   share_with_projects?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
@@ -191,7 +219,7 @@ export class GatewayHandle extends Calls {
    *
    * @throws `BAD_REQUEST`, with the reason from the gateway, if MAAS rejects the credentials.
    */
-  async validateAccount(credentials: MaasCredentials & CallOptions, call?: CallOptions): Promise<void> {
+  async validateAccount(credentials: AnyCase<MaasCredentials> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.validate_account', {}, credentials, call);
   }
 
@@ -202,7 +230,10 @@ export class GatewayHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
-  async createAccount(options: GatewayAccountOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async createAccount(
+    options: AnyCase<Omit<GatewayAccountOptions, 'credentials'> & Partial<GatewayAccountOptions>> & CallOptions,
+    call?: CallOptions,
+  ): Promise<string> {
     return this._value('GatewayHandle.create_account', {}, options, call);
   }
 
@@ -213,7 +244,10 @@ export class GatewayHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
-  async updateAccount(options: UpdateGatewayAccount & CallOptions, call?: CallOptions): Promise<void> {
+  async updateAccount(
+    options?: AnyCase<Omit<UpdateGatewayAccount, 'credentials'> & Partial<UpdateGatewayAccount>> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('GatewayHandle.update_account', {}, options, call);
   }
 
@@ -236,7 +270,7 @@ export class GatewayHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such gateway.
    */
-  async createConfig(options: GatewayConfigOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async createConfig(options: AnyCase<GatewayConfigOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('GatewayHandle.create_config', {}, options, call);
   }
 
@@ -249,7 +283,7 @@ export class GatewayHandle extends Calls {
    * @throws `FORBIDDEN`, with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes. `BAD_REQUEST`, with
    * the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
    */
-  async updateConfig(options: GatewayConfigOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async updateConfig(options: AnyCase<GatewayConfigOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('GatewayHandle.update_config', {}, options, call);
   }
 
@@ -270,8 +304,8 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them in
-   * MAAS.
+   * Deletes the gateway if no clusters depend on it. The driver's `delete_gateway` also releases the gateway's own
+   * machines, and reports leftovers. After this call, you must release them in MAAS.
    *
    * @throws `STATE_CONFLICT` if clusters depend on the gateway. The error names them, and the rule `E_PCG_IN_USE`.
    */
@@ -319,14 +353,14 @@ export class GatewayHandle extends Calls {
 /** Lists, registers and migrates the tenant's Private Cloud Gateways. */
 export class Gateways extends Calls {
   /**
-   * Lists all gateways.
+   * Lists the gateways that match the filter.
    *
    * Calls `GET /v1/overlords`.
    *
    * @throws The errors that any API call can return.
    */
-  async list(call?: CallOptions): Promise<List<Gateway>> {
-    return this._list('Gateways.list', {}, {}, call);
+  async list(filter?: GatewayFilter & CallOptions, call?: CallOptions): Promise<List<Gateway>> {
+    return this._list('Gateways.list', {}, definite(filter), call);
   }
 
   /**
@@ -379,7 +413,7 @@ export class Gateways extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async createSelfHosted(options: SelfHostedGatewayOptions & CallOptions, call?: CallOptions): Promise<SelfHostedGateway> {
+  async createSelfHosted(options: AnyCase<SelfHostedGatewayOptions> & CallOptions, call?: CallOptions): Promise<SelfHostedGateway> {
     return this._value('Gateways.create_self_hosted', {}, options, call);
   }
 

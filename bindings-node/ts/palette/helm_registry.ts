@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, type WaitOptions, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, type WaitOptions, definite } from '../calls.js';
 import type { Metadata } from './metadata.js';
 import type { RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
 
@@ -41,10 +41,14 @@ export interface HelmRegistry {
   spec: HelmRegistrySpec;
   /** The current status of the Helm registry. */
   status: HelmRegistryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The Helm registry settings to validate. Mirrors `v1HelmRegistrySpec`. */
@@ -115,10 +119,14 @@ export interface HelmRegistrySummary {
   spec: HelmRegistrySummarySpec;
   /** The current status of the Helm registry. */
   status: RegistrySummaryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The endpoint and scope in a Helm registry summary. Mirrors `v1HelmRegistrySpecSummary`. */
@@ -180,7 +188,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<HelmRegistry> {
+  list(filter?: AnyCase<RegistryFilter> & CallOptions, call?: CallOptions): Pages<HelmRegistry> {
     return this._pages('HelmRegistries.list', {}, () => definite(filter), call);
   }
 
@@ -191,7 +199,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  summaries(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<HelmRegistrySummary> {
+  summaries(filter?: AnyCase<RegistryFilter> & CallOptions, call?: CallOptions): Pages<HelmRegistrySummary> {
     return this._pages('HelmRegistries.summaries', {}, () => definite(filter), call);
   }
 
@@ -213,7 +221,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async validate(registry: HelmRegistryCheck & CallOptions, call?: CallOptions): Promise<void> {
+  async validate(registry: AnyCase<HelmRegistryCheck> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('HelmRegistries.validate', {}, registry, call);
   }
 
@@ -224,7 +232,7 @@ export class HelmRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: HelmRegistryOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<HelmRegistryOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('HelmRegistries.create', {}, options, call);
   }
 
@@ -235,7 +243,11 @@ export class HelmRegistries extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such helm registry.
    */
-  async update(uid: string | Pick<HelmRegistry, 'metadata'>, options: UpdateHelmRegistry & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    uid: string | Pick<HelmRegistry, 'metadata'>,
+    options: AnyCase<UpdateHelmRegistry> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('HelmRegistries.update', { uid }, options, call);
   }
 

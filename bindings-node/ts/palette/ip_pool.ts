@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /** A pool of static IP addresses that a gateway assigns to nodes. Mirrors `v1IpPoolEntity`. */
@@ -11,10 +11,14 @@ export interface IpPool {
   spec: IpPoolSpec;
   /** The allocated and available addresses of the pool. */
   status: IpPoolStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /**
@@ -122,7 +126,7 @@ export class IpPools extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ip pool.
    */
-  async create(options: IpPoolOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<IpPoolOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('IpPools.create', {}, options, call);
   }
 
@@ -133,7 +137,7 @@ export class IpPools extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ip pool.
    */
-  async update(uid: string | Pick<IpPool, 'metadata'>, options: IpPoolOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(uid: string | Pick<IpPool, 'metadata'>, options: AnyCase<IpPoolOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('IpPools.update', { uid }, options, call);
   }
 

@@ -30,7 +30,8 @@ export type MachineState = (typeof MachineState)[keyof typeof MachineState];
 /**
  * A machine in a node pool.
  *
- * Palette does not report the MAAS system ID. Use `spec.hostname` to find the machine in MAAS.
+ * Palette need not report the MAAS system ID. If `system_id` is absent, use the driver's `nodes`, or find the
+ * machine in MAAS by `spec.hostname`.
  *
  * Mirrors `v1MaasMachine`.
  */
@@ -45,14 +46,25 @@ export interface Machine {
   spec: MachineSpec;
   /** The current status of the machine. */
   status: MachineStatus;
+  /** The name of the machine's node pool. */
+  pool: string;
   /** The node's state, such as `Running`. This property is not enumerable. */
   readonly state: MachineState | null;
+  /**
+   * The MAAS system ID, if Palette reports it. The driver's `nodes` also looks it up in MAAS. This property is not
+   * enumerable.
+   */
+  readonly system_id: string | null;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** An IP address of a machine. Mirrors `v1MachineAddress`. */

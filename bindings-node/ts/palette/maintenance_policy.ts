@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /** A maintenance policy, which defines when a template's clusters can be updated. Mirrors `v1SpcPolicyEntity`. */
@@ -9,10 +9,14 @@ export interface MaintenancePolicy {
   metadata: Metadata;
   /** The specification of the maintenance policy. */
   spec: MaintenancePolicySpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** A filter for listing maintenance policies. Mirrors `v1SpcPolicyFilterSpec`. */
@@ -55,10 +59,14 @@ export interface MaintenancePolicySummary {
   spec: MaintenancePolicySummarySpec;
   /** The current status of the maintenance policy. */
   status: MaintenancePolicySummaryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The policy kind in a maintenance policy summary. Mirrors `v1SpcPolicySummary.spec`. */
@@ -114,7 +122,7 @@ export class MaintenancePolicies extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: MaintenancePolicyFilter & CallOptions, call?: CallOptions): Pages<MaintenancePolicySummary> {
+  list(filter?: AnyCase<MaintenancePolicyFilter> & CallOptions, call?: CallOptions): Pages<MaintenancePolicySummary> {
     return this._pages('MaintenancePolicies.list', {}, () => definite(filter), call);
   }
 

@@ -32,10 +32,14 @@ export interface NamespaceLimits {
   spec: NamespaceSpec;
   /** Any errors from applying the quota. */
   status: ResourceStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The CPU, memory and GPU limits for a namespace. Mirrors `v1ClusterNamespaceResourceAllocation`. */

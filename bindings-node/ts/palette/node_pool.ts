@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, type WaitOptions, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, type WaitOptions, definite } from '../calls.js';
 import type { IpRange, NameServers } from './ip_pool.js';
 import type { Machine, MachineFilter } from './machine.js';
 import type { Reference } from './metadata.js';
@@ -313,7 +313,7 @@ export class NodePoolHandle extends Calls {
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.
    */
-  async update(options: NodePoolOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(options: AnyCase<NodePoolOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('NodePoolHandle.update', {}, options, call);
   }
 
@@ -344,7 +344,7 @@ export class NodePoolHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such machine.
    */
-  machines(filter?: MachineFilter & CallOptions, call?: CallOptions): Pages<Machine> {
+  machines(filter?: AnyCase<MachineFilter> & CallOptions, call?: CallOptions): Pages<Machine> {
     return this._pages('NodePoolHandle.machines', {}, () => definite(filter), call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Pages, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Pages, definite } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 
 /**
@@ -49,12 +49,16 @@ export interface Notification {
   source: NotificationSource | null;
   /** The type of update that the notification announces. */
   kind: NotificationType | null;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: NotificationType | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The action that a notification requests, and its status. Mirrors `v1NotificationAction`. */
@@ -122,7 +126,7 @@ export class Notifications extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: NotificationSearch & CallOptions, call?: CallOptions): Pages<Notification> {
+  list(filter?: AnyCase<NotificationSearch> & CallOptions, call?: CallOptions): Pages<Notification> {
     return this._pages('Notifications.list', {}, () => definite(filter), call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type WaitOptions } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type WaitOptions } from '../calls.js';
 import type { RegistrySummaryStatus } from './helm_registry.js';
 import type { Metadata } from './metadata.js';
 import type { RegistryAuth, RegistryAuthOptions, RegistrySync } from './registry.js';
@@ -30,10 +30,14 @@ export interface BasicOciRegistry {
   spec: BasicOciRegistrySpec;
   /** The current status of the OCI registry. */
   status: OciRegistryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The OCI registry settings to validate. Mirrors `v1BasicOciRegistrySpec`. */
@@ -119,10 +123,14 @@ export interface OciRegistry {
   spec: OciRegistrySummarySpec;
   /** The synchronization status of the registry. */
   status: RegistrySummaryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The synchronization status of an OCI registry. Mirrors `v1OciRegistryStatus`. */
@@ -169,7 +177,7 @@ export class BasicOciRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async validate(registry: BasicOciRegistryCheck & CallOptions, call?: CallOptions): Promise<void> {
+  async validate(registry: AnyCase<BasicOciRegistryCheck> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('BasicOciRegistries.validate', {}, registry, call);
   }
 
@@ -180,7 +188,10 @@ export class BasicOciRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: BasicOciRegistryOptions & { skip_sync?: boolean | undefined } & CallOptions, call?: CallOptions): Promise<string> {
+  async create(
+    options: AnyCase<BasicOciRegistryOptions & { skip_sync?: boolean | undefined }> & CallOptions,
+    call?: CallOptions,
+  ): Promise<string> {
     return this._value('BasicOciRegistries.create', {}, options, call);
   }
 
@@ -193,7 +204,7 @@ export class BasicOciRegistries extends Calls {
    */
   async update(
     uid: string | Pick<BasicOciRegistry, 'metadata'>,
-    options: BasicOciRegistryOptions & CallOptions,
+    options: AnyCase<BasicOciRegistryOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('BasicOciRegistries.update', { uid }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, definite, named } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite, named } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Registry } from './registry.js';
 
@@ -135,10 +135,14 @@ export interface PackFamily {
   metadata: Metadata;
   /** The pack's details and the registries that provide it. */
   spec: PackFamilySpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The details of a pack and the registries that provide it. Mirrors `v1PackMetadataSpec`. */
@@ -405,10 +409,14 @@ export interface PackVersion {
   spec: Pack;
   /** The version, such as `1.0.0`. This property is not enumerable. */
   readonly version: string;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** A filter for listing the versions of a pack. */
@@ -456,7 +464,7 @@ export class Packs extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: PackFilter & CallOptions, call?: CallOptions): Pages<PackVersion> {
+  list(filter?: AnyCase<PackFilter> & CallOptions, call?: CallOptions): Pages<PackVersion> {
     return this._pages('Packs.list', {}, () => definite(filter), call);
   }
 
@@ -467,7 +475,7 @@ export class Packs extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  search(filter?: PackSearch & CallOptions, call?: CallOptions): Pages<PackFamily> {
+  search(filter?: AnyCase<PackSearch> & CallOptions, call?: CallOptions): Pages<PackFamily> {
     return this._pages('Packs.search', {}, () => definite(filter), call);
   }
 
@@ -500,17 +508,19 @@ export class Packs extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such pack.
    */
-  versions(given: ({ name: string; registry_uid: string | Pick<Registry, 'uid'> } & PackVersionFilter & CallOptions)): Promise<PackVersions>;
+  versions(
+    given: (AnyCase<{ name: string; registry_uid: string | Pick<Registry, 'uid'> }> & AnyCase<PackVersionFilter> & CallOptions),
+  ): Promise<PackVersions>;
   versions(
     name: string,
     registry_uid: string | Pick<Registry, 'uid'>,
-    filter?: PackVersionFilter & CallOptions,
+    filter?: AnyCase<PackVersionFilter> & CallOptions,
     call?: CallOptions,
   ): Promise<PackVersions>;
   async versions(
-    name: string | ({ name: string; registry_uid: string | Pick<Registry, 'uid'> } & PackVersionFilter & CallOptions),
+    name: string | (AnyCase<{ name: string; registry_uid: string | Pick<Registry, 'uid'> }> & AnyCase<PackVersionFilter> & CallOptions),
     registry_uid?: string | Pick<Registry, 'uid'>,
-    filter?: PackVersionFilter & CallOptions,
+    filter?: AnyCase<PackVersionFilter> & CallOptions,
     call?: CallOptions,
   ): Promise<PackVersions> {
     return this._value('Packs.versions', named({ name, registry_uid }), definite(filter), call);

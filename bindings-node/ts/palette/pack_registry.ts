@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Pages, type WaitOptions, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Pages, type WaitOptions, definite } from '../calls.js';
 import type { RegistryFilter, RegistrySummaryStatus } from './helm_registry.js';
 import type { Metadata } from './metadata.js';
 import type { RegistryAuth, RegistrySync } from './registry.js';
@@ -17,10 +17,14 @@ export interface PackRegistry {
   spec: PackRegistrySpec;
   /** The current status of the pack registry. */
   status: PackRegistryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The endpoint and credentials of a pack registry. Mirrors `v1PackRegistrySpec`. */
@@ -53,10 +57,14 @@ export interface PackRegistrySummary {
   spec: PackRegistrySummarySpec;
   /** The synchronization status of the registry. */
   status: RegistrySummaryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The endpoint and scope in a pack registry summary. Mirrors `v1PackRegistrySpecSummary`. */
@@ -78,7 +86,7 @@ export class PackRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<PackRegistry> {
+  list(filter?: AnyCase<RegistryFilter> & CallOptions, call?: CallOptions): Pages<PackRegistry> {
     return this._pages('PackRegistries.list', {}, () => definite(filter), call);
   }
 
@@ -89,7 +97,7 @@ export class PackRegistries extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  summaries(filter?: RegistryFilter & CallOptions, call?: CallOptions): Pages<PackRegistrySummary> {
+  summaries(filter?: AnyCase<RegistryFilter> & CallOptions, call?: CallOptions): Pages<PackRegistrySummary> {
     return this._pages('PackRegistries.summaries', {}, () => definite(filter), call);
   }
 

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { AlertOptions } from './alert.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Role } from './role.js';
@@ -79,6 +79,11 @@ export interface DeleteProjectOptions {
 export interface Project {
   /** The project's name and UID. */
   metadata: Reference;
+  /**
+   * When the resource was created. Palette usually omits this from this list, so use `get`. This property is not
+   * enumerable.
+   */
+  readonly created_at: string | null;
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
@@ -103,10 +108,14 @@ export interface ProjectDetails {
   spec: ProjectSpec;
   /** The current status of the project. */
   status: ProjectStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The desired configuration of a project. Mirrors `v1ProjectEntity`. */
@@ -197,7 +206,7 @@ export class Projects extends Calls {
   async replaceAlert(
     uid: string | Pick<Project, 'metadata'>,
     component: string,
-    options?: AlertOptions & CallOptions,
+    options?: AnyCase<AlertOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('Projects.replace_alert', { uid, component }, options, call);
@@ -241,7 +250,7 @@ export class Projects extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: ProjectOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<ProjectOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Projects.create', {}, options, call);
   }
 
@@ -252,7 +261,7 @@ export class Projects extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
-  async update(uid: string | Pick<Project, 'metadata'>, options: ProjectOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(uid: string | Pick<Project, 'metadata'>, options: AnyCase<ProjectOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Projects.update', { uid }, options, call);
   }
 
@@ -263,7 +272,11 @@ export class Projects extends Calls {
    *
    * @throws `STATE_CONFLICT` if the project still contains resources and `clean_up` is not set.
    */
-  async delete(uid: string | Pick<Project, 'metadata'>, options?: DeleteProjectOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async delete(
+    uid: string | Pick<Project, 'metadata'>,
+    options?: AnyCase<DeleteProjectOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Projects.delete', { uid }, options, call);
   }
 
@@ -285,7 +298,11 @@ export class Projects extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such project.
    */
-  async setRemediation(uid: string | Pick<Project, 'metadata'>, options?: RemediationOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setRemediation(
+    uid: string | Pick<Project, 'metadata'>,
+    options?: AnyCase<RemediationOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Projects.set_remediation', { uid }, options, call);
   }
 }

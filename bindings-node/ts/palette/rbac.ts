@@ -12,10 +12,14 @@ export interface Rbac {
   spec: RbacSpec;
   /** Any errors from applying the role bindings. */
   status: ResourceStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The contents of a set of role bindings. Mirrors `v1ClusterRbacSpec`. */

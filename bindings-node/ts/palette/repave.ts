@@ -41,10 +41,16 @@ export interface Repave {
   spec: RepaveSpec;
   /** The current status of the repave. */
   status: RepaveStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: RepaveState | null;
 }
 
 /** A proposed set of profiles to check for a repave. Mirrors `v1SpectroClusterPacksEntity`. */

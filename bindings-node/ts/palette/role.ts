@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
 import type { Scope } from './cluster_profile.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { Project } from './project.js';
@@ -87,10 +87,14 @@ export interface Role {
   spec: RoleSpec;
   /** The current status of the role. */
   status: RoleStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Filter and sort options for listing roles. */
@@ -160,7 +164,7 @@ export class Roles extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: RoleFilter & CallOptions, call?: CallOptions): Pages<Role> {
+  list(filter?: AnyCase<RoleFilter> & CallOptions, call?: CallOptions): Pages<Role> {
     return this._pages('Roles.list', {}, () => definite(filter), call);
   }
 

@@ -78,10 +78,14 @@ export interface ScanSchedule {
   metadata: Metadata;
   /** The schedule for each type of scan. */
   spec: ScanScheduleSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The schedule for each type of compliance scan on a cluster. Mirrors `v1ClusterComplianceScanSpec`. */

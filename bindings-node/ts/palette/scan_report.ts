@@ -49,10 +49,16 @@ export interface KubeBenchReport {
   spec: ScanReportSpec;
   /** The state and findings of the scan. */
   status: KubeBenchStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** The state and findings of a kube-bench scan. Mirrors `v1ClusterKubeBenchLogStatus`. */
@@ -115,10 +121,16 @@ export interface KubeHunterReport {
   spec: ScanReportSpec;
   /** The state and findings of the scan. */
   status: KubeHunterStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** The state and findings of a kube-hunter scan. Mirrors `v1ClusterKubeHunterLogStatus`. */
@@ -205,10 +217,16 @@ export interface SonobuoyReport {
   spec: ScanReportSpec;
   /** The state and findings of the scan. */
   status: SonobuoyStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** The state and findings of a Sonobuoy scan. Mirrors `v1ClusterSonobuoyLogStatus`. */
@@ -307,10 +325,16 @@ export interface SyftReport {
   spec: ScanReportSpec;
   /** The state and findings of the scan. */
   status: SyftStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
+  /** Alias of `status.state`. This property is not enumerable. */
+  readonly state: string;
 }
 
 /** The state and findings of a Syft scan. Mirrors `v1ClusterSyftLogStatus`. */

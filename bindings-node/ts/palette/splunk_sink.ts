@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Secret } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Secret } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /**
@@ -54,10 +54,14 @@ export interface SplunkSink {
   spec: SplunkSinkSpec;
   /** The current status of the Splunk sink. */
   status: SplunkSinkStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The desired configuration of a Splunk sink. Mirrors `v1SplunkSinkEntity`. */
@@ -128,7 +132,7 @@ export class SplunkSinks extends Calls {
    *
    * @throws `ALREADY_EXISTS` if the tenant already has a Splunk sink.
    */
-  async create(options: SplunkSinkOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<SplunkSinkOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('SplunkSinks.create', {}, options, call);
   }
 
@@ -139,7 +143,11 @@ export class SplunkSinks extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.
    */
-  async update(uid: string | Pick<SplunkSink, 'metadata'>, options: SplunkSinkOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(
+    uid: string | Pick<SplunkSink, 'metadata'>,
+    options: AnyCase<SplunkSinkOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('SplunkSinks.update', { uid }, options, call);
   }
 
@@ -161,7 +169,7 @@ export class SplunkSinks extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.
    */
-  async validate(options: SplunkOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async validate(options: AnyCase<SplunkOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('SplunkSinks.validate', {}, options, call);
   }
 }

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, definite } from '../calls.js';
 import type { Metadata } from './metadata.js';
 
 /** A public SSH key. Mirrors `v1UserAssetSsh`. */
@@ -9,10 +9,14 @@ export interface SshKey {
   metadata: Metadata;
   /** The specification of the SSH key. */
   spec: SshKeySpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Filter and sort options for listing SSH keys. */
@@ -50,7 +54,7 @@ export class SshKeys extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async list(filter?: SshKeyFilter & CallOptions, call?: CallOptions): Promise<List<SshKey>> {
+  async list(filter?: AnyCase<SshKeyFilter> & CallOptions, call?: CallOptions): Promise<List<SshKey>> {
     return this._list('SshKeys.list', {}, definite(filter), call);
   }
 
@@ -72,7 +76,7 @@ export class SshKeys extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: SshKeyOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<SshKeyOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('SshKeys.create', {}, options, call);
   }
 
@@ -83,7 +87,7 @@ export class SshKeys extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such ssh key.
    */
-  async update(uid: string | Pick<SshKey, 'metadata'>, options: SshKeyOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async update(uid: string | Pick<SshKey, 'metadata'>, options: AnyCase<SshKeyOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('SshKeys.update', { uid }, options, call);
   }
 

@@ -67,10 +67,14 @@ export interface TagFilter {
   metadata: Metadata;
   /** The specification of the tag filter. */
   spec: TagFilterSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The desired configuration of a tag filter. Mirrors `v1TagFilter`. */
@@ -97,10 +101,14 @@ export interface TagFilterSummary {
   metadata: Metadata;
   /** The specification of the tag filter. */
   spec: TagFilterSummarySpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The filter type in a tag filter summary. Mirrors `v1FilterSummarySpec`. */

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many, type Pages, definite } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ProjectRoles, ProjectRolesOptions, ResourceRoles, ResourceRolesOptions, Role } from './role.js';
 import type { UserAccount } from './user.js';
@@ -12,10 +12,14 @@ export interface Team {
   metadata: Metadata;
   /** The specification of the team. */
   spec: TeamSpec;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** Filter and sort options for listing teams. */
@@ -67,7 +71,7 @@ export class Teams extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: TeamFilter & CallOptions, call?: CallOptions): Pages<Team> {
+  list(filter?: AnyCase<TeamFilter> & CallOptions, call?: CallOptions): Pages<Team> {
     return this._pages('Teams.list', {}, () => definite(filter), call);
   }
 
@@ -155,7 +159,7 @@ export class Teams extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
-  async replaceProjectRoles(uid: string | Pick<Team, 'metadata'>, options?: ProjectRolesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async replaceProjectRoles(uid: string | Pick<Team, 'metadata'>, options?: AnyCase<ProjectRolesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Teams.replace_project_roles', { uid }, options, call);
   }
 
@@ -177,7 +181,7 @@ export class Teams extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such team.
    */
-  async addResourceRoles(uid: string | Pick<Team, 'metadata'>, options?: ResourceRolesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async addResourceRoles(uid: string | Pick<Team, 'metadata'>, options?: AnyCase<ResourceRolesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Teams.add_resource_roles', { uid }, options, call);
   }
 
@@ -191,7 +195,7 @@ export class Teams extends Calls {
   async updateResourceRoles(
     uid: string | Pick<Team, 'metadata'>,
     resource_roles: string | Pick<ResourceRoles, 'uid'>,
-    options?: ResourceRolesOptions & CallOptions,
+    options?: AnyCase<ResourceRolesOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('Teams.update_resource_roles', { uid, resource_roles }, options, call);

@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type Many } from '../calls.js';
 import type { DeveloperCredit, DeveloperCreditOptions } from './developer_credit.js';
 import type { FipsOptions, FipsSettings } from './fips.js';
 import type { LoginBanner, LoginBannerOptions } from './login_banner.js';
@@ -111,7 +111,7 @@ export class TenantSettings extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
-  async setRemediation(options?: RemediationOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setRemediation(options?: AnyCase<RemediationOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('TenantSettings.set_remediation', {}, options, call);
   }
 
@@ -155,7 +155,7 @@ export class TenantSettings extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
-  async setDeveloperCredit(options: DeveloperCreditOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setDeveloperCredit(options: AnyCase<DeveloperCreditOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('TenantSettings.set_developer_credit', {}, options, call);
   }
 
@@ -199,7 +199,7 @@ export class TenantSettings extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
-  async setFips(options?: FipsOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setFips(options?: AnyCase<FipsOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('TenantSettings.set_fips', {}, options, call);
   }
 
@@ -221,7 +221,7 @@ export class TenantSettings extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
-  async setLoginBanner(options?: LoginBannerOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setLoginBanner(options?: AnyCase<LoginBannerOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('TenantSettings.set_login_banner', {}, options, call);
   }
 
@@ -243,7 +243,7 @@ export class TenantSettings extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such tenant.
    */
-  async setPasswordPolicy(options?: PasswordPolicyOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async setPasswordPolicy(options?: AnyCase<PasswordPolicyOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('TenantSettings.set_password_policy', {}, options, call);
   }
 

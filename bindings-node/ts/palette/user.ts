@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many, type Pages, definite } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many, type Pages, definite } from '../calls.js';
 import type { Metadata, Reference } from './metadata.js';
 import type { ProjectRoles, ProjectRolesOptions, ResourceRoles, ResourceRolesOptions, Role } from './role.js';
 import type { Team } from './team.js';
@@ -40,10 +40,14 @@ export interface UserAccount {
   spec: UserAccountSpec;
   /** The current status of the user. */
   status: UserAccountStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The name, email address and roles of a user. Mirrors `v1UserSpec`. */
@@ -132,10 +136,14 @@ export interface UserSummary {
   spec: UserSummarySpec;
   /** The current status of the user. */
   status: UserAccountStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The name, roles, teams and projects in a user summary. Mirrors `v1UserSpecSummary`. */
@@ -165,7 +173,7 @@ export class Users extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  list(filter?: UserFilter & CallOptions, call?: CallOptions): Pages<UserAccount> {
+  list(filter?: AnyCase<UserFilter> & CallOptions, call?: CallOptions): Pages<UserAccount> {
     return this._pages('Users.list', {}, () => definite(filter), call);
   }
 
@@ -176,7 +184,7 @@ export class Users extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async search(filter?: UserSearch & CallOptions, call?: CallOptions): Promise<List<UserSummary>> {
+  async search(filter?: AnyCase<UserSearch> & CallOptions, call?: CallOptions): Promise<List<UserSummary>> {
     return this._list('Users.search', {}, definite(filter), call);
   }
 
@@ -198,7 +206,7 @@ export class Users extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: UserOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<UserOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Users.create', {}, options, call);
   }
 
@@ -209,7 +217,7 @@ export class Users extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
-  async update(uid: string | Pick<UserAccount, 'metadata'>, options: UpdateUser & CallOptions, call?: CallOptions): Promise<void> {
+  async update(uid: string | Pick<UserAccount, 'metadata'>, options: AnyCase<UpdateUser> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Users.update', { uid }, options, call);
   }
 
@@ -264,7 +272,11 @@ export class Users extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
-  async replaceProjectRoles(uid: string | Pick<UserAccount, 'metadata'>, options?: ProjectRolesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async replaceProjectRoles(
+    uid: string | Pick<UserAccount, 'metadata'>,
+    options?: AnyCase<ProjectRolesOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Users.replace_project_roles', { uid }, options, call);
   }
 
@@ -286,7 +298,11 @@ export class Users extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such user.
    */
-  async addResourceRoles(uid: string | Pick<UserAccount, 'metadata'>, options?: ResourceRolesOptions & CallOptions, call?: CallOptions): Promise<void> {
+  async addResourceRoles(
+    uid: string | Pick<UserAccount, 'metadata'>,
+    options?: AnyCase<ResourceRolesOptions> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Users.add_resource_roles', { uid }, options, call);
   }
 

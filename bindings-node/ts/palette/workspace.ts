@@ -1,6 +1,6 @@
 // Made by `make generate` from the definitions in palette-client.
 
-import { type CallOptions, Calls, type List, type Many } from '../calls.js';
+import { type AnyCase, type CallOptions, Calls, type List, type Many } from '../calls.js';
 import type { Cluster } from './cluster.js';
 import type { RbacOptions } from './cluster_options.js';
 import type { Metadata, MetadataOptions, Reference } from './metadata.js';
@@ -43,10 +43,14 @@ export interface Workspace {
   spec: WorkspaceSpec;
   /** The current status of the workspace. */
   status: WorkspaceStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /**
@@ -224,10 +228,14 @@ export interface WorkspaceSummary {
   spec: WorkspaceSummarySpec;
   /** The current status of the workspace. */
   status: WorkspaceSummaryStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The resource quota in a workspace summary. Mirrors `v1DashboardWorkspaceQuota`. */
@@ -280,7 +288,11 @@ export class Workspaces extends Calls {
   }
 
   /** Sets the schedule and content of a workspace's backups. */
-  async setBackupPolicy(uid: string | Pick<Workspace, 'metadata'>, policy: WorkspaceBackupPolicy & CallOptions, call?: CallOptions): Promise<void> {
+  async setBackupPolicy(
+    uid: string | Pick<Workspace, 'metadata'>,
+    policy: AnyCase<WorkspaceBackupPolicy> & CallOptions,
+    call?: CallOptions,
+  ): Promise<void> {
     await this._value('Workspaces.set_backup_policy', { uid }, policy, call);
   }
 
@@ -322,7 +334,7 @@ export class Workspaces extends Calls {
    *
    * @throws The errors that any API call can return.
    */
-  async create(options: WorkspaceOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async create(options: AnyCase<WorkspaceOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Workspaces.create', {}, options, call);
   }
 
@@ -333,7 +345,7 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async update(uid: string | Pick<Workspace, 'metadata'>, options?: UpdateWorkspace & CallOptions, call?: CallOptions): Promise<void> {
+  async update(uid: string | Pick<Workspace, 'metadata'>, options?: AnyCase<UpdateWorkspace> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('Workspaces.update', { uid }, options, call);
   }
 
@@ -366,7 +378,7 @@ export class Workspaces extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such workspace.
    */
-  async createRbac(uid: string | Pick<Workspace, 'metadata'>, options?: RbacOptions & CallOptions, call?: CallOptions): Promise<string> {
+  async createRbac(uid: string | Pick<Workspace, 'metadata'>, options?: AnyCase<RbacOptions> & CallOptions, call?: CallOptions): Promise<string> {
     return this._value('Workspaces.create_rbac', { uid }, options, call);
   }
 
@@ -380,7 +392,7 @@ export class Workspaces extends Calls {
   async updateRbac(
     uid: string | Pick<Workspace, 'metadata'>,
     rbac: string | Pick<Rbac, 'metadata'>,
-    options?: RbacOptions & CallOptions,
+    options?: AnyCase<RbacOptions> & CallOptions,
     call?: CallOptions,
   ): Promise<void> {
     await this._value('Workspaces.update_rbac', { uid, rbac }, options, call);

@@ -90,10 +90,14 @@ export interface WorkspaceBackups {
   spec: WorkspaceBackupsSpec;
   /** The workspace's existing backups. */
   status: WorkspaceBackupsStatus;
+  /** The tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */
   readonly name: string;
   /** Alias of `metadata.uid`. This property is not enumerable. */
   readonly uid: string;
+  /** Alias of `metadata.creation_timestamp`. This property is not enumerable. */
+  readonly created_at: string | null;
 }
 
 /** The backup schedule of a workspace. Mirrors `v1WorkspaceBackupSpec`. */

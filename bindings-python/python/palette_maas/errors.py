@@ -4,6 +4,7 @@
 import builtins
 
 from ._error import Error
+from ._listing import module_dir
 
 __all__ = [
     "AlreadyExistsError",
@@ -35,6 +36,7 @@ __all__ = [
     "UnauthorizedError",
     "UnavailableError",
 ]
+__dir__ = module_dir(__name__)
 
 
 class InvalidInputError(Error, builtins.ValueError):

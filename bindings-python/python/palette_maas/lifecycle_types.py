@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, Union, overload
 
 from . import _native
 from ._data import Data, default, resolve
+from ._listing import module_dir as _module_dir
 from ._typing import NotRequired, TypedDict
 
 
@@ -921,7 +922,8 @@ class ControlPlaneDocument(Data):
     """Constraints for allocating the pool's MAAS machines."""
     max_unhealthy: Pct = '40%'
     """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. A value of 0
-    disables the replacement of unhealthy nodes. Only Cluster API uses this field. Default: `40%`.
+    disables the replacement of unhealthy nodes. Only Cluster API uses this field.
+    In a pool of one or two, `40%` allows one node. Default: `40%`.
     """
     name: str = 'control-plane'
     """Name of the control-plane pool. With `managed_by: engine`, the pool's nodes are named `{name}-1`, `{name}-2` and
@@ -1901,6 +1903,8 @@ class KubernetesWorkers(Data):
 class Leftover(Data):
     """A resource that still exists after a deletion."""
 
+    command: str | None = None
+    """The shell command that removes the resource, if its ID is known. First check that nothing uses the resource."""
     detail: str
     """The reason why it counts as a leftover."""
     resource: Resource
@@ -2109,7 +2113,7 @@ class MachineRequirements(Data):
     """Minimum number of CPU cores that a machine must have."""
     min_disk_gb: int = 0
     """Minimum size of a machine's boot disk, in GB (10⁹ bytes). Palette does not select machines by disk size, so also
-    select them with a MAAS tag or resource pool. Default: no minimum.
+    select them with a MAAS tag or resource pool. Default: no minimum, or 65 for a gateway.
     """
     min_memory_mib: int
     """Minimum memory that a machine must have, in MiB."""
@@ -2147,7 +2151,7 @@ class MachineSetZone(TypedDict):
 class MaintenanceWindow(Data):
     """A weekly period in which palette-maas may start to take healthy machines out of service."""
 
-    days: list[str] | None = None
+    days: list[str] | str | None = None
     """Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day."""
     duration_s: int
     """How long the window stays open, in seconds of elapsed time. It may extend past midnight. Maximum: one week."""
@@ -3979,7 +3983,8 @@ class WorkerPoolDocument(Data):
     """
     max_unhealthy: Pct = '40%'
     """Stop replacing unhealthy nodes while more than this number or percentage of nodes are unhealthy. With Cluster
-    API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field. Default: `40%`.
+    API, a value of 0 disables the replacement of unhealthy nodes. Palette ignores this field.
+    In a pool of one or two, `40%` allows one node. Default: `40%`.
     """
     min_size: int | None = None
     """Minimum number of nodes for autoscaling. If you set this field, also set `max_size`."""
@@ -4058,13 +4063,13 @@ Arch = Literal['amd64', 'arm64']
 """CPU architecture of a pool's machines."""
 Change = Literal['other_strategy', 'one_more_spare']
 """How an alternative plan differs from the requested one."""
-CheckName = Literal['document', 'maas_server', 'palette_server', 'maas_key', 'palette_key', 'project', 'gateway', 'cloud_account', 'cluster_profile', 'name', 'dns', 'clocks', 'backups', 'domain', 'image', 'placement', 'machines', 'network', 'plan']
+CheckName = Literal['document', 'maas_server', 'palette_server', 'maas_key', 'palette_key', 'project', 'gateway', 'cloud_account', 'cluster_profile', 'name', 'dns', 'clocks', 'backups', 'domain', 'image', 'placement', 'machines', 'network', 'plan', 'bootstrap_cluster']
 """The subject of a preflight check."""
 CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
 """The outcome of a preflight check."""
 ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings", "ClusterChangeAddonProfile"]
 """One difference between a cluster and its document."""
-Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'E_NOT_MENTIONED']
+Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'W_EMPTY_VALUE', 'E_NOT_MENTIONED']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind', 'OutsideWindow']
 """Types of status conditions for clusters and gateways."""
@@ -4188,3 +4193,4 @@ RepairedServers = RepairedMachines
 SilentServer = UnhealthyMachine
 
 resolve(globals())
+__dir__ = _module_dir(__name__)

@@ -128,9 +128,11 @@ impl Shape {
         }
 
         match &schema["type"] {
+            // A file may have one string in place of a list, but a parsed document always has the list.
             Value::Array(names) => Self::union_of(
                 names
                     .iter()
+                    .filter(|name| **name != "string" || !names.contains(&"array".into()))
                     .map(|name| Self::from_type_name(name.as_str(), schema)),
             ),
             name => Self::from_type_name(name.as_str(), schema),

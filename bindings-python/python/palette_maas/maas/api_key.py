@@ -6,8 +6,11 @@ import builtins
 from datetime import timedelta
 
 from .._calls import Calls, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model
 from .._native import Secret
+
+__dir__ = _module_dir(__name__)
 
 
 class StoredApiKey(Model):

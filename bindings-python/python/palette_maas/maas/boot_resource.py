@@ -8,8 +8,11 @@ from typing import Any, Literal
 
 from .._calls import Calls, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY, WaitProgress
+
+__dir__ = _module_dir(__name__)
 
 
 BootResourceType = Literal["Synced", "Uploaded"]

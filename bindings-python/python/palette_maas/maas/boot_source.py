@@ -8,7 +8,10 @@ from typing import Any
 
 from .._calls import Calls, Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model
+
+__dir__ = _module_dir(__name__)
 
 
 class BootSource(Model):

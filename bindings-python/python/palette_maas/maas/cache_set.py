@@ -9,7 +9,10 @@ from typing import Any
 from .. import maas
 from .._calls import Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model
+
+__dir__ = _module_dir(__name__)
 
 
 class CacheSet(Model):

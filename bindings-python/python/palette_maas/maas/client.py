@@ -8,9 +8,12 @@ from os import PathLike
 
 from .. import _native, maas
 from .._calls import checked, decisive, keyed
+from .._listing import module_dir as _module_dir
 from .._native import Secret, TestbedClock as Clock
 from .._typing import Self
 from . import _by_hand
+
+__dir__ = _module_dir(__name__)
 
 
 class Client(_by_hand.Blocking):

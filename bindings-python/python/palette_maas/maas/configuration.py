@@ -6,6 +6,9 @@ from datetime import timedelta
 from typing import Any
 
 from .._calls import Calls, checked
+from .._listing import module_dir as _module_dir
+
+__dir__ = _module_dir(__name__)
 
 
 class Configuration(Calls):

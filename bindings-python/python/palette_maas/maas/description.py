@@ -6,8 +6,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from .. import maas
+from .._listing import module_dir as _module_dir
 from .._model import Model
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 class Applied(Model):

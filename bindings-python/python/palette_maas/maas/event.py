@@ -9,9 +9,12 @@ from typing import Any
 from .. import maas
 from .._calls import Calls, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import other_name
 from .._native import ANY
 from . import _by_hand
+
+__dir__ = _module_dir(__name__)
 
 
 class Event(_by_hand.Event):

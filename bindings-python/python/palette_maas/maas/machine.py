@@ -10,11 +10,14 @@ from typing import Any, Final, Literal
 from .. import maas
 from .._calls import Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY, KEEP, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
 from . import _borrow
+
+__dir__ = _module_dir(__name__)
 
 
 AfterFailure = Literal["release", "mark_broken", "keep"]
@@ -1101,6 +1104,11 @@ class Machine(Model):
     def memory_mib(self) -> int:
         """The same as `memory`."""
         return self.memory
+
+    @other_name
+    def serial_number(self) -> str:
+        """The same as `hardware_info.system_serial`."""
+        return self.hardware_info.system_serial
 
     @other_name
     def interfaces(self) -> list[maas.Interface]:

@@ -9,7 +9,10 @@ from typing import Any, Literal
 from .. import maas
 from .._calls import Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model
+
+__dir__ = _module_dir(__name__)
 
 
 RaidLevel = Literal["raid-0", "raid-1", "raid-5", "raid-6", "raid-10"]

@@ -3,3 +3,8 @@
 from __future__ import annotations
 
 
+from .._listing import module_dir as _module_dir
+
+__dir__ = _module_dir(__name__)
+
+

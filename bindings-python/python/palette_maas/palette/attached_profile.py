@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 class AttachedPack(Model):
@@ -41,6 +45,11 @@ class AttachedPack(Model):
         return self._get("layer")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -49,6 +58,11 @@ class AttachedPack(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class AttachedProfile(Model):
@@ -66,6 +80,11 @@ class AttachedProfile(Model):
         """The specification of the attached profile."""
         return self._get("spec")
 
+    @property
+    def profile_version(self) -> str:
+        """The profile's version, such as `1.1.0`. Empty for the profile of a cluster group."""
+        return self._get("profile_version")
+
     @other_name
     def packs(self) -> list[palette.Pack]:
         """The profile's packs."""
@@ -77,6 +96,11 @@ class AttachedProfile(Model):
         return self._get("kubernetes_version")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -85,6 +109,11 @@ class AttachedProfile(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class AttachedProfileSpec(Model):
@@ -104,7 +133,7 @@ class AttachedProfileSpec(Model):
 
     @property
     def version(self) -> int:
-        """A revision counter that increases when the profile changes."""
+        """A revision counter. For the profile's version, such as `1.1.0`, see `AttachedProfile.profile_version`."""
         return self._get("version")
 
     @property

@@ -5,9 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, Literal
 
+from .._listing import module_dir as _module_dir
 from .._model import Model
 from .._native import Secret
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 AwsCredentialType = Literal["secret", "sts", "pod-identity"]

@@ -5,7 +5,10 @@ from __future__ import annotations
 from datetime import datetime
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 class Backup(Model):
@@ -235,6 +238,11 @@ class Backups(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -243,6 +251,11 @@ class Backups(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class BackupsSpec(Model):
@@ -376,6 +389,11 @@ class Restores(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -384,6 +402,11 @@ class Restores(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class RestoresSpec(Model):

@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import builtins
 from collections.abc import Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY
+
+__dir__ = _module_dir(__name__)
 
 
 StorageKind = Literal["s3", "gcp", "minio"]
@@ -41,6 +44,11 @@ class BackupLocation(Model):
         return self._get("spec")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -49,6 +57,11 @@ class BackupLocation(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class BackupLocationSpec(Model):
@@ -134,6 +147,11 @@ class BucketLocation(Model):
         return self._get("spec")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -142,6 +160,11 @@ class BucketLocation(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class BucketLocationSpec(Model):

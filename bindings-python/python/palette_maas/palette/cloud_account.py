@@ -9,10 +9,13 @@ from typing import Any
 from .. import palette
 from .._calls import Calls, Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY, Secret
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 class CloudAccount(Model):
@@ -51,6 +54,11 @@ class CloudAccount(Model):
         return self._get("state")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -59,6 +67,11 @@ class CloudAccount(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class CloudAccountSpec(Model):
@@ -131,9 +144,9 @@ class CloudAccountSummary(Model):
         return self._get("status")
 
     @other_name
-    def state(self) -> str:
-        """The state that Palette reports."""
-        return self._get("state")
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def name(self) -> str:
@@ -144,6 +157,16 @@ class CloudAccountSummary(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> str:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class CloudAccountSummarySpec(Model):
@@ -201,9 +224,12 @@ class CloudAccountHandle(Handle):
         self,
         *,
         name: str,
-        credentials: MaasCredentials | Mapping[str, Any],
         gateway_uid: str | palette.Gateway | None = None,
         labels: Mapping[str, str] | None = None,
+        credentials: MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -213,11 +239,15 @@ class CloudAccountHandle(Handle):
 
         Args:
             name: The name of the cloud account. Must be unique within its project or tenant.
-            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
-                it.
             gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
                 MAAS directly.
             labels: The labels of the cloud account. The Palette console shows them as tags.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -230,6 +260,9 @@ class CloudAccountHandle(Handle):
             "gateway_uid": gateway_uid,
             "labels": labels,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "extra": extra,
         }, timeout)
 
@@ -389,9 +422,12 @@ class AsyncCloudAccountHandle(Handle):
         self,
         *,
         name: str,
-        credentials: MaasCredentials | Mapping[str, Any],
         gateway_uid: str | palette.Gateway | None = None,
         labels: Mapping[str, str] | None = None,
+        credentials: MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
@@ -401,11 +437,15 @@ class AsyncCloudAccountHandle(Handle):
 
         Args:
             name: The name of the cloud account. Must be unique within its project or tenant.
-            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
-                it.
             gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
                 MAAS directly.
             labels: The labels of the cloud account. The Palette console shows them as tags.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -418,6 +458,9 @@ class AsyncCloudAccountHandle(Handle):
             "gateway_uid": gateway_uid,
             "labels": labels,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "extra": extra,
         }, timeout)
 
@@ -561,6 +604,9 @@ class CloudAccounts(Calls):
     def list(
         self,
         *,
+        name: str = ANY,
+        state: str | Sequence[str] = ANY,
+        tags: str | Sequence[str] = ANY,
         filters: str = ANY,
         order_by: str = ANY,
         fields: str = ANY,
@@ -572,6 +618,9 @@ class CloudAccounts(Calls):
         Calls `GET /v1/cloudaccounts/maas`.
 
         Args:
+            name: Only cloud accounts with exactly this name.
+            state: Only cloud accounts in one of these states.
+            tags: Only cloud accounts that have all of these tags, each written as `key:value` or `key`.
             filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
                 without spaces.
             order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
@@ -580,6 +629,9 @@ class CloudAccounts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "CloudAccounts.list", {
+            "name": name,
+            "state": state,
+            "tags": tags,
             "filters": filters,
             "order_by": order_by,
             "fields": fields,
@@ -622,9 +674,12 @@ class CloudAccounts(Calls):
         self,
         *,
         name: str,
-        credentials: MaasCredentials | Mapping[str, Any],
         gateway_uid: str | palette.Gateway | None = None,
         labels: Mapping[str, str] | None = None,
+        credentials: MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
@@ -635,11 +690,15 @@ class CloudAccounts(Calls):
 
         Args:
             name: The name of the cloud account. Must be unique within its project or tenant.
-            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
-                it.
             gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
                 MAAS directly.
             labels: The labels of the cloud account. The Palette console shows them as tags.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -651,6 +710,9 @@ class CloudAccounts(Calls):
             "gateway_uid": gateway_uid,
             "labels": labels,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "extra": extra,
         }, timeout)
 
@@ -691,6 +753,9 @@ class CloudAccounts(Calls):
     def summaries(
         self,
         *,
+        name: str = ANY,
+        state: str | Sequence[str] = ANY,
+        tags: str | Sequence[str] = ANY,
         filters: str = ANY,
         order_by: str = ANY,
         extra: Mapping[str, Any] | None = None,
@@ -701,6 +766,9 @@ class CloudAccounts(Calls):
         Calls `GET /v1/cloudaccounts/summary`.
 
         Args:
+            name: Only cloud accounts with exactly this name.
+            state: Only cloud accounts in one of these states.
+            tags: Only cloud accounts that have all of these tags, each written as `key:value` or `key`.
             filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
                 without spaces.
             order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
@@ -708,6 +776,9 @@ class CloudAccounts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return Pages(self._client, "CloudAccounts.summaries", {
+            "name": name,
+            "state": state,
+            "tags": tags,
             "filters": filters,
             "order_by": order_by,
             "extra": extra,
@@ -723,6 +794,9 @@ class AsyncCloudAccounts(Calls):
     def list(
         self,
         *,
+        name: str = ANY,
+        state: str | Sequence[str] = ANY,
+        tags: str | Sequence[str] = ANY,
         filters: str = ANY,
         order_by: str = ANY,
         fields: str = ANY,
@@ -734,6 +808,9 @@ class AsyncCloudAccounts(Calls):
         Calls `GET /v1/cloudaccounts/maas`.
 
         Args:
+            name: Only cloud accounts with exactly this name.
+            state: Only cloud accounts in one of these states.
+            tags: Only cloud accounts that have all of these tags, each written as `key:value` or `key`.
             filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
                 without spaces.
             order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
@@ -742,6 +819,9 @@ class AsyncCloudAccounts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "CloudAccounts.list", {
+            "name": name,
+            "state": state,
+            "tags": tags,
             "filters": filters,
             "order_by": order_by,
             "fields": fields,
@@ -784,9 +864,12 @@ class AsyncCloudAccounts(Calls):
         self,
         *,
         name: str,
-        credentials: MaasCredentials | Mapping[str, Any],
         gateway_uid: str | palette.Gateway | None = None,
         labels: Mapping[str, str] | None = None,
+        credentials: MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> str:
@@ -797,11 +880,15 @@ class AsyncCloudAccounts(Calls):
 
         Args:
             name: The name of the cloud account. Must be unique within its project or tenant.
-            credentials: The MAAS endpoint and API key. Include the key in every update, because Palette does not return
-                it.
             gateway_uid: The UID of the Private Cloud Gateway that connects to MAAS. If omitted, Palette connects to
                 MAAS directly.
             labels: The labels of the cloud account. The Palette console shows them as tags.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -813,6 +900,9 @@ class AsyncCloudAccounts(Calls):
             "gateway_uid": gateway_uid,
             "labels": labels,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "extra": extra,
         }, timeout)
 
@@ -853,6 +943,9 @@ class AsyncCloudAccounts(Calls):
     def summaries(
         self,
         *,
+        name: str = ANY,
+        state: str | Sequence[str] = ANY,
+        tags: str | Sequence[str] = ANY,
         filters: str = ANY,
         order_by: str = ANY,
         extra: Mapping[str, Any] | None = None,
@@ -863,6 +956,9 @@ class AsyncCloudAccounts(Calls):
         Calls `GET /v1/cloudaccounts/summary`.
 
         Args:
+            name: Only cloud accounts with exactly this name.
+            state: Only cloud accounts in one of these states.
+            tags: Only cloud accounts that have all of these tags, each written as `key:value` or `key`.
             filters: A Palette filter expression, such as `metadata.name=lab`. Join conditions with `AND` or `OR`,
                 without spaces.
             order_by: The sort order, such as `metadata.name=1`. Use `-1` for descending order.
@@ -870,6 +966,9 @@ class AsyncCloudAccounts(Calls):
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
         return AsyncPages(self._client, "CloudAccounts.summaries", {
+            "name": name,
+            "state": state,
+            "tags": tags,
             "filters": filters,
             "order_by": order_by,
             "extra": extra,

@@ -10,9 +10,12 @@ from typing import Any, Literal
 from .. import palette
 from .._calls import Calls, Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY, Secret, WaitProgress
 from .._pages import AsyncPages, Pages
+
+__dir__ = _module_dir(__name__)
 
 
 ApplyAction = Literal["DownloadAndInstall", "DownloadAndInstallLater"]
@@ -175,11 +178,6 @@ class Cluster(Model):
         return self._get("state")
 
     @other_name
-    def tags(self) -> list[str]:
-        """The tags, each as `key` or `key:value`."""
-        return self._get("tags")
-
-    @other_name
     def profiles(self) -> list[palette.ClusterProfileTemplate]:
         """The attached cluster profiles."""
         return self._get("profiles")
@@ -195,6 +193,16 @@ class Cluster(Model):
         return self._get("kubernetes_version")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
+    def deleted_at(self) -> datetime | None:
+        """The same as `metadata.deletion_timestamp`."""
+        return self.metadata.deletion_timestamp
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -203,6 +211,11 @@ class Cluster(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class ClusterProfileStatusSummary(Model):
@@ -801,7 +814,7 @@ class ClusterHandle(Handle):
 
     @checked
     def summary(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """Gets a summary of the cluster, without its health.
+        """Gets the console's summary of the cluster. Use `ClusterHandle.get` instead for the whole cluster.
 
         Calls `GET /v1/dashboard/spectroclusters/{uid}`.
 
@@ -815,7 +828,7 @@ class ClusterHandle(Handle):
 
     @checked
     def overview(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """Gets a summary of the cluster, including its health.
+        """Gets the console's summary with the cluster's health. Use `ClusterHandle.get` for everything else.
 
         Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
 
@@ -829,10 +842,11 @@ class ClusterHandle(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
-        `ClusterHandle.wait_deleted` to wait for the result.
+        """Deletes the cluster and releases its machines. The driver's `delete` also protects machines in maintenance,
+        waits for the release, deletes a cloud account that it created, and reports leftovers.
 
-        If the cluster is still being provisioned, this aborts provisioning.
+        The cluster's gateway must be running. If the cluster is still being provisioned, this aborts provisioning.
+        Use `ClusterHandle.wait_deleted` to wait for the result.
 
         Calls `DELETE /v1/spectroclusters/{uid}`.
 
@@ -847,7 +861,7 @@ class ClusterHandle(Handle):
     @checked
     def force_delete(self, *, timeout: float | timedelta | None = None) -> None:
         """Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
-        clean them up manually.
+        clean them up manually. The driver's `force_delete` also lists those leftovers, with their cleanup commands.
 
         Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
 
@@ -2752,7 +2766,7 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def summary(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """Gets a summary of the cluster, without its health.
+        """Gets the console's summary of the cluster. Use `ClusterHandle.get` instead for the whole cluster.
 
         Calls `GET /v1/dashboard/spectroclusters/{uid}`.
 
@@ -2766,7 +2780,7 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def overview(self, *, timeout: float | timedelta | None = None) -> palette.ClusterOverview:
-        """Gets a summary of the cluster, including its health.
+        """Gets the console's summary with the cluster's health. Use `ClusterHandle.get` for everything else.
 
         Calls `GET /v1/dashboard/spectroclusters/{uid}/overview`.
 
@@ -2780,10 +2794,11 @@ class AsyncClusterHandle(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the cluster and releases its machines. The cluster's gateway must be running. Use
-        `ClusterHandle.wait_deleted` to wait for the result.
+        """Deletes the cluster and releases its machines. The driver's `delete` also protects machines in maintenance,
+        waits for the release, deletes a cloud account that it created, and reports leftovers.
 
-        If the cluster is still being provisioned, this aborts provisioning.
+        The cluster's gateway must be running. If the cluster is still being provisioned, this aborts provisioning.
+        Use `ClusterHandle.wait_deleted` to wait for the result.
 
         Calls `DELETE /v1/spectroclusters/{uid}`.
 
@@ -2798,7 +2813,7 @@ class AsyncClusterHandle(Handle):
     @checked
     async def force_delete(self, *, timeout: float | timedelta | None = None) -> None:
         """Force-deletes a cluster whose deletion is stuck. Its machines and IP addresses are not released, so you must
-        clean them up manually.
+        clean them up manually. The driver's `force_delete` also lists those leftovers, with their cleanup commands.
 
         Palette allows this only after the cluster has been in the `Deleting` state for 15 minutes.
 
@@ -4447,6 +4462,8 @@ class Clusters(Calls):
         *,
         name: str = ANY,
         name_contains: str = ANY,
+        state: ClusterState | Sequence[ClusterState] = ANY,
+        tags: str | Sequence[str] = ANY,
         cloud: str = ANY,
         deleted: bool = ANY,
         nested: bool = ANY,
@@ -4460,6 +4477,8 @@ class Clusters(Calls):
         Args:
             name: Only clusters with exactly this name.
             name_contains: Only clusters whose name contains this text.
+            state: Only clusters in one of these states.
+            tags: Only clusters that have all of these tags, each written as `key:value` or `key`.
             cloud: Only clusters of this cloud type, such as `maas`.
             deleted: Whether to list deleted clusters instead of existing ones.
             nested: Whether to list virtual clusters instead of regular ones.
@@ -4469,6 +4488,8 @@ class Clusters(Calls):
         return Pages(self._client, "Clusters.list", {
             "name": name,
             "name_contains": name_contains,
+            "state": state,
+            "tags": tags,
             "cloud": cloud,
             "deleted": deleted,
             "nested": nested,
@@ -4939,6 +4960,8 @@ class AsyncClusters(Calls):
         *,
         name: str = ANY,
         name_contains: str = ANY,
+        state: ClusterState | Sequence[ClusterState] = ANY,
+        tags: str | Sequence[str] = ANY,
         cloud: str = ANY,
         deleted: bool = ANY,
         nested: bool = ANY,
@@ -4952,6 +4975,8 @@ class AsyncClusters(Calls):
         Args:
             name: Only clusters with exactly this name.
             name_contains: Only clusters whose name contains this text.
+            state: Only clusters in one of these states.
+            tags: Only clusters that have all of these tags, each written as `key:value` or `key`.
             cloud: Only clusters of this cloud type, such as `maas`.
             deleted: Whether to list deleted clusters instead of existing ones.
             nested: Whether to list virtual clusters instead of regular ones.
@@ -4961,6 +4986,8 @@ class AsyncClusters(Calls):
         return AsyncPages(self._client, "Clusters.list", {
             "name": name,
             "name_contains": name_contains,
+            "state": state,
+            "tags": tags,
             "cloud": cloud,
             "deleted": deleted,
             "nested": nested,

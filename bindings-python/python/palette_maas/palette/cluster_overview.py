@@ -6,7 +6,10 @@ from datetime import datetime
 from typing import Literal
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 FipsMode = Literal["full", "none", "partial", "unknown"]
@@ -173,11 +176,6 @@ class ClusterOverview(Model):
         return self._get("health")
 
     @other_name
-    def tags(self) -> list[str]:
-        """The tags, each as `key` or `key:value`."""
-        return self._get("tags")
-
-    @other_name
     def profiles(self) -> list[ProfileSummary]:
         """The attached cluster profiles."""
         return self._get("profiles")
@@ -193,9 +191,14 @@ class ClusterOverview(Model):
         return self._get("kubernetes_version")
 
     @other_name
-    def state(self) -> palette.ClusterState | None:
-        """The same as `status.state`."""
-        return self.status.state
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
+    def deleted_at(self) -> datetime | None:
+        """The same as `metadata.deletion_timestamp`."""
+        return self.metadata.deletion_timestamp
 
     @other_name
     def name(self) -> str:
@@ -206,6 +209,16 @@ class ClusterOverview(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> palette.ClusterState | None:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class ClusterOverviewSpec(Model):
@@ -389,11 +402,6 @@ class ClusterSummary(Model):
         return self._get("health")
 
     @other_name
-    def tags(self) -> list[str]:
-        """The tags, each as `key` or `key:value`."""
-        return self._get("tags")
-
-    @other_name
     def profiles(self) -> list[ProfileSummary]:
         """The attached cluster profiles."""
         return self._get("profiles")
@@ -409,9 +417,14 @@ class ClusterSummary(Model):
         return self._get("kubernetes_version")
 
     @other_name
-    def state(self) -> palette.ClusterState | None:
-        """The same as `status.state`."""
-        return self.status.state
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
+    def deleted_at(self) -> datetime | None:
+        """The same as `metadata.deletion_timestamp`."""
+        return self.metadata.deletion_timestamp
 
     @other_name
     def name(self) -> str:
@@ -422,6 +435,16 @@ class ClusterSummary(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> palette.ClusterState | None:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class ClusterSummarySpec(Model):
@@ -644,7 +667,9 @@ class ProfileSummary(Model):
 
     @property
     def version(self) -> int:
-        """A revision counter that increases when the profile changes."""
+        """A revision counter. For the profile's version, such as `1.1.0`, call the cluster's `get` or `profiles`, and read
+        `profile_version`.
+        """
         return self._get("version")
 
     @property

@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import builtins
 from collections.abc import Mapping, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 FileFormat = Literal["yaml", "json"]
@@ -107,11 +110,6 @@ class ClusterProfile(Model):
         return self._get("status")
 
     @other_name
-    def tags(self) -> list[str]:
-        """The tags, each as `key` or `key:value`."""
-        return self._get("tags")
-
-    @other_name
     def packs(self) -> list[palette.Pack]:
         """The profile's packs."""
         return self._get("packs")
@@ -120,6 +118,11 @@ class ClusterProfile(Model):
     def kubernetes_version(self) -> str | None:
         """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
         return self._get("kubernetes_version")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def version(self) -> str:
@@ -135,6 +138,11 @@ class ClusterProfile(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class ClusterProfileSpec(Model):
@@ -225,11 +233,6 @@ class ClusterProfileSummary(Model):
         return self._get("status")
 
     @other_name
-    def tags(self) -> list[str]:
-        """The tags, each as `key` or `key:value`."""
-        return self._get("tags")
-
-    @other_name
     def packs(self) -> list[palette.Pack]:
         """The profile's packs."""
         return self._get("packs")
@@ -238,6 +241,11 @@ class ClusterProfileSummary(Model):
     def kubernetes_version(self) -> str | None:
         """The version of the Kubernetes pack, such as `1.33.4`, if there is such a pack."""
         return self._get("kubernetes_version")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def version(self) -> str:
@@ -253,6 +261,11 @@ class ClusterProfileSummary(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class ClusterProfileTemplate(Model):
@@ -292,7 +305,7 @@ class ClusterProfileTemplate(Model):
 
     @property
     def version(self) -> int:
-        """A revision counter that increases when the profile changes."""
+        """A revision counter. For the profile's version, such as `1.1.0`, see `profile_version`."""
         return self._get("version")
 
     @property
@@ -369,6 +382,11 @@ class Manifest(Model):
         return self._get("spec")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -377,6 +395,11 @@ class Manifest(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class ManifestContent(Model):
@@ -436,6 +459,11 @@ class ProfileName(Model):
     def spec(self) -> ProfileNameSpec:
         """The version and cloud type of the profile."""
         return self._get("spec")
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """When the resource was created. Palette usually omits this from this list, so use `get`."""
+        return self._get("created_at")
 
     @other_name
     def version(self) -> str:
@@ -674,7 +702,8 @@ class ClusterProfileHandle(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the profile.
+        """Deletes the profile. The driver's `delete_profile` also names the clusters that use it, and follows a saved
+        plan.
 
         Calls `DELETE /v1/clusterprofiles/{uid}`.
 
@@ -1083,7 +1112,8 @@ class AsyncClusterProfileHandle(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the profile.
+        """Deletes the profile. The driver's `delete_profile` also names the clusters that use it, and follows a saved
+        plan.
 
         Calls `DELETE /v1/clusterprofiles/{uid}`.
 

@@ -7,8 +7,11 @@ from datetime import datetime
 from typing import Any, Literal
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 ComponentUpgrades = Literal["lock", "unlock"]

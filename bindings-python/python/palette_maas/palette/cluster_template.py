@@ -8,10 +8,13 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 AssignStrategy = Literal["all", "cluster"]
@@ -85,6 +88,11 @@ class ClusterTemplate(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -93,6 +101,16 @@ class ClusterTemplate(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> str:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class ClusterTemplateSpec(Model):
@@ -168,6 +186,11 @@ class ClusterTemplateSummary(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -176,6 +199,16 @@ class ClusterTemplateSummary(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> str:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class ClusterTemplateSummarySpec(Model):

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 class Event(Model):
@@ -48,6 +52,11 @@ class Event(Model):
         return self._get("source")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -56,6 +65,11 @@ class Event(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class EventSource(Model):

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from .. import palette
 from .._calls import Calls, Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
-from .._native import Secret, WaitProgress
+from .._native import ANY, Secret, WaitProgress
+
+__dir__ = _module_dir(__name__)
 
 
 class Gateway(Model):
@@ -39,14 +42,14 @@ class Gateway(Model):
         return self._get("status")
 
     @other_name
-    def state(self) -> str:
-        """The state that Palette reports."""
-        return self._get("state")
-
-    @other_name
     def health(self) -> str | None:
         """The health, such as `Healthy`, if Palette reports it."""
         return self._get("health")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def name(self) -> str:
@@ -57,6 +60,16 @@ class Gateway(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> str:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class GatewaySpec(Model):
@@ -248,8 +261,11 @@ class GatewayHandle(Handle):
     def create_account(
         self,
         *,
-        credentials: palette.MaasCredentials | Mapping[str, Any],
         name: str,
+        credentials: palette.MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         share_with_projects: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -259,8 +275,13 @@ class GatewayHandle(Handle):
         Calls `POST /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: The MAAS endpoint and API key that the gateway uses.
             name: The name of the cloud account. This is usually the gateway's name.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             share_with_projects: Whether all projects can use the cloud account.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -271,6 +292,9 @@ class GatewayHandle(Handle):
         return self._client.invoke("GatewayHandle.create_account", {
             "uid": self.uid,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "name": name,
             "share_with_projects": share_with_projects,
             "extra": extra,
@@ -280,7 +304,10 @@ class GatewayHandle(Handle):
     def update_account(
         self,
         *,
-        credentials: palette.MaasCredentials | Mapping[str, Any],
+        credentials: palette.MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         share_with_projects: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -290,7 +317,12 @@ class GatewayHandle(Handle):
         Calls `PUT /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: The MAAS endpoint and API key that the gateway uses. Include the key in every update.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             share_with_projects: Whether all projects can use the cloud account.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -301,6 +333,9 @@ class GatewayHandle(Handle):
         self._client.invoke("GatewayHandle.update_account", {
             "uid": self.uid,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "share_with_projects": share_with_projects,
             "extra": extra,
         }, timeout)
@@ -491,8 +526,8 @@ class GatewayHandle(Handle):
 
     @checked
     def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them
-        in MAAS.
+        """Deletes the gateway if no clusters depend on it. The driver's `delete_gateway` also releases the gateway's
+        own machines, and reports leftovers. After this call, you must release them in MAAS.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -649,8 +684,11 @@ class AsyncGatewayHandle(Handle):
     async def create_account(
         self,
         *,
-        credentials: palette.MaasCredentials | Mapping[str, Any],
         name: str,
+        credentials: palette.MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         share_with_projects: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -660,8 +698,13 @@ class AsyncGatewayHandle(Handle):
         Calls `POST /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: The MAAS endpoint and API key that the gateway uses.
             name: The name of the cloud account. This is usually the gateway's name.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             share_with_projects: Whether all projects can use the cloud account.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -672,6 +715,9 @@ class AsyncGatewayHandle(Handle):
         return await self._client.invoke("GatewayHandle.create_account", {
             "uid": self.uid,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "name": name,
             "share_with_projects": share_with_projects,
             "extra": extra,
@@ -681,7 +727,10 @@ class AsyncGatewayHandle(Handle):
     async def update_account(
         self,
         *,
-        credentials: palette.MaasCredentials | Mapping[str, Any],
+        credentials: palette.MaasCredentials | Mapping[str, Any] | None = None,
+        endpoint: str | None = None,
+        api_key: str | Secret[str] | None = None,
+        preferred_subnets: str | Sequence[str] | None = None,
         share_with_projects: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
@@ -691,7 +740,12 @@ class AsyncGatewayHandle(Handle):
         Calls `PUT /v1/overlords/maas/{uid}/account`.
 
         Args:
-            credentials: The MAAS endpoint and API key that the gateway uses. Include the key in every update.
+            credentials: `endpoint`, `api_key` and `preferred_subnets` as one object. Those options override its fields.
+            endpoint: The MAAS API endpoint, such as `http://10.11.12.13:5240/MAAS`. Required unless you pass
+                `credentials`.
+            api_key: The MAAS API key, in the form `consumer:key:secret`. Required unless you pass `credentials`.
+            preferred_subnets: The subnet CIDRs to prefer, in order, when choosing the addresses for the Kubernetes API
+                server's DNS name.
             share_with_projects: Whether all projects can use the cloud account.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -702,6 +756,9 @@ class AsyncGatewayHandle(Handle):
         await self._client.invoke("GatewayHandle.update_account", {
             "uid": self.uid,
             "credentials": credentials,
+            "endpoint": endpoint,
+            "api_key": api_key,
+            "preferred_subnets": preferred_subnets,
             "share_with_projects": share_with_projects,
             "extra": extra,
         }, timeout)
@@ -892,8 +949,8 @@ class AsyncGatewayHandle(Handle):
 
     @checked
     async def delete(self, *, timeout: float | timedelta | None = None) -> None:
-        """Deletes the gateway if no clusters depend on it. The gateway's own machines are not released, so release them
-        in MAAS.
+        """Deletes the gateway if no clusters depend on it. The driver's `delete_gateway` also releases the gateway's
+        own machines, and reports leftovers. After this call, you must release them in MAAS.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -977,15 +1034,32 @@ class Gateways(Calls):
     __slots__ = ()
 
     @checked
-    def list(self, *, timeout: float | timedelta | None = None) -> List[Gateway]:
-        """Lists all gateways.
+    def list(
+        self,
+        *,
+        name: str = ANY,
+        state: str | Sequence[str] = ANY,
+        tags: str | Sequence[str] = ANY,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> List[Gateway]:
+        """Lists the gateways that match the filter.
 
         Calls `GET /v1/overlords`.
 
         Args:
+            name: Only gateways with exactly this name.
+            state: Only gateways in one of these states.
+            tags: Only gateways that have all of these tags, each written as `key:value` or `key`.
+            extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
-        return self._client.invoke("Gateways.list", {}, timeout)
+        return self._client.invoke("Gateways.list", {
+            "name": name,
+            "state": state,
+            "tags": tags,
+            "extra": extra,
+        }, timeout)
 
     @checked
     def get(self, uid: str | Gateway, *, timeout: float | timedelta | None = None) -> Gateway:
@@ -1087,15 +1161,32 @@ class AsyncGateways(Calls):
     __slots__ = ()
 
     @checked
-    async def list(self, *, timeout: float | timedelta | None = None) -> List[Gateway]:
-        """Lists all gateways.
+    async def list(
+        self,
+        *,
+        name: str = ANY,
+        state: str | Sequence[str] = ANY,
+        tags: str | Sequence[str] = ANY,
+        extra: Mapping[str, Any] | None = None,
+        timeout: float | timedelta | None = None,
+    ) -> List[Gateway]:
+        """Lists the gateways that match the filter.
 
         Calls `GET /v1/overlords`.
 
         Args:
+            name: Only gateways with exactly this name.
+            state: Only gateways in one of these states.
+            tags: Only gateways that have all of these tags, each written as `key:value` or `key`.
+            extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
-        return await self._client.invoke("Gateways.list", {}, timeout)
+        return await self._client.invoke("Gateways.list", {
+            "name": name,
+            "state": state,
+            "tags": tags,
+            "extra": extra,
+        }, timeout)
 
     @checked
     async def get(self, uid: str | Gateway, *, timeout: float | timedelta | None = None) -> Gateway:

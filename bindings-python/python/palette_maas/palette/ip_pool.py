@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from .. import palette
 from .._calls import Handle, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 class IpPool(Model):
@@ -33,6 +36,11 @@ class IpPool(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -41,6 +49,11 @@ class IpPool(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class IpPoolSpec(Model):

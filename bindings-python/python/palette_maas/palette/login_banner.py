@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 
+from .._listing import module_dir as _module_dir
 from .._model import Model
+
+__dir__ = _module_dir(__name__)
 
 
 class LoginBanner(Model):

@@ -6,7 +6,10 @@ from datetime import datetime
 from typing import Literal
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 MachineState = Literal["Pending", "Provisioning", "Provisioned", "Running", "Deleting", "Deleted", "Failed", "Unknown"]
@@ -28,7 +31,8 @@ A newer server may return other values.
 class Machine(Model):
     """A machine in a node pool.
 
-    Palette does not report the MAAS system ID. Use `spec.hostname` to find the machine in MAAS.
+    Palette need not report the MAAS system ID. If `system_id` is absent, use the driver's `nodes`, or find the machine
+    in MAAS by `spec.hostname`.
 
     Mirrors `v1MaasMachine`.
     """
@@ -60,15 +64,30 @@ class Machine(Model):
         """The current status of the machine."""
         return self._get("status")
 
+    @property
+    def pool(self) -> str:
+        """The name of the machine's node pool."""
+        return self._get("pool")
+
     @other_name
     def state(self) -> MachineState | None:
         """The node's state, such as `Running`."""
         return self._get("state")
 
     @other_name
+    def system_id(self) -> str | None:
+        """The MAAS system ID, if Palette reports it. The driver's `nodes` also looks it up in MAAS."""
+        return self._get("system_id")
+
+    @other_name
     def health(self) -> str | None:
         """The health, such as `Healthy`, if Palette reports it."""
         return self._get("health")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
     @other_name
     def name(self) -> str:
@@ -79,6 +98,11 @@ class Machine(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class MachineAddress(Model):

@@ -8,8 +8,11 @@ from datetime import timedelta
 from typing import Any
 
 from .._calls import Handle, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 class Macro(Model):

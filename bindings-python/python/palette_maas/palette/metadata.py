@@ -4,7 +4,10 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 class Condition(Model):

@@ -8,11 +8,14 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Handle, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY, WaitProgress
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
 from . import _by_hand
+
+__dir__ = _module_dir(__name__)
 
 
 Architecture = Literal["amd64", "arm64"]

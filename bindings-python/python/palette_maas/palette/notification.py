@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
+
+__dir__ = _module_dir(__name__)
 
 
 NotificationActionType = Literal[
@@ -74,6 +77,11 @@ class Notification(Model):
         return self._get("kind")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def type(self) -> NotificationType | None:
         """The same as `kind`."""
         return self.kind
@@ -87,6 +95,11 @@ class Notification(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class NotificationAction(Model):

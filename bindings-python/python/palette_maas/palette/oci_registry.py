@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import WaitProgress
+
+__dir__ = _module_dir(__name__)
 
 
 OciContent = Literal["helm", "pack", "zarf"]
@@ -50,6 +53,11 @@ class BasicOciRegistry(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -58,6 +66,11 @@ class BasicOciRegistry(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class BasicOciRegistrySpec(Model):
@@ -132,6 +145,11 @@ class OciRegistry(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -140,6 +158,11 @@ class OciRegistry(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class OciRegistryStatus(Model):

@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any
 
 from .. import palette
 from .._calls import Calls, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY, WaitProgress
 from .._pages import AsyncPages, Pages
+
+__dir__ = _module_dir(__name__)
 
 
 class PackRegistry(Model):
@@ -44,6 +47,11 @@ class PackRegistry(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -52,6 +60,11 @@ class PackRegistry(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class PackRegistrySpec(Model):
@@ -122,6 +135,11 @@ class PackRegistrySummary(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -130,6 +148,11 @@ class PackRegistrySummary(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class PackRegistrySummarySpec(Model):

@@ -7,7 +7,10 @@ from datetime import datetime
 from typing import Any, Literal
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 ClusterResourceMode = Literal["Always", "Auto", "Never"]

@@ -9,8 +9,11 @@ from typing import Any
 from .. import palette
 from .._calls import Calls, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 class Alert(Model):
@@ -138,6 +141,11 @@ class Project(Model):
         return self._get("metadata")
 
     @other_name
+    def created_at(self) -> datetime | None:
+        """When the resource was created. Palette usually omits this from this list, so use `get`."""
+        return self._get("created_at")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -190,6 +198,11 @@ class ProjectDetails(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -198,6 +211,11 @@ class ProjectDetails(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class ProjectSpec(Model):

@@ -5,7 +5,10 @@ from __future__ import annotations
 from typing import Literal
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 RatePeriod = Literal["hourly", "monthly", "yearly"]

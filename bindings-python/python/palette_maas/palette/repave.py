@@ -6,7 +6,10 @@ from datetime import datetime
 from typing import Literal
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
+
+__dir__ = _module_dir(__name__)
 
 
 RepaveState = Literal["Pending", "Approved", "Reverted"]
@@ -64,6 +67,11 @@ class Repave(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -72,6 +80,16 @@ class Repave(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
+
+    @other_name
+    def state(self) -> RepaveState | None:
+        """The same as `status.state`."""
+        return self.status.state
 
 
 class RepaveReason(Model):

@@ -4,15 +4,18 @@ from __future__ import annotations
 
 import builtins
 from collections.abc import Mapping, Sequence
-from datetime import timedelta
+from datetime import datetime, timedelta
 from typing import Any, Literal
 
 from .. import palette
 from .._calls import Calls, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 RoleOrigin = Literal["system", "user"]
@@ -121,6 +124,11 @@ class Role(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -129,6 +137,11 @@ class Role(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class RoleSpec(Model):

@@ -8,9 +8,12 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Handle, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import Secret
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 DeliveryStatus = Literal["Success", "Failed"]
@@ -89,6 +92,11 @@ class SplunkSink(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -97,6 +105,11 @@ class SplunkSink(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class SplunkSinkSpec(Model):

@@ -8,7 +8,10 @@ from typing import Any, Literal
 
 from .. import palette
 from .._calls import Handle, checked
+from .._listing import module_dir as _module_dir
 from .._model import Model
+
+__dir__ = _module_dir(__name__)
 
 
 AutomaticRoleBinding = Literal["none", "enabled", "disabled"]

@@ -10,9 +10,12 @@ from typing import Any
 from .. import palette
 from .._calls import Calls, checked
 from .._list import List
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._native import ANY
 from .._pages import AsyncPages, Pages
+
+__dir__ = _module_dir(__name__)
 
 
 class User(Model):
@@ -57,6 +60,11 @@ class UserAccount(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -65,6 +73,11 @@ class UserAccount(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class UserAccountSpec(Model):
@@ -156,6 +169,11 @@ class UserSummary(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -164,6 +182,11 @@ class UserSummary(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class UserSummarySpec(Model):

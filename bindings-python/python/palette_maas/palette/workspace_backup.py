@@ -7,8 +7,11 @@ from datetime import datetime
 from typing import Any
 
 from .. import palette
+from .._listing import module_dir as _module_dir
 from .._model import Model, other_name
 from .._typing import NotRequired, TypedDict
+
+__dir__ = _module_dir(__name__)
 
 
 class WorkspaceBackupConfig(Model):
@@ -177,6 +180,11 @@ class WorkspaceBackups(Model):
         return self._get("status")
 
     @other_name
+    def tags(self) -> list[str]:
+        """The tags, each as `key` or `key:value`."""
+        return self._get("tags")
+
+    @other_name
     def name(self) -> str:
         """The same as `metadata.name`."""
         return self.metadata.name
@@ -185,6 +193,11 @@ class WorkspaceBackups(Model):
     def uid(self) -> str:
         """The same as `metadata.uid`."""
         return self.metadata.uid
+
+    @other_name
+    def created_at(self) -> datetime | None:
+        """The same as `metadata.creation_timestamp`."""
+        return self.metadata.creation_timestamp
 
 
 class WorkspaceBackupsSpec(Model):
