@@ -1819,7 +1819,7 @@ export type Maintenance = 'none' | 'locked' | 'cordoned';
 /** A weekly period in which palette-maas may start to take healthy machines out of service. */
 export interface MaintenanceWindow {
   /** Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day. */
-  days?: string[] | string | null;
+  days?: string[] | null;
   /** How long the window stays open, in seconds of elapsed time. It may extend past midnight. Maximum: one week. */
   duration_s: number;
   /** Local time at which the window opens, such as `22:00` or `10pm`. */

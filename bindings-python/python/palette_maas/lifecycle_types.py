@@ -2151,7 +2151,7 @@ class MachineSetZone(TypedDict):
 class MaintenanceWindow(Data):
     """A weekly period in which palette-maas may start to take healthy machines out of service."""
 
-    days: list[str] | str | None = None
+    days: list[str] | None = None
     """Days on which the window opens, such as `sat`, `Saturday` or `mon-fri`. Default: every day."""
     duration_s: int
     """How long the window stays open, in seconds of elapsed time. It may extend past midnight. Maximum: one week."""
