@@ -195,6 +195,8 @@ spec:
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineHealthCheck
 metadata:
+  annotations:
+    palette-maas/max-unhealthy: 40%
   name: edge-lab-workers
 spec:
   checks:
@@ -209,7 +211,7 @@ spec:
   clusterName: edge-lab
   remediation:
     triggerIf:
-      unhealthyLessThanOrEqualTo: 40%
+      unhealthyLessThanOrEqualTo: 1
   selector:
     matchLabels:
       palette-maas/pool: workers

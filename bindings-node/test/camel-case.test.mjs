@@ -16,6 +16,9 @@ const snake = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCas
 /** The types of documents, of the engine's input and of responses, which are data. */
 const DATA = /Document|Fields|ClusterInput|World|Request\b|Desired|NetworkInput|MachineDescription|ErrorInfo|^(\w+ \| )*(Many<.*)?Pick</;
 
+/** The methods whose options are inside one argument of the native call. The second test covers that form. */
+const HAS_NESTED_OPTIONS = ['call', 'updateVariables'];
+
 /** Yields the option names of each parameter of each exported method and function. */
 function* declaredOptions() {
   const entries = ['maas', 'palette', 'driver', 'pools', 'lifecycle', 'cluster-api', 'testbed'];
@@ -51,7 +54,7 @@ test('every option is declared and accepted in camel case', async (t) => {
     // `despite_blockers` is a former name.
     for (const name of names.filter((it) => /^[a-z].*_/.test(it) && it !== 'despite_blockers')) {
       if (!names.includes(camel(name))) missing.push(`${owner}.${method}: ${name}`);
-      else if (entry in clients) {
+      else if (entry in clients && !HAS_NESTED_OPTIONS.includes(method)) {
         const call = `${owner}.${method === 'borrow' ? 'begin_loan' : snake(method)}`;
         await assert.rejects(clients[entry]._value(call, {}, { [name]: 1, [camel(name)]: 1 }), /cannot both be set/);
         count += 1;
@@ -72,9 +75,11 @@ test('nested options are renamed, and the keys of data are not', async (t) => {
   const [account] = await client.cloudAccounts.list({ tags: 'apiKey:x' });
   assert.deepEqual([account.name, account.tags, account.created_at], ['lab', ['apiKey:x'], account.metadata.creation_timestamp]);
 
-  const { machines } = new maas.Client(bed.maasUrl, bed.maasApiKey);
+  const region = new maas.Client(bed.maasUrl, bed.maasApiKey);
+  const { machines } = region;
   assert.equal((await machines.list({ minCpu: 9999 })).length, 0);
   await assert.rejects(machines.list({ minCpu: undefined }), /`minCpu` is undefined/);
+  assert.equal((await region.call('POST', 'zones/', { body: 'name=z', contentType: 'application/x-www-form-urlencoded' })).status, 200);
   await bed.injectFault({ method: 'GET', path: '*/none', kind: 'status', status: 503, retryAfter: 1, deedDone: false });
 });
 

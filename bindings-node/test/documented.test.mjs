@@ -36,10 +36,10 @@ for (const path of pages.filter((page) => examples(page).length > 0)) {
     writeFileSync(join(folder, 'servers.mjs'), `
       import { testbed } from 'palette-maas';
       await testbed.start({ speed: 1000, healthy: true, environment: true });`);
-    // An example that imports `maas` starts a new program. Any other example continues the previous one.
+    // An example that imports `maas`, or `palette` and `testbed`, starts a new program. Any other example continues the previous one.
     const programs = [];
     for (const block of examples(path)) {
-      if (/^import \{.*\bmaas\b.*\} from 'palette-maas';/m.test(block)) programs.push(block);
+      if (/^import \{.*\b(maas|palette, testbed)\b.*\} from 'palette-maas';/m.test(block)) programs.push(block);
       else programs.push(`${programs.pop() ?? ''}\n${block}`);
     }
     for (const program of programs) {

@@ -82,7 +82,7 @@ describe('on simulated servers', () => {
       });
       await assert.rejects(client.machines.deployAny({ ...options(), free_timeout: 60, free_timeout_ms: 60_000 }), /cannot both be set/);
       await assert.rejects(client.machines.deployAny({ ...options(), free_timeout_ms: '1m' }), /`free_timeout_ms` must be a number/);
-      await assert.rejects(client.machines.deployAny({ ...options(), freeTimeoutMs: 60_000 }), /did you mean `free_timeout_ms`/);
+      await assert.rejects(client.machines.deployAny({ ...options(), freeTimeoutMs: 60_000 }), /no machine became free within 1m/);
     });
   });
 });

@@ -4,6 +4,7 @@ import type { Secret } from './calls.js';
 import './external.js';
 
 import type { CallOptions } from './call.js';
+import { withSnakeCase } from './any-case.js';
 import { type ClientOptions, connect, type Connection } from './client.js';
 import { ClientCalls } from './maas/client.js';
 import { type Fields, Response } from './response.js';
@@ -23,6 +24,8 @@ export interface AnyCall {
   /** A raw request body, for endpoints that do not take a form. */
   body?: string | Uint8Array | undefined;
   /** The content type of `body`. Default `application/octet-stream`. */
+  contentType?: string | undefined;
+  /** @hidden The former name of `contentType`. */
   content_type?: string | undefined;
 }
 
@@ -72,6 +75,6 @@ export class Client extends ClientCalls {
    * ```
    */
   async call(method: string, path: string, content?: AnyCall, call?: CallOptions): Promise<Response> {
-    return new Response(await this._value('Client.call', { method, path }, { content }, call));
+    return new Response(await this._value('Client.call', { method, path }, { content: content && withSnakeCase(content, ['contentType']) }, call));
   }
 }

@@ -5,6 +5,8 @@ import importlib
 import inspect
 import pkgutil
 import re
+import subprocess
+import sys
 import typing
 from pathlib import Path
 
@@ -70,7 +72,8 @@ def test_every_result_has_to_dict():
     hints = [typing.get_type_hints(it).get("return") for owner in owners for it in methods(owner).values()]
     results = {it for hint in hints for it in parts(hint) if inspect.isclass(it) and it.__module__.startswith("palette_maas")}
     containers = {palette_maas.List, palette_maas.Pages, palette_maas.AsyncPages, palette_maas.Secret, driver.Operation}
-    results = {it for it in results - containers if not hasattr(it, "_client") and not typing.is_typeddict(it)}
+    # Handles are not results, and a `TypedDict` is a plain dict that serves as the input of another call.
+    results = {it for it in results - containers if not hasattr(it, "_client") and not hasattr(it, "__total__")}
 
     assert len(results) > 150
     assert [it for it in results if not hasattr(it, "to_dict")] == []
@@ -157,7 +160,8 @@ def test_lists_filter_by_name_state_and_tags_and_leftovers_have_commands(bed):
         assert handle.get().deleted_at is None
 
         (leftover,) = clusters.delete(document).result().dns_names
-        assert leftover.command in str(leftover)
+        subprocess.run([sys.executable, "-m", "palette_maas", *leftover.command.split()[1:], "--yes"], check=True)
+        assert leftover.resource.name not in [it.fqdn for it in maas.Client.from_env().dns_resources.list()]
         (deleted,) = client.clusters.list(state=enums.ClusterState.DELETED)
         assert deleted.deleted_at > deleted.created_at
 

@@ -36,6 +36,10 @@ const DEFAULTS: [(&str, &str); 9] = [
 pub(crate) fn report_unsupported_fields(given: &Value, generated: &Value) -> Vec<Finding> {
     let mut paths = Vec::new();
     collect_differing_paths(given, Some(generated), "", &mut paths);
+    // The document keeps the percentage that a limit of one node stands for.
+    let percent = generated["metadata"]["annotations"].get(crate::health_limit::LIMIT_ANNOTATION);
+    paths.retain(|it| !it.ends_with("/unhealthyLessThanOrEqualTo") || given.pointer(it) != percent);
+
     let finding = |path: String| {
         let field = path
             .trim_start_matches('/')

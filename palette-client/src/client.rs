@@ -702,6 +702,7 @@ impl ClientBuilder {
             None => Credentials::default(),
         };
         let credentials = Arc::new(credentials);
+
         if self.project.as_deref().is_some_and(str::is_empty) {
             return Err(Error::invalid_input("the project name is empty"));
         }

@@ -176,7 +176,7 @@ impl NodePoolHandle {
     /// [`NotFound`](crate::ErrorKind::NotFound) if the machine does not exist.
     pub async fn machine(&self, #[of(Machine)] uid: &str) -> Result<Machine, Error> {
         let mut machine = self.fetch_machine(uid).await?;
-        self.pool().clone_into(&mut machine.pool);
+        machine.pool = self.pool.resolve(&self.client).await?.to_string();
         Ok(machine)
     }
 

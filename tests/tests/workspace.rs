@@ -191,7 +191,19 @@ fn each_feature_reexports_its_optional_crate() {
         for name in brings.iter().filter_map(|it| it.strip_prefix("dep:")) {
             let name = name.replace('-', "_");
             let shown = format!("#[cfg(feature = \"{feature}\")]\npub use {name}");
-            assert!(source.contains(&shown), "`{feature}` does not show {name}");
+            let module = feature.trim_end_matches("-api");
+            let declared =
+                format!("#[cfg(all(feature = \"{feature}\", not(api_record)))]\npub mod {module};");
+            let file = workspace_dir().join(format!("palette-maas/src/{module}.rs"));
+            // A module documents a selection, and exports everything.
+            let has_module = source.contains(&declared)
+                && fs::read_to_string(file)
+                    .unwrap()
+                    .contains(&format!("#[doc(hidden)]\npub use {name}::*;"));
+            assert!(
+                source.contains(&shown) || has_module,
+                "`{feature}` does not show {name}"
+            );
             checked += 1;
         }
     }

@@ -103,7 +103,7 @@ const SUMMARIES: &[(&str, &str)] = &[
     ("packs search", "Search for packs in all registries"),
     ("projects set_remediation", "Set whether a project's unhealthy nodes are replaced"),
     ("splunk_sinks validate", "Check whether Palette can reach a Splunk endpoint"),
-    ("tenant_settings automatic_role_binding", "Check whether role bindings are created automatically"),
+    ("tenant_settings automatic_role_binding", "Show whether Palette creates cluster role bindings"),
     ("tenant_settings hide_system_cluster_groups", "Set whether system cluster groups are hidden from users"),
     ("tenant_settings hides_system_cluster_groups", "Check whether system cluster groups are hidden from users"),
     ("tenant_settings set_automatic_role_binding", "Set whether role bindings are created automatically"),

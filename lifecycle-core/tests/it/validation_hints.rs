@@ -106,7 +106,6 @@ const GATEWAY_CASES: &[[&str; 3]] = &[
     [r#"{"/managed_by": "cluster_api"}"#, "remove `managed_by`", r#"{"/managed_by": null}"#],
     [r#"{"/machines/min_cpu": 2}"#, "`min_cpu: 4`", r#"{"/machines/min_cpu": 4}"#],
     [r#"{"/machines/min_memory_mib": 4096}"#, "`min_memory_mib: 8192`", r#"{"/machines/min_memory_mib": 8192}"#],
-    [r#"{"/machines/min_disk_gb": null}"#, "`min_disk_gb: 65`", r#"{"/machines/min_disk_gb": 65}"#],
     [r#"{"/machines/min_disk_gb": 59}"#, "`min_disk_gb: 65`", r#"{"/machines/min_disk_gb": 65}"#],
     [r#"{"/machines/min_disk_gb": 60}"#, "`min_disk_gb: 65`", r#"{"/machines/min_disk_gb": 65}"#],
     [r#"{"/machines/min_disk_gb": 64}"#, "`min_disk_gb: 65`", r#"{"/machines/min_disk_gb": 65}"#],

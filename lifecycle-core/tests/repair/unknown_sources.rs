@@ -35,6 +35,9 @@ fn check_without_nodes(pool: &Pool) {
     for (machine, (decision, with_nodes)) in pool.machines.iter().zip(decisions) {
         assert_no_new_disruption(machine, &decision);
         assert!(!decision.removes_fence && decision.action != Some(Action::Release));
+        assert!(
+            machine.incident.leaving_step().is_some() || decision.incident.leaving_step().is_none()
+        );
 
         // A fence keeps its machine off until its timeout.
         let is_fencing = decision

@@ -26,10 +26,12 @@ impl PlanView {
         });
 
         let problems = counts.into_iter().map(|((code, is_error), count)| {
-            (
-                count.saturating_sub(items),
-                format!("{code} {}", if is_error { "error" } else { "warning" }),
-            )
+            let noun = match is_error {
+                true => format!("{code} error"),
+                false if code.starts_with("W_") => format!("{code} warning"),
+                false => "warning".to_owned(),
+            };
+            (count.saturating_sub(items), noun)
         });
         let lists = [
             (self.rows.len() - view.rows.len(), "change"),

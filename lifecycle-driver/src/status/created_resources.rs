@@ -190,8 +190,8 @@ impl Resource {
         let id = self.uid.as_deref()?;
         let palette_delete = |resource| Suggestion::command(["palette", resource, "delete", id]);
         Some(match self.kind {
-            ResourceKind::Machine => Suggestion::maas("machine", format!("release {id}")),
-            ResourceKind::DnsName => Suggestion::maas("dnsresource", format!("delete {id}")),
+            ResourceKind::Machine => Suggestion::command(["maas", "machine", "release", id]),
+            ResourceKind::DnsName => Suggestion::command(["maas", "dns-resources", "delete", id]),
             ResourceKind::Cluster => palette_delete("cluster"),
             ResourceKind::CloudAccount => palette_delete("cloud-account"),
             ResourceKind::ClusterProfile => palette_delete("cluster-profile"),
@@ -201,12 +201,11 @@ impl Resource {
     }
 
     pub(crate) fn leftover_removal_hint(&self) -> String {
-        match (self.kind, self.cleanup_command()) {
-            (ResourceKind::Machine, Some(release)) => {
-                format!("if it is unused, release it with `{release}`")
-            }
-            _ => self.how_to_remove(),
-        }
+        let (ResourceKind::Machine, Some(id)) = (self.kind, &self.uid) else {
+            return self.how_to_remove();
+        };
+        let release = Suggestion::maas("machine", format!("release {id}"));
+        format!("if it is unused, release it with `{release}`")
     }
 
     fn is_same_resource(&self, other: &Self) -> bool {

@@ -53,8 +53,10 @@ pub(crate) fn build(
             .split_first()
             .filter(|(first, _)| first.name == field.name)
             .map(|(_, rest)| rest);
-        // A node pool's size is optional only in its type.
-        let is_optional = field.kind.required().1 && field.wire != "poolConfig/size";
+        // A node pool's size and an account's credentials are optional only in their types.
+        let is_optional = field.kind.required().1
+            && field.wire != "poolConfig/size"
+            && field.name != "credentials";
         if rest.is_none() && (is_optional || matches!(field.kind, Type::Wait)) {
             continue;
         }

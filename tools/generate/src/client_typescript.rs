@@ -562,6 +562,17 @@ impl<'a> File<'a> {
                     parameters.push(format!("{name}: {kind} = {{}}"));
                     arguments.push(name.to_owned());
                 }
+                Type::List(Type::Record(record))
+                    if record().fields.iter().any(has_snake_case_name) =>
+                {
+                    let kind = self.argument_type(argument);
+                    let any_case = self.import_name("AnyCase");
+                    parameters.push(format!(
+                        "{name}: {kind} | Many<{any_case}<{}>>",
+                        record().name
+                    ));
+                    arguments.push(name.to_owned());
+                }
                 _ if RESERVED_WORDS.contains(&name) => {
                     parameters.push(format!("{name}_: {}", self.argument_type(argument)));
                     arguments.push(format!("{name}: {name}_"));

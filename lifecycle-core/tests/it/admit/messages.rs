@@ -708,7 +708,8 @@ fn matches_template(text: &str, template: &str) -> bool {
 }
 
 /// Codes that the driver reports: document errors with a position, and requests that MAAS would reject.
-const DRIVER_CODES: [Code; 14] = [
+const DRIVER_CODES: [Code; 15] = [
+    Code::EmptyValue,
     Code::NotMentioned,
     Code::LocalVolumes,
     Code::ManualPower,

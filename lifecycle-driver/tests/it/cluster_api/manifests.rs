@@ -24,6 +24,19 @@ fn render_manifests(text: &str, file: &str) -> Result<Manifests, Error> {
 }
 
 #[test]
+fn percentage_in_the_manifests_of_a_small_pool_is_read_without_a_warning() {
+    let earlier = GOLDEN
+        .replace("  annotations:\n    palette-maas/max-unhealthy: 40%\n", "")
+        .replace(
+            "unhealthyLessThanOrEqualTo: 1\n",
+            "unhealthyLessThanOrEqualTo: 40%\n",
+        );
+    assert_ne!(earlier, GOLDEN);
+    let read = |text| document_of(text, "manifests.yaml").unwrap();
+    assert_eq!(read(&earlier), read(GOLDEN));
+}
+
+#[test]
 fn example_document_produces_the_golden_manifests() {
     let manifests = render_manifests(EXAMPLE, "examples/cluster.yaml").unwrap();
     assert_eq!(manifests.yaml, GOLDEN);

@@ -50,7 +50,12 @@ fn parse_with(document: &Value, parent: &str, name: &str, value: Value) -> Resul
 #[test]
 fn every_documented_default_is_valid() {
     let (mut count, mut rejected) = (0, Vec::new());
-    for (example, schema) in examples() {
+    for (mut example, schema) in examples() {
+        // These settings need a strategy other than the default.
+        if let Some(Value::Object(pool)) = example.pointer_mut("/pools/0") {
+            pool.retain(|name, _| !["same_machine", "keep_disks"].contains(&name.as_str()));
+        }
+
         for (parent, name, field) in fields(&schema, &schema, &example, "") {
             let description = field["description"]
                 .as_str()

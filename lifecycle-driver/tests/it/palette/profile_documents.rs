@@ -464,13 +464,14 @@ async fn every_field_of_the_model_reaches_the_next_version() {
 async fn private_registry_has_unlisted_versions_only_if_it_is_not_synchronized() {
     let lab = ProfilesFixture::start().await;
     for (name, is_synchronized) in [("listed", true), ("unlisted", false)] {
-        let auth = json!({"type": "basic", "username": "user", "password": "sesame"});
-        let spec = json!({"endpoint": format!("https://{name}.lab.test"), "auth": auth, "providerType": "helm", "isSyncSupported": is_synchronized});
+        let credentials =
+            json!({"credentialType": "secret", "accessKey": "user", "secretKey": "sesame"});
+        let spec = json!({"endpoint": format!("https://{name}.lab.test"), "credentials": credentials, "isPrivate": true, "providerType": "helm", "isSyncSupported": is_synchronized});
         let body = json!({"metadata": {"name": name}, "spec": spec});
         crate::support::profiles_fixture::call(
             &lab.palette.tenant(),
             "POST",
-            "/v1/registries/oci/basic",
+            "/v1/registries/oci/ecr",
             body,
         )
         .await;

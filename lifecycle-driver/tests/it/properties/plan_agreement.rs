@@ -331,11 +331,11 @@ async fn machine_pool_plans_and_runs_agree() {
                 &outcome(&offline.plan, &offline.blockers),
                 &planned,
             );
-            let is_too_many = online.to_string().contains("TOO_MANY_LOST");
+            let is_too_many = online.to_string().contains("would release or redeploy");
             comparisons.add(
                 field,
                 "offline max_lost",
-                &offline.to_string().contains("TOO_MANY_LOST"),
+                &offline.to_string().contains("would release or redeploy"),
                 &is_too_many,
             );
             let Some(planned) = planned.ok().and_then(|mut it| it.remove("web")) else {

@@ -52,7 +52,7 @@ pub(crate) fn full_document() -> Value {
 }
 
 /// A new value for `field`, and the other changes that it requires. Pointers of pool fields are relative to the pool.
-fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
+fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
     let schedule = || json!("30 4 * * *");
     let newer = ("/kubernetes_version", json!("1.33.4"));
     let pool = field
@@ -123,7 +123,9 @@ fn sample_change(field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
         }
         "/cluster_profile/packs/*/tag" => vec![("/cluster_profile/packs/0/tag", json!("1.32.9"))],
         "/cluster_profile/packs/*/presets" => {
-            vec![("/cluster_profile/packs/0/presets", json!(["dense"]))]
+            let is_calico = document["cluster_profile"]["packs"][0]["name"] == "cni-calico";
+            let preset = if is_calico { "always" } else { "dense" };
+            vec![("/cluster_profile/packs/0/presets", json!([preset]))]
         }
         "/cluster_profile/packs/*/append" => vec![(
             "/cluster_profile/packs/0/append",
@@ -229,7 +231,7 @@ pub(crate) fn with_changed_field(
         .find(|pool| field.starts_with(pool));
     let place = pool.unwrap_or_default().replace('*', "0");
     let mut document = document.clone();
-    for (pointer, value) in sample_change(field, profile_uid) {
+    for (pointer, value) in sample_change(&document, field, profile_uid) {
         set_at_pointer(&mut document, &format!("{place}{pointer}"), value);
     }
     parse_cluster(&document)

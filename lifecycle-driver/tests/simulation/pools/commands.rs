@@ -281,13 +281,21 @@ impl Session {
                         allocations.push(system_id.clone());
                     }
                 }
-                (plan.to_string(), plan.feasible, plan.agreement)
+                (
+                    with_codes(&plan, &plan.warnings),
+                    plan.feasible,
+                    plan.agreement,
+                )
             }
             Purpose::Service => {
                 let plan = driver
                     .preview_service(file, &self.service_options(service))
                     .await?;
-                (plan.to_string(), plan.feasible(), plan.agreement)
+                (
+                    with_codes(&plan, &plan.warnings),
+                    plan.feasible(),
+                    plan.agreement,
+                )
             }
             Purpose::Delete => {
                 let plan = driver.preview_delete(NAME, Some(file)).await?;
@@ -454,4 +462,11 @@ fn new_driver(lab: &Arc<Lab>, connection: &Arc<Connection>, url: String) -> Pool
             stopped.shut_down(process, &node.uid);
             std::future::ready(Ok(()))
         })
+}
+
+/// Returns a plan's text, and the codes of the warnings that it shows. The text omits those that are errors' codes.
+fn with_codes(plan: &impl ToString, warnings: &[lifecycle_driver::Problem]) -> String {
+    let text = plan.to_string();
+    let shown = warnings.iter().filter(|it| text.contains(&it.message));
+    format!("{text}\n{:?}", Vec::from_iter(shown.map(|it| &it.code)))
 }

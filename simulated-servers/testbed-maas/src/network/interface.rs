@@ -167,10 +167,10 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
         // Without a valid parent, there is no MAC address to inherit.
         fields.reject("mac_address", "This field cannot be blank.");
     }
-
     let parents = parents.unwrap_or_default();
     let first = parents.first().and_then(|id| node.network.interface(*id));
     let of_first = first.and_then(|parent| parent.vlan);
+
     let wanted = read_vlan_id_and_vid(state, &mut fields);
     let mut name = fields.trimmed_text("name").map(str::to_owned);
     if let Some(name) = &name {
@@ -228,6 +228,7 @@ pub(crate) fn create_child(state: &mut State, call: &Call, at: usize, kind: Kind
     } else {
         None
     };
+
     let id = add_interface(state, at, interface)?;
     if let Some(bridge) = state.nodes[at].network.interface_mut(id) {
         bridge.links.extend(taken_over.unwrap_or_default());

@@ -243,7 +243,7 @@ async fn impossible_restart_is_reported_once_and_evicts_no_pod() {
     assert_eq!(lab.next_step(&file, name).await, None);
     lab.testbed.history().clear();
     let log = lab.run_for(lab.driver.keep(file.clone()), 2 * HOUR).await;
-    assert_eq!(log.matches("E_NOT_SERVICED").count(), 1, "{log}");
+    assert_eq!(log.matches("warning: cannot repair").count(), 1, "{log}");
     assert!(
         lab.repair(&file)
             .await
