@@ -70,7 +70,9 @@ def test_every_call_with_credentials_also_takes_them_directly():
 def test_every_result_has_to_dict():
     owners = [lifecycle, *classes(maas, palette), driver.Driver, pools.PoolDriver]
     hints = [typing.get_type_hints(it).get("return") for owner in owners for it in methods(owner).values()]
-    results = {it for hint in hints for it in parts(hint) if inspect.isclass(it) and it.__module__.startswith("palette_maas")}
+    results = {
+        it for hint in hints for it in parts(hint) if inspect.isclass(it) and it.__module__.startswith("palette_maas")
+    }
     containers = {palette_maas.List, palette_maas.Pages, palette_maas.AsyncPages, palette_maas.Secret, driver.Operation}
     # Handles are not results, and a `TypedDict` is a plain dict that serves as the input of another call.
     results = {it for it in results - containers if not hasattr(it, "_client") and not hasattr(it, "__total__")}
@@ -85,7 +87,9 @@ def test_every_set_of_values_has_a_string_enum():
     sets = [set(it) for it in classes(enums)]
     for module in (maas, palette, lifecycle_types):
         # `NodeStatusName` and the like only add the API's spellings for arguments.
-        for name in (it for it in dir(module) if not (it.endswith("Name") and hasattr(module, it.removesuffix("Name")))):
+        for name in (
+            it for it in dir(module) if not (it.endswith("Name") and hasattr(module, it.removesuffix("Name")))
+        ):
             alias = getattr(module, name)
             values = {it for it in parts(alias) if isinstance(it, str)}
             assert len(values) < 2 or any(values <= it for it in sets), name
@@ -122,12 +126,20 @@ def test_former_names_still_work(bed, client):
 def test_overlapping_methods_point_to_the_taught_one_in_every_language():
     rust = (ROOT / "lifecycle-driver/src/palette/driver.rs").read_text()
     node = (ROOT / "bindings-node/ts/driver.ts").read_text()
-    overlaps = {"create": "apply", "update": "apply", "install_gateway": "apply", "preflight": "check", "preflight_gateway": "check"}
+    overlaps = {
+        "create": "apply",
+        "update": "apply",
+        "install_gateway": "apply",
+        "preflight": "check",
+        "preflight_gateway": "check",
+    }
     for name, taught in overlaps.items():
         camel = re.sub("_(.)", lambda it: it[1].upper(), name)
         assert f"Prefer `{taught}()`" in getattr(driver.Driver, name).__doc__
         assert f"Prefer [`Driver::{taught}`]" in re.split(rf"pub fn {name}\b", rust)[0].rsplit("\n\n", 1)[1]
-        assert f"Prefer {{@link Driver.{taught}}}" in re.split(rf"\n  (?:async )?{camel}\(", node)[0].rsplit("\n\n", 1)[1]
+        assert (
+            f"Prefer {{@link Driver.{taught}}}" in re.split(rf"\n  (?:async )?{camel}\(", node)[0].rsplit("\n\n", 1)[1]
+        )
 
     for method in (palette.ClusterHandle.summary, palette.ClusterHandle.overview):
         assert "`ClusterHandle.get`" in method.__doc__
@@ -142,7 +154,11 @@ def test_lists_filter_by_name_state_and_tags_and_leftovers_have_commands(bed):
         clusters, client = driver.Driver.from_env(maas_api_key=bed.maas_api_key), palette.Client.from_env()
         clusters.apply(document).result()
         client.cloud_accounts.create(
-            name="NORTH", gateway_uid="maas-gateway", labels={"site": "n"}, endpoint=bed.maas_url, api_key=bed.maas_api_key
+            name="NORTH",
+            gateway_uid="maas-gateway",
+            labels={"site": "n"},
+            endpoint=bed.maas_url,
+            api_key=bed.maas_api_key,
         )
 
         for collection in (client.clusters, client.cluster_profiles, client.gateways, client.cloud_accounts):
@@ -186,7 +202,12 @@ def test_machine_has_its_serial_number(bed, client):
 
 
 def test_gateway_check_reads_the_bootstrap_kubeconfig(bed, tmp_path):
-    gateway = {"name": "pcg", "size": 1, "domain": "maas", "machines": {"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192}}
+    gateway = {
+        "name": "pcg",
+        "size": 1,
+        "domain": "maas",
+        "machines": {"resource_pool": "default", "min_cpu": 4, "min_memory_mib": 8192},
+    }
     missing = tmp_path / "missing.kubeconfig"
     with testbed.environment(bed):
         assert missing.name in str(driver.Driver.from_env(bootstrap_kubeconfig=missing).check(gateway))

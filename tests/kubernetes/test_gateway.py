@@ -9,7 +9,11 @@ from simulator import Simulator
 
 ROOT = Path(__file__).resolve().parents[2]
 SETTINGS = "/api/v1/namespaces/jet-system/configmaps/hubble-info"
-DOCUMENT = "{name: north, domain: lab.test, size: 1, machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192}}"
+DOCUMENT = """name: north
+domain: lab.test
+size: 1
+machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192}
+"""
 APPLY = ["apply", "gateway.yaml", "--yes", "--bootstrap-kubeconfig"]
 
 

@@ -1181,7 +1181,7 @@ export class ClusterHandle extends Calls {
    *
    * @throws `NOT_FOUND` if there is no such variable.
    */
-  async updateVariables(profiles: Many<ProfileValuesOptions>, call?: CallOptions): Promise<void> {
+  async updateVariables(profiles: Many<ProfileValuesOptions> | Many<AnyCase<ProfileValuesOptions>>, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.update_variables', { profiles }, {}, call);
   }
 }

@@ -8,7 +8,17 @@ from collections.abc import Callable
 from types import ModuleType
 
 FORMER_TYPES = frozenset(
-    ["Agreement", "ConditionSeen", "Look", "Lost", "MachineSeen", "NodeSeen", "Place", "RepairedServers", "SilentServer"]
+    [
+        "Agreement",
+        "ConditionSeen",
+        "Look",
+        "Lost",
+        "MachineSeen",
+        "NodeSeen",
+        "Place",
+        "RepairedServers",
+        "SilentServer",
+    ]
 )
 
 
@@ -19,7 +29,9 @@ def module_dir(name: str) -> Callable[[], list[str]]:
         members = vars(sys.modules[name])
         exported = members.get("__all__") or [key for key, value in members.items() if _is_defined_in(name, value)]
         loaded = [key for key, value in members.items() if _is_submodule(name, value)]
-        return sorted({key for key in (*exported, *loaded) if not key.startswith("_") or key.endswith("__")} - FORMER_TYPES)
+        return sorted(
+            {key for key in (*exported, *loaded) if not key.startswith("_") or key.endswith("__")} - FORMER_TYPES
+        )
 
     return listing
 
