@@ -168,7 +168,7 @@ fn to_canonical_json<T: Serialize + ?Sized>(value: &T) -> Result<String, Refusal
     canonical_json(value).map_err(|error| Refusal::new(Code::Invalid, error.to_string()))
 }
 
-/// Validates a desired state, as [`validate`](crate::validate) does, but with JSON text. Takes a [`Desired`] and
+/// Validates a desired state, as [`validate`](crate::validate()) does, but with JSON text. Takes a [`Desired`] and
 /// returns a list of [`Finding`](crate::Finding).
 ///
 /// # Errors
@@ -177,7 +177,7 @@ pub fn validate_json(desired: &str) -> Result<String, Refusal> {
     to_canonical_json(&crate::validate(&read_json::<Desired>(desired)?))
 }
 
-/// Checks whether a request is allowed, as [`admit`](crate::admit) does, but with JSON text. Takes a [`Request`] and a
+/// Checks whether a request is allowed, as [`admit`](crate::admit()) does, but with JSON text. Takes a [`Request`] and a
 /// [`World`], and returns an [`Admission`](crate::Admission).
 ///
 /// # Errors
@@ -187,7 +187,7 @@ pub fn admit_json(request: &str, world: &str) -> Result<String, Refusal> {
     to_canonical_json(&crate::admit(&request, &read_json(world)?)?)
 }
 
-/// Returns the next actions, as [`decide`](crate::decide) does, but with JSON text. Takes a [`World`] and returns a
+/// Returns the next actions, as [`decide`](crate::decide()) does, but with JSON text. Takes a [`World`] and returns a
 /// [`Decision`](crate::Decision).
 ///
 /// ```

@@ -20,9 +20,9 @@
 //!
 //! | Function | Purpose |
 //! |---|---|
-//! | [`validate`] | Checks a desired state without any observation. |
-//! | [`admit`] | Accepts or rejects a [`Request`], and returns the new desired state. |
-//! | [`decide`] | Returns a [`Decision`]: the actions to execute now, the reasons, and when to call again. |
+//! | [`validate()`] | Checks a desired state without any observation. |
+//! | [`admit()`] | Accepts or rejects a [`Request`], and returns the new desired state. |
+//! | [`decide()`] | Returns a [`Decision`]: the actions to execute now, the reasons, and when to call again. |
 //! | [`preview()`] | Simulates a request to its end, and returns a [`Plan`]. |
 //!
 //! ```

@@ -24,7 +24,7 @@ python() {
     cp -r bindings-python/python/palette_maas "$work/python"
     cp "$native" "$work/python/palette_maas/_native.abi3.so"
     PYTHONPATH=$work/python "$tools/python" tools/manual/python_reference.py "$site/api/python" \
-        palette_maas palette_maas.{maas,palette,driver,pools,cluster_api,lifecycle,lifecycle_types,testbed}
+        palette_maas palette_maas.{maas,palette,driver,pools,cluster_api,enums,lifecycle,lifecycle_types,testbed}
 }
 
 typescript() {
@@ -41,7 +41,7 @@ typescript() {
 rust() {
     # Without this, the site would include the pages that `make docs` writes for the internal crates.
     cargo clean --quiet --doc
-    cargo doc --quiet --locked --no-deps -p palette-maas --features testbed
+    cargo doc --quiet --locked --no-deps -p palette-maas -p lifecycle-core --features palette-maas/testbed
     rm -rf "$site/api/rust"
     cp -r "${CARGO_TARGET_DIR:-target}/doc" "$site/api/rust"
 }

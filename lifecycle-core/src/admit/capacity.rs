@@ -116,7 +116,7 @@ impl fmt::Display for CapacityReport {
 
 /// Checks whether there are enough free, matching machines for `cluster`.
 ///
-/// Each machine is counted once. As in [`decide`](crate::decide) (rule 3.5.5), running clusters are served first, then
+/// Each machine is counted once. As in [`decide`](crate::decide()) (rule 3.5.5), running clusters are served first, then
 /// clusters that are being provisioned, then queued clusters. If `cluster` already exists, only its missing machines
 /// are counted.
 #[must_use]

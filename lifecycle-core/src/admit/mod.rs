@@ -233,7 +233,7 @@ impl<'a> AdmissionContext<'a> {
         held
     }
 
-    /// Rejects any error that [`validate`](crate::validate) finds under `path`, and returns the warnings for that path.
+    /// Rejects any error that [`validate`](crate::validate()) finds under `path`, and returns the warnings for that path.
     fn validate_at_path(&self, desired: &Desired, path: &str) -> Result<Vec<Finding>, Refusal> {
         let mut findings =
             validate_with_policy(&self.without_deleted_resources(desired), &self.w.policy);

@@ -95,7 +95,7 @@ pub(crate) fn gateway_as_cluster(g: &PcgSpec) -> ClusterSpec {
 }
 
 /// For previews of large pools: the number of equivalent nodes that a node stands for besides itself, by the system ID
-/// of its machine. Rules must count nodes by [`NodeView::weight`].
+/// of its machine. Rules must count nodes by [`node::NodeView::represented_node_count`].
 pub(crate) type OmittedNodes = BTreeMap<String, u32>;
 
 /// All clusters and gateways, indexed for the rules.

@@ -298,7 +298,7 @@ impl<'a> Pool<'a> {
         self.spec.max_parallel.max(1)
     }
 
-    /// Returns the first of [`victims`](Self::victims).
+    /// Returns the first of [`Self::removal_candidates`].
     pub(crate) fn first_removal_candidate(
         &self,
         eligible: impl Fn(&NodeView<'a>) -> bool,

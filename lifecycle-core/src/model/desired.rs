@@ -7,7 +7,7 @@ use crate::prelude::*;
 use crate::spec::reader::Read;
 use crate::{Id, Machine, Millis, NetSpec, Pct, Rev, Version};
 
-/// Desired state of all clusters and gateways. Change it only through [`admit`](crate::admit), which validates each
+/// Desired state of all clusters and gateways. Change it only through [`admit`](crate::admit()), which validates each
 /// request.
 #[data(Eq)]
 #[serde(deny_unknown_fields)]

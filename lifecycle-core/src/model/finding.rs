@@ -229,7 +229,7 @@ fn limit_length(text: impl Into<String>) -> String {
 
 /// A collection that accepts findings.
 pub(crate) trait Findings: Extend<Finding> {
-    /// Adds a finding built by [`Finding::full`].
+    /// Adds a finding built by [`Finding::with_hint_and_args`].
     fn add(
         &mut self,
         code: Code,

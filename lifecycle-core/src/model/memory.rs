@@ -3,7 +3,7 @@ use super::defaults::{default_u32, equals_u32};
 use crate::prelude::*;
 use crate::{Id, Millis, Rev};
 
-/// State that [`decide`](crate::decide) carries from one call to the next, such as timers and failure counts.
+/// State that [`decide`](crate::decide()) carries from one call to the next, such as timers and failure counts.
 ///
 /// Copy the memory from each decision into the next `World`. Losing the memory is safe, but can delay a force delete or
 /// the quarantine of a failing machine.

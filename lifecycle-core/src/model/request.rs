@@ -4,7 +4,7 @@ use crate::{ClusterSpec, Id, MachineSet, PcgSpec, Rev, Role, Version};
 
 /// A request to change the desired state, such as creating, updating or deleting a cluster.
 ///
-/// Pass it to [`preview`](crate::preview()) to simulate it, or to [`admit`](crate::admit) to validate it and get the
+/// Pass it to [`preview`](crate::preview()) to simulate it, or to [`admit`](crate::admit()) to validate it and get the
 /// new desired state.
 #[data(Eq)]
 #[serde(tag = "kind", rename_all = "snake_case", deny_unknown_fields)]

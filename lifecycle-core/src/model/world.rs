@@ -6,7 +6,7 @@ use crate::{Desired, Memory, Millis, Observed, Policy};
 /// The complete input of the engine: current time, desired state, observed state, memory and policy.
 ///
 /// The engine reads nothing else, so the same `World` always gives the same result. Before each call to
-/// [`decide`](crate::decide), update `now_ms` and `observed`, and copy `memory` from the previous decision.
+/// [`decide`](crate::decide()), update `now_ms` and `observed`, and copy `memory` from the previous decision.
 #[data(Default, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct World {

@@ -12,7 +12,7 @@ use crate::{NetworkInput, NetworkPlan};
 /// Calculates how many IP addresses each cluster, gateway and subnet needs, both normally and during a rolling update.
 ///
 /// Also reports subnets that are too small and ranges that overlap. The calculation assumes that no node exists yet, so
-/// `free_ips` must be the number of addresses available to all clusters and gateways. [`admit`](crate::admit) runs the
+/// `free_ips` must be the number of addresses available to all clusters and gateways. [`admit`](crate::admit()) runs the
 /// same checks, but accounts for addresses that are in use.
 ///
 /// ```

@@ -19,7 +19,7 @@ use crate::planner::{DecisionDraft, Demand, Reason, Rule, RuleContext};
 use crate::prelude::*;
 use crate::{Decision, Planner, State, Strategy, UnblockKind, World, cluster_pool_key};
 
-/// Returns what Cluster API would do next, in the same form as [`decide`](crate::decide).
+/// Returns what Cluster API would do next, in the same form as [`decide`](crate::decide()).
 #[must_use]
 pub fn decide(world: &World) -> Decision {
     crate::decide_by(Planner::ClusterApi, world)

@@ -1,4 +1,4 @@
-//! The rules that determine the next actions. [`decide`] applies them once to every cluster and gateway.
+//! The rules that determine the next actions. [`decide()`] applies them once to every cluster and gateway.
 //!
 //! `docs/development/engine.md` explains each rule by its ID, such as `CP-12`, `W-e` or `3.5.2b`. The rules read the indexed state
 //! in `fleet` and write to a draft of the decision.

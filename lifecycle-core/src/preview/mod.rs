@@ -33,7 +33,7 @@ const HALT_AFTER_IDLE_MS: Millis = 48 * 3_600_000;
 /// the current desired state.
 ///
 /// The simulation assumes that nothing fails. It runs once with median step durations and once with 90th-percentile
-/// durations. With the engine's rules, the first step is what [`decide`](crate::decide) would return now.
+/// durations. With the engine's rules, the first step is what [`decide`](crate::decide()) would return now.
 ///
 /// With Cluster API's rules, which Palette also follows, the steps depend only on the rolling update strategies and
 /// step durations. New nodes are called `new-1`, `new-2` and so on. A machine or node is named only if it can be

@@ -46,7 +46,7 @@ fn timeout_reason(state: &str, timeout_ms: Millis) -> String {
     format!("{state} after {}", duration_text(to_u32(timeout_ms / 1000)))
 }
 
-/// An attempt that is being advanced. It is absent from the decision's incident until [`Progress::advance`] returns.
+/// An attempt that is being advanced. It is absent from the decision's incident until [`Self::advance`] returns.
 pub(super) struct AttemptRunner<'a, 'b> {
     pub(super) pool: &'a Pool,
     pub(super) machine: &'a Machine,

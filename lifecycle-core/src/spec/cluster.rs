@@ -159,7 +159,7 @@ impl ClusterDocument {
 
     /// Validates the document without contacting MAAS or Palette, and returns errors followed by warnings.
     ///
-    /// Runs [`validate`] and the range checks of [`plan_network`]. It cannot check the number of free IP addresses. The
+    /// Runs [`validate()`] and the range checks of [`plan_network`]. It cannot check the number of free IP addresses. The
     /// path of each finding is a JSON pointer into the document.
     #[must_use]
     pub fn check(&self) -> Vec<Finding> {
@@ -256,7 +256,7 @@ impl ClusterDocument {
     /// Converts the document to the engine's [`ClusterSpec`]. The same document always gives the same spec and
     /// revisions.
     ///
-    /// `requested_ms` is 0 until [`admit`](crate::admit) sets it.
+    /// `requested_ms` is 0 until [`admit`](crate::admit()) sets it.
     #[must_use]
     pub fn plan(&self) -> ClusterSpec {
         super::plan::to_cluster_spec(self)

@@ -1,6 +1,6 @@
 //! Table of all document fields: whether each can be updated, and which nodes a change replaces.
 //!
-//! Revisions, [`rebuilds`](super::rebuilds), previews, Cluster API template names and the driver's updates all use this
+//! Revisions, [`rebuilds`](super::rebuilds()), previews, Cluster API template names and the driver's updates all use this
 //! table. A test checks it against the JSON schemas.
 
 use crate::ManagedBy;

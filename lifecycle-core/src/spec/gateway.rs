@@ -193,7 +193,7 @@ impl GatewayDocument {
             })
     }
 
-    /// Converts the document to the engine's [`PcgSpec`]. `requested_ms` is 0 until [`admit`](crate::admit) sets it.
+    /// Converts the document to the engine's [`PcgSpec`]. `requested_ms` is 0 until [`admit`](crate::admit()) sets it.
     #[must_use]
     pub fn plan(&self) -> PcgSpec {
         super::plan::to_gateway_spec(self)

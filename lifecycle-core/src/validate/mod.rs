@@ -21,7 +21,7 @@ use crate::{
 ///
 /// Checks limits, names, sizes, strategies, labels, taints, versions and IP address ranges, using the default
 /// [`Policy`]. The path of each finding is a JSON pointer (RFC 6901) into `desired`. Checks that need the observed
-/// state, such as free machines, zones, subnets and gateways, are done by [`admit`](crate::admit).
+/// state, such as free machines, zones, subnets and gateways, are done by [`admit`](crate::admit()).
 ///
 /// ```
 /// # mod palette_maas { pub use lifecycle_core as lifecycle; }

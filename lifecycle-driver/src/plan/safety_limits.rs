@@ -68,7 +68,7 @@ impl OperationLimits {
     /// Checks that an operation may start. `in_use` is the number of machines in use.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`TOO_MANY_LOST`], and the errors of
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `TOO_MANY_LOST`, and the errors of
     /// [`SavedPlan::check_made_for_operation`].
     pub(crate) fn check(
         &self,

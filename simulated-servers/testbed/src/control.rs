@@ -5,7 +5,7 @@
 //! | `GET /_testbed/` | Get the URLs and API keys |
 //! | `GET`, `PUT /_testbed/clock` | Read the clock; set `speed` or `paused` |
 //! | `POST /_testbed/clock/advance` | Advance the clock and fire timers in order: `{"seconds": 60}` |
-//! | `GET`, `POST`, `DELETE /_testbed/faults` | List faults; inject a [`Fault`](crate::Fault); remove all faults |
+//! | `GET`, `POST`, `DELETE /_testbed/faults` | List faults; inject a [`Fault`]; remove all faults |
 //! | `DELETE /_testbed/faults/{id}` | Remove one fault |
 //! | `GET`, `DELETE /_testbed/history` | List the received requests; clear the list |
 //! | `POST /_testbed/reset` | Reset to the initial state |

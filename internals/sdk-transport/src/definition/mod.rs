@@ -1,6 +1,6 @@
 //! Metadata that describes a client's calls and models.
 //!
-//! The attributes [`model`], [`options`], [`open_enum`] and [`calls`] generate a [`Block`] for each set of calls. The
+//! The attributes [`macro@model`], [`options`], [`open_enum`] and [`calls`] generate a [`Block`] for each set of calls. The
 //! metadata is used to build requests ([`Definition::request`]) and to normalize responses for the language bindings
 //! ([`normal`]). It is also used to generate the bindings' classes, their documentation and the test tables.
 

@@ -339,7 +339,7 @@ pub enum AnswerKind {
     One,
     /// A list of values of choices.
     Several,
-    /// A [`SecretSource`](lifecycle_core::spec::SecretSource): the value of a choice, or another source in that format.
+    /// A [`SecretSource`]: the value of a choice, or another source in that format.
     Secret,
 }
 

@@ -24,7 +24,7 @@ const DEFAULT_SCRIPT_S: u32 = 3600;
 /// Checks the test scripts in the repair policies of a document.
 ///
 /// # Errors
-/// [`Refused`](ErrorKind::Refused) if a script does not exist, or could destroy a machine's data or addresses.
+/// [`Refused`](sdk_transport::ErrorKind::Refused) if a script does not exist, or could destroy a machine's data or addresses.
 pub(crate) async fn check_repair_tests(
     ctx: &Context,
     document: &PoolsDocument,
