@@ -24,3 +24,8 @@ steps:
               - {update: random_edit}
           then: {any: [idle, idle, {writes: 1}]}
         - do: {any: [{apply: {}}, {apply: {approve: true}}, delete, {scale: 2}]}
+  - maybe:
+      all:
+        - {do: {update: {field: ntp_servers, to: [time.lab.test]}}, then: {seconds: {any: [70, 400]}}}
+        - {do: interrupt}
+        - {do: {apply: {}}}
