@@ -176,7 +176,7 @@ def test_lists_filter_by_name_state_and_tags_and_leftovers_have_commands(bed):
         assert handle.get().deleted_at is None
 
         (leftover,) = clusters.delete(document).result().dns_names
-        subprocess.run([sys.executable, "-m", "palette_maas", *leftover.command.split()[1:], "--yes"], check=True)
+        subprocess.run([sys.executable, "-m", "palette_maas", *leftover.command.split()[1:]], check=True)
         assert leftover.resource.name not in [it.fqdn for it in maas.Client.from_env().dns_resources.list()]
         (deleted,) = client.clusters.list(state=enums.ClusterState.DELETED)
         assert deleted.deleted_at > deleted.created_at
