@@ -129,7 +129,9 @@ describe('on a testbed', () => {
     assert.deepEqual(applied.changes, []);
 
     again.cluster_profile.version = '1.1.0';
-    const preview = await driver.preview(again);
+    // At this speed, a slow preview would find its own observation stale.
+    bed.clock.pause();
+    const preview = await driver.preview(again).finally(() => bed.clock.resume());
     assert.deepEqual(preview.replaces.toSorted(), applied.look.nodes.map((node) => node.name).toSorted());
     assert.equal(preview.needs_approval, true);
     assert.match(`${preview}`, /^Cluster edge-lab .*(\(one at a time\).*){2}Plan: 0 nodes to add, 5 to replace, 0 to remove\./s);
