@@ -76,7 +76,8 @@ describe('on a testbed', () => {
   let bed, driver;
   const document = ClusterDocument.parse(TEXT);
   before(async () => {
-    bed = await testbed.start({ speed: 3000, seed: 5 });
+    // An observation is stale after ten simulated minutes. A busy host needs the 0.6 s that this speed allows.
+    bed = await testbed.start({ speed: 1000, seed: 5 });
   });
   after(() => bed.stop());
   beforeEach(async () => {
@@ -129,9 +130,7 @@ describe('on a testbed', () => {
     assert.deepEqual(applied.changes, []);
 
     again.cluster_profile.version = '1.1.0';
-    // At this speed, a slow preview would find its own observation stale.
-    bed.clock.pause();
-    const preview = await driver.preview(again).finally(() => bed.clock.resume());
+    const preview = await driver.preview(again);
     assert.deepEqual(preview.replaces.toSorted(), applied.look.nodes.map((node) => node.name).toSorted());
     assert.equal(preview.needs_approval, true);
     assert.match(`${preview}`, /^Cluster edge-lab .*(\(one at a time\).*){2}Plan: 0 nodes to add, 5 to replace, 0 to remove\./s);
