@@ -27,7 +27,7 @@ TEXT = EXAMPLE.read_text(encoding="utf-8")
 
 @pytest.fixture
 def bed():
-    with testbed.start(speed=3000, seed=5) as bed:
+    with testbed.start(speed=1000, seed=5) as bed:
         yield bed
 
 
