@@ -3045,7 +3045,7 @@ export type Repave = 'approved' | 'pending' | 'reverted';
 /**
  * A request to change the desired state, such as creating, updating or deleting a cluster.
  *
- * Pass it to `preview`) to simulate it, or to `admit` to validate it and get the
+ * Pass it to `preview` to simulate it, or to `admit` to validate it and get the
  * new desired state.
  */
 export type Request = {

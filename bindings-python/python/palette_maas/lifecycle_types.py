@@ -4149,7 +4149,7 @@ Repave = Literal['approved', 'pending', 'reverted']
 Request = Union["RequestCreate", "RequestUpdate", "RequestDelete", "RequestAbort", "RequestForceDelete", "RequestPause", "RequestResume", "RequestApproveRepave", "RequestRevertRepave", "RequestBeginMaintenance", "RequestEndMaintenance", "RequestConfirmOff", "RequestCreatePcg", "RequestResizePcg", "RequestUpgradePcg", "RequestDeletePcg"]
 """A request to change the desired state, such as creating, updating or deleting a cluster.
 
-Pass it to `preview`) to simulate it, or to `admit` to validate it and get the
+Pass it to `preview` to simulate it, or to `admit` to validate it and get the
 new desired state.
 """
 ResourceKind = Literal['cluster', 'machine', 'cloud_account', 'gateway', 'dns_name', 'object', 'cluster_profile']

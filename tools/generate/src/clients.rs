@@ -181,13 +181,7 @@ fn translate_links(text: &str, name: &dyn Fn(&str) -> Option<String>) -> Result<
         let (shown, after) = after
             .split_once("`]")
             .ok_or_else(|| format!("an unfinished link in: {text}"))?;
-        let (target, after) = match after
-            .strip_prefix('(')
-            .and_then(|rest| rest.split_once(')'))
-        {
-            Some((target, after)) => (target, after),
-            None => (shown, after),
-        };
+        let (target, after) = crate::prose::split_link_target(after).unwrap_or((shown, after));
         let target = target.trim_start_matches("crate::");
         let translated = name(target)
             .ok_or_else(|| format!("a link to {target}, which has no name elsewhere"))?;

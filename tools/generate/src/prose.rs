@@ -68,12 +68,18 @@ fn strip_links(doc: &str) -> String {
     {
         let name = path.rsplit("::").next().unwrap_or(path);
         text.push_str(&format!("{before}`{name}`"));
-        let target = after
-            .strip_prefix('(')
-            .and_then(|link| link.split_once(')'));
-        rest = target.map_or(after, |(_, after)| after);
+        rest = split_link_target(after).map_or(after, |(_, after)| after);
     }
     text + rest
+}
+
+/// Splits text that starts with a link's `(target)` into the target's path and the rest. A function's `()` is dropped.
+pub(crate) fn split_link_target(text: &str) -> Option<(&str, &str)> {
+    let (target, rest) = text.strip_prefix('(')?.split_once(')')?;
+    match target.strip_suffix('(') {
+        Some(function) => Some((function, rest.strip_prefix(')')?)),
+        None => Some((target, rest)),
+    }
 }
 
 #[cfg(test)]
@@ -87,6 +93,12 @@ mod tests {
             tsdoc(doc, ""),
             "/** Made by `decide`, of a `World` (see there). */\n"
         );
+    }
+
+    #[test]
+    fn link_to_a_function_leaves_no_parenthesis() {
+        let doc = "Call [`admit`](crate::admit()) (or [`decide`](crate::decide())).";
+        assert_eq!(strip_links(doc), "Call `admit` (or `decide`).");
     }
 
     #[test]
