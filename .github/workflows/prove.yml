@@ -86,3 +86,8 @@ jobs:
           cargo semver-checks --baseline-rev 795c9fb8 --release-type minor
           --package cluster-api --package lifecycle-core --package lifecycle-driver
           --package maas-client --package palette-client --package sdk-transport
+      # This commit has document sets and gateway bootstraps. `make test` checks its record in tests/fixtures/api-1ba6fa57.
+      - run: >
+          cargo semver-checks --baseline-rev 1ba6fa57 --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

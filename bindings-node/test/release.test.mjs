@@ -1,7 +1,7 @@
 // Compatibility with release 0.1.0 (tests/fixtures/release-0.1.0) and the later API records (tests/fixtures/api-*).
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
+import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
@@ -30,11 +30,19 @@ test('each of its names is there and takes what it took', () => {
   assertCompatible(entries.map((name) => [name, join(released, 'bindings-node/ts', `${name === '.' ? 'index' : name}.ts`)]));
 });
 
-for (const record of readdirSync(join(source, 'tests/fixtures')).filter((name) => name.startsWith('api-'))) {
+const records = readFileSync(join(source, 'tests/public-api/records.txt'), 'utf8').trim().split(/\s+/).map((name) => `api-${name}`);
+for (const [index, record] of records.entries()) {
   test(`the names recorded in ${record} keep their signatures and types`, () => {
+    // A record omits what later records have. TypeScript merges interfaces, and otherwise uses a name's first declaration.
     const recorded = join(folder, record);
-    cpSync(join(source, 'tests/fixtures', record, 'node'), recorded, { recursive: true });
-    const entries = Object.entries(require(join(recorded, 'entry-points.json')));
+    for (const part of records.slice(index).map((name) => join(source, 'tests/fixtures', name, 'node'))) {
+      for (const file of readdirSync(part, { recursive: true }).filter((name) => name.endsWith('.d.ts'))) {
+        mkdirSync(dirname(join(recorded, file)), { recursive: true });
+        appendFileSync(join(recorded, file), readFileSync(join(part, file)));
+      }
+    }
+
+    const entries = Object.entries(require(join(source, 'tests/fixtures', record, 'node/entry-points.json')));
     assertCompatible(entries.map(([name, file]) => [name, join(recorded, file)]), { compareResults: true });
   });
 }

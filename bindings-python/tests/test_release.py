@@ -20,7 +20,7 @@ import palette_maas
 
 ROOT = Path(__file__).parents[2]
 RELEASE = ROOT / "tests/fixtures/release-0.1.0"
-RECORDS = sorted((ROOT / "tests/fixtures").glob("api-*"))
+RECORDS = [ROOT / f"tests/fixtures/api-{name}" for name in (ROOT / "tests/public-api/records.txt").read_text().split()]
 
 # Arguments with a new name; the former one goes on working as a keyword.
 RENAMED = re.compile(r"ResourcePools\.(update|delete)$")
@@ -47,8 +47,16 @@ def test_each_of_its_names_is_there_and_takes_what_it_took(api: Path) -> None:
 
 
 @pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
-def test_recorded_names_keep_their_signatures_and_types(record: Path) -> None:
-    recorded, current = load_package(record / "python"), load_current_package()
+def test_recorded_names_keep_their_signatures_and_types(record: Path, tmp_path: Path) -> None:
+    # A record omits what later records have. In a stub, the last definition of a name counts.
+    for source in reversed(RECORDS[RECORDS.index(record) :]):
+        for stub in (source / "python").rglob("*.pyi"):
+            joined = tmp_path / stub.relative_to(source / "python")
+            joined.parent.mkdir(parents=True, exist_ok=True)
+            with joined.open("a") as file:
+                file.write(stub.read_text())
+
+    recorded, current = load_package(tmp_path), load_current_package()
     problems = [
         *find_breaking_changes(recorded, current),
         *find_missing_exports(recorded),

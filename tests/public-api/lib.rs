@@ -32,3 +32,11 @@ mod api_795c9fb8;
 #[rustfmt::skip]
 #[path = "../fixtures/api-795c9fb8/literals/mod.rs"]
 mod api_795c9fb8_literals;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-1ba6fa57/rust/mod.rs"]
+mod api_1ba6fa57;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-1ba6fa57/literals/mod.rs"]
+mod api_1ba6fa57_literals;

@@ -33,13 +33,15 @@ fn read_non_comment_lines(file: &Path) -> Vec<String> {
     lines.map(str::to_owned).collect()
 }
 
-/// Returns the lines of the file with this name in each record.
+/// Returns the lines of the file with this name in each record. A record lacks a file if later records have all of it.
 fn read_baseline_files(name: &str) -> Vec<Vec<String>> {
     let fixtures = fs::read_dir(workspace_tests_folder().join("fixtures")).unwrap();
     let records: Vec<_> = fixtures
         .map(Result::unwrap)
         .filter(|entry| entry.file_name().to_string_lossy().starts_with("api-"))
-        .map(|entry| read_non_comment_lines(&entry.path().join("cli").join(name)))
+        .map(|entry| entry.path().join("cli").join(name))
+        .filter(|file| file.exists())
+        .map(|file| read_non_comment_lines(&file))
         .collect();
     assert!(!records.is_empty() && !records.iter().any(Vec::is_empty));
     records
