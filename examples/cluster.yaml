@@ -40,6 +40,8 @@ cluster_profile:
 cloud_account:
   name: maas-lab
   gateway: maas-gateway
+  # The URL for a new account, if the gateway reaches MAAS by another URL than you do.
+  # maas_url: http://10.10.0.2:5240/MAAS
 
 # The DNS domain in MAAS for the name of the cluster's API server. You cannot change the domain later.
 domain: lab.test
@@ -57,6 +59,19 @@ ssh_keys:
   - ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAbcdefghijklmnopqrstuvwxyz0123456789ABCDEF operator@lab.test
 ntp_servers: [ntp.ubuntu.com]
 
+# The time zone in which Palette runs the cluster's schedules.
+# time_zone: Europe/Berlin
+
+# Namespaces that Palette creates, with their quotas. `apply` never removes a namespace.
+# namespaces:
+#   - {name: shop, cpu_cores: 8, memory_mib: 16384, gpu_limit: 0}
+
+# Kubernetes roles to grant. Without `namespace`, a role applies to the whole cluster. `role_kind` is ClusterRole or Role.
+# role_bindings:
+#   - role: edit
+#     namespace: shop
+#     subjects: [{kind: Group, name: shop-developers}]
+
 # Register the cluster's machines as MAAS VM hosts.
 # VM hosts require a network plugin that does not interfere with the host network, such as Cilium.
 # vm_hosts: true
@@ -73,7 +88,7 @@ control_plane:
   size: 3
   machines:
     # A machine must meet all of these constraints. Nodes are spread across the listed zones.
-    # Omit availability_zones to allow any zone.
+    # Palette requires at least one zone.
     resource_pool: default
     availability_zones: [default, zone-a, zone-b]
     min_cpu: 4
@@ -158,6 +173,7 @@ features:
 #   arch                       amd64 or arm64. Palette does not allocate by architecture: use a tag or resource pool.
 #   spread_by                  Prefix of the MAAS tags to spread nodes across, such as "rack-". Used only for planning.
 # control_plane and workers
+#   annotations                Annotations for the pool's nodes.
 #   taints                     Node taints, each with a key, value and effect.
 #   max_unhealthy              Stop replacing unhealthy nodes above this number or percentage. Palette ignores it.
 #   drain_deadline_s           Maximum time to drain a node, in seconds. Palette ignores it.

@@ -296,6 +296,22 @@ export interface BackupPolicy {
   ttl_hours: number;
 }
 
+/** A user, group or service account in a role binding. */
+export interface BindingSubject {
+  /** Kind of the subject: `User`, `Group` or `ServiceAccount`. */
+  kind: BindingSubjectKind;
+  /** Name of the subject. A user or group has the name that your identity provider gives it. */
+  name: string;
+  /** Namespace of a service account. This field is required for a service account, and not allowed otherwise. */
+  namespace?: string | null;
+}
+
+/** Kind of a subject in a role binding. */
+export type BindingSubjectKind = 'User' | 'Group' | 'ServiceAccount';
+
+/** Kind of the role in a role binding. */
+export type BoundRoleKind = 'ClusterRole' | 'Role';
+
 /** Result of `check_capacity`: whether there are enough free machines for each pool of a cluster. */
 export interface CapacityReport {
   /** Whether every pool can get all the machines that it needs. */
@@ -334,7 +350,7 @@ export interface Choice {
 }
 
 /**
- * Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
+ * Palette cloud account that gives access to MAAS. The MAAS API key comes from the environment, never from the
  * document.
  */
 export interface CloudAccount {
@@ -343,6 +359,11 @@ export interface CloudAccount {
    * built-in `System Private Gateway`.
    */
   gateway: string;
+  /**
+   * URL at which the gateway reaches MAAS, such as `http://10.11.12.13:5240/MAAS`. A new cloud account gets this URL,
+   * and an existing account must have it. Default: the URL that palette-maas uses for MAAS.
+   */
+  maas_url?: string | null;
   /** Name of the Palette cloud account. `apply` creates the cloud account if it does not exist. */
   name: string;
 }
@@ -455,16 +476,31 @@ export interface ClusterDocument {
   max_lost?: Pct | null;
   /** Name of the cluster: 1 to 63 lowercase letters, digits and dashes. */
   name: string;
+  /**
+   * Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
+   * this field, Palette keeps its namespaces and quotas.
+   */
+  namespaces?: NamespaceDocument[] | null;
   /** IP address ranges for machines, pods and services. */
   network?: NetworkDocument;
   /** NTP servers for the nodes. Default: the servers configured in the image. */
   ntp_servers?: string[];
+  /**
+   * Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
+   * it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
+   */
+  role_bindings?: RoleBindingDocument[] | null;
   /** Version of the document format, which must be 1. Default: 1. */
   schema_version?: number;
   /** Public SSH keys that are authorized to log in to the nodes. Default: none. */
   ssh_keys?: string[];
   /** Palette tags for the cluster, each either `key:value` or a single word. Default: none. */
   tags?: string[];
+  /**
+   * IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
+   * field, Palette keeps its value.
+   */
+  time_zone?: string | null;
   /**
    * Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
    * pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
@@ -660,7 +696,7 @@ export interface ClusterSpec {
 }
 
 /** The stable code of a refusal or a warning. */
-export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'W_EMPTY_VALUE' | 'E_NOT_MENTIONED';
+export type Code = 'E_CP_SIZE_EVEN' | 'E_CP_SIZE_ZERO' | 'E_CP_SIZE_TOO_LARGE' | 'E_CP_CONTRACT_SINGLE' | 'E_CP_STRATEGY' | 'E_CP_MULTI_STEP_LOSS' | 'E_NO_SPARE_SINGLE_NODE' | 'E_SURGE_AND_UNAVAILABLE_ZERO' | 'E_CONTRACT_WOULD_LOSE_CAPACITY' | 'E_CAPACITY' | 'E_DELETE_NOT_PROVISIONED' | 'E_ABORT_ALREADY_PROVISIONED' | 'E_FORCE_NOT_DELETING' | 'E_FORCE_TOO_EARLY' | 'E_FORBIDDEN_ROLE' | 'E_UPDATE_WHILE_PROVISIONING' | 'E_TERMINATING' | 'E_DELETED' | 'E_REPAVE_NOT_APPROVED' | 'E_PCG_IN_USE' | 'E_PCG_SHRINK' | 'E_PCG_SIZE' | 'E_PCG_RESIZE_BUSY' | 'E_PCG_UNHEALTHY' | 'E_PCG_MISSING' | 'E_VERSION_SKEW' | 'E_VERSION_SKIP' | 'E_DOWNGRADE' | 'E_IP_SHORT' | 'E_CIDR_OVERLAP' | 'E_CIDR_TOO_SMALL' | 'E_CIDR_NOT_CANONICAL' | 'E_NO_PROXY' | 'E_VIP_IN_CIDR' | 'E_VIP_OUTSIDE_SUBNET' | 'E_STALE_INPUT' | 'E_POOL_LAST_CP' | 'E_POOL_DUPLICATE' | 'E_AZ_UNKNOWN' | 'E_TAINT_EFFECT' | 'E_LABEL_SYNTAX' | 'E_NAME_TAKEN' | 'E_NOT_FOUND' | 'E_LIMIT' | 'E_UNSUPPORTED' | 'E_UNKNOWN_FIELD' | 'E_DUPLICATE_FIELD' | 'E_REQUIRED' | 'E_TYPE' | 'E_SYNTAX' | 'E_INVALID' | 'W_NO_SPARE' | 'W_MACHINE_UNFIT' | 'W_FREE_FOR_A_MOMENT' | 'W_SMALL_MEMORY' | 'W_IP_PEAK' | 'W_IP_HEADROOM' | 'W_PODS_SHARED' | 'W_MAAS_DEFAULT_SUBNET' | 'W_ORPHANS' | 'W_CUSTOM_ROUNDED_TO_ZERO' | 'W_TOLERANCE_ZERO' | 'W_BELOW_FLOOR' | 'W_BELOW_SIZE' | 'W_ZONE_SPREAD' | 'W_LEFT_OUT' | 'W_WOULD_WAIT' | 'W_PACK_VALUES' | 'E_MAX_STEPS' | 'E_PAUSED' | 'E_FROZEN' | 'E_QUORUM_LOST' | 'E_STUCK' | 'TOO_MANY_LOST' | 'W_LOCAL_VOLUMES' | 'W_MANUAL_POWER' | 'W_EMPTY_VALUE' | 'W_NO_ZONES' | 'W_NO_PROGRESS' | 'W_NOT_REPORTED' | 'W_NAMESPACE_KEPT' | 'E_NOT_MENTIONED';
 
 /** The planned and observed figures of an operation. */
 export interface Comparison {
@@ -692,6 +728,11 @@ export interface ControlPlaneDocument {
   allow_large_control_plane?: boolean;
   /** Allow workloads to be scheduled on the control-plane nodes. Default: `false`. */
   allow_workloads?: boolean;
+  /**
+   * Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
+   * you omit this field, Palette keeps its annotations.
+   */
+  annotations?: Record<string, string> | null;
   /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
   drain_deadline_s?: number;
   /**
@@ -1878,6 +1919,21 @@ export interface Memory {
   pools?: Record<string, PoolMemory>;
   /** Version of the format in which the engine stores its memory. The version is always 1. */
   v?: number;
+}
+
+/** A Kubernetes namespace that Palette creates, with its resource quota. An omitted limit keeps its value in Palette. */
+export interface NamespaceDocument {
+  /** Maximum number of CPU cores, such as `4` or `0.5`. A value of 0 removes the limit. */
+  cpu_cores?: unknown | null;
+  /** Maximum number of NVIDIA GPUs. A value of -1 removes the limit. */
+  gpu_limit?: number | null;
+  /** Maximum memory, in MiB. A value of 0 removes the limit. */
+  memory_mib?: number | null;
+  /**
+   * Name of the namespace. A regular expression between slashes, such as `/team-.* /`, sets the quota of each
+   * matching namespace. A leading `~` selects the namespaces that do not match.
+   */
+  name: string;
 }
 
 /** Subnet and IP address ranges of a cluster or gateway. */
@@ -3156,6 +3212,18 @@ export type ResourceKind = 'cluster' | 'machine' | 'cloud_account' | 'gateway' |
 /** Palette role of the user who makes a request. Only admins can force-delete a cluster. */
 export type Role = 'tenant_admin' | 'project_admin' | 'other';
 
+/** Grants a Kubernetes role to users, groups or service accounts. */
+export interface RoleBindingDocument {
+  /** Namespace in which the role is granted, with a RoleBinding. Default: all namespaces, with a ClusterRoleBinding. */
+  namespace?: string | null;
+  /** Name of the role, such as `view`, `edit` or `cluster-admin`. The role must exist in the cluster. */
+  role: string;
+  /** Kind of the role: `ClusterRole`, or `Role` for a role in `namespace`. Default: `ClusterRole`. */
+  role_kind?: BoundRoleKind;
+  /** Users, groups and service accounts that get the role. */
+  subjects: BindingSubject[];
+}
+
 /** State of a pool's rolling update. */
 export type Rollout = 'idle' | 'awaiting_approval' | 'progressing' | 'complete' | 'complete_except_locked' | 'paused' | {
   waiting: string;
@@ -3607,6 +3675,11 @@ export interface WindowSchedule {
 
 /** One entry of `workers` in a cluster document: a pool of identically configured worker nodes. */
 export interface WorkerPoolDocument {
+  /**
+   * Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
+   * you omit this field, Palette keeps its annotations.
+   */
+  annotations?: Record<string, string> | null;
   /** Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900. */
   drain_deadline_s?: number;
   /**

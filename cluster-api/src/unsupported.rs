@@ -39,6 +39,7 @@ pub(crate) fn check_document_support(
     check_pools(document, &mut findings);
     check_health_limits(document, &mut findings);
     check_features(document, &mut findings);
+    check_cluster_settings(document, &mut findings);
     findings
 }
 
@@ -194,6 +195,7 @@ struct CommonPoolFields<'a> {
     on_no_spare: OnNoSpare,
     erase: Erase,
     labels: &'a std::collections::BTreeMap<String, String>,
+    has_annotations: bool,
     on_vm_hosts: bool,
 }
 
@@ -207,6 +209,7 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         on_no_spare: pool.on_no_spare,
         erase: pool.erase,
         labels: &pool.labels,
+        has_annotations: pool.annotations.iter().flatten().next().is_some(),
         on_vm_hosts: pool.on_vm_hosts,
     };
     let workers = document.workers.iter().enumerate();
@@ -218,6 +221,7 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         on_no_spare: pool.on_no_spare,
         erase: pool.erase,
         labels: &pool.labels,
+        has_annotations: pool.annotations.iter().flatten().next().is_some(),
         on_vm_hosts: pool.on_vm_hosts,
     });
 
@@ -225,6 +229,16 @@ fn check_pools(document: &ClusterDocument, findings: &mut Vec<Finding>) {
         check_machines(&pool, findings);
         check_spare_machine_policy(&pool, findings);
         check_labels(&pool, findings);
+        if pool.has_annotations {
+            findings.push(ignored_field_warning(
+                format!("{}/annotations", pool.path),
+                format!(
+                    "`annotations` of pool \"{}\" is ignored: only Palette sets them on nodes",
+                    pool.name
+                ),
+                "use `labels`, or annotate the nodes with kubectl",
+            ));
+        }
         if pool.erase != Erase::None {
             findings.push(ignored_field_warning(
                 format!("{}/erase", pool.path),
@@ -360,6 +374,31 @@ fn check_labels(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
         );
         let hint = "give some labels the prefix `node.cluster.x-k8s.io/`, which does not count toward the limit";
         findings.push(Finding::new(Code::Limit, path, message).hint(hint));
+    }
+}
+
+/// Checks the settings that Palette's agent applies to a running cluster.
+fn check_cluster_settings(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+    if document.time_zone.is_some() {
+        findings.push(ignored_field_warning(
+            "/time_zone",
+            "`time_zone` is ignored: Cluster API schedules no maintenance",
+            "remove `time_zone`",
+        ));
+    }
+    if document.namespaces.iter().flatten().next().is_some() {
+        findings.push(ignored_field_warning(
+            "/namespaces",
+            "`namespaces` is ignored: Cluster API creates no namespaces or quotas",
+            "list Namespace and ResourceQuota manifests in `addons`",
+        ));
+    }
+    if document.role_bindings.iter().flatten().next().is_some() {
+        findings.push(ignored_field_warning(
+            "/role_bindings",
+            "`role_bindings` is ignored: Cluster API creates no role bindings",
+            "list RoleBinding and ClusterRoleBinding manifests in `addons`",
+        ));
     }
 }
 

@@ -12,7 +12,9 @@ use crate::commands::ansible_inventory::InventoryArguments;
 use crate::commands::apply::ApplyArguments;
 use crate::commands::completion::CompletionArguments;
 use crate::commands::delete::DeleteArguments;
+use crate::commands::doctor::DoctorArguments;
 use crate::commands::gateway::resize::ResizeArguments;
+use crate::commands::gateway::upgrade::UpgradeArguments;
 use crate::commands::plan::{CheckArguments, PlanArguments};
 use crate::commands::region_snapshot::TwinCommand;
 use crate::commands::repair::RepairArguments;
@@ -21,6 +23,7 @@ use crate::commands::service_machines::ServiceArguments;
 use crate::commands::simulate::SimulateArguments;
 use crate::commands::status::StatusArguments;
 use crate::context::driver_selection::BackendArgs;
+use crate::input::timeout::TimeoutArgs;
 use crate::output::format::OutputArgs;
 use crate::output::progress::LogArgs;
 
@@ -306,13 +309,15 @@ pub(crate) enum Command {
     Twin(TwinCommand),
     /// Test the connection to MAAS and Palette
     ///
-    /// Sends read-only requests to each configured API, and reports failures and unexpected responses.
+    /// Sends read-only requests to each configured API, and reports failures and unexpected responses. Also tests the
+    /// assumptions about Palette on up to five of your clusters and gateways.
     #[command(after_help = "\
-        Exit codes: 0 all calls succeeded, 1 a call failed.\n\n\
+        Exit codes: 0 all calls succeeded, 1 a call failed, or an assumption without a fallback fails.\n\n\
         Examples:\n  \
         palette-maas doctor\n  \
-        palette-maas doctor --profile lab -o wide")]
-    Doctor,
+        palette-maas doctor --profile lab -o wide\n  \
+        palette-maas doctor --report doctor.json")]
+    Doctor(DoctorArguments),
     /// Verify and save API URLs and keys as a login profile
     ///
     /// Reads MAAS_URL, MAAS_API_KEY, PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT from the environment, and prompts
@@ -450,17 +455,11 @@ pub(crate) enum GatewayCommand {
     #[command(after_help = "\
         Examples:\n  \
         palette-maas gateway upgrade maas-gateway")]
-    Upgrade {
-        /// Name of the gateway
-        name: String,
-        /// Show the changes without installing them
-        #[arg(long)]
-        dry_run: bool,
-        /// Skip the confirmation prompt
-        #[arg(short, long)]
-        yes: bool,
-    },
+    Upgrade(UpgradeArguments),
     /// Delete a gateway and release its machines
+    ///
+    /// If Palette has not begun to release the machines after 15 minutes, the command deletes the gateway, lists the
+    /// machines as leftovers and exits with status 1.
     #[command(after_help = "\
         Examples:\n  \
         palette-maas gateway delete maas-gateway")]
@@ -470,6 +469,8 @@ pub(crate) enum GatewayCommand {
         /// Skip the confirmation prompt
         #[arg(short, long)]
         yes: bool,
+        #[command(flatten)]
+        wait: TimeoutArgs,
     },
 }
 

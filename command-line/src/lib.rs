@@ -219,7 +219,7 @@ async fn dispatch_subcommand(
         Command::Simulate(arguments) => simulate::run(invocation, arguments).await,
         Command::Twin(command) => region_snapshot::run(invocation, command).await,
         Command::Profiles { .. } => login::list_profiles(invocation),
-        Command::Doctor => doctor::run(invocation).await,
+        Command::Doctor(arguments) => doctor::run(invocation, arguments).await,
         Command::Login => login::login(invocation).await,
         Command::Logout => login::logout(invocation),
         Command::Completion(arguments) => completion::run(invocation, arguments),

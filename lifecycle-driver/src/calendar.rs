@@ -3,7 +3,7 @@
 use jiff::civil::Time;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
 use jiff::{Timestamp, ToSpan};
-use lifecycle_core::spec::{MaintenanceWindow, PoolsDocument};
+use lifecycle_core::spec::{ClusterDocument, MaintenanceWindow, PoolsDocument};
 use lifecycle_core::{Code, Finding, Millis, Opening, ms_of};
 
 use crate::time_zone_hint::time_zone_hint;
@@ -104,24 +104,37 @@ fn find_zone(name: &str) -> Option<TimeZone> {
     Some(TimeZone::get(name.trim()).unwrap_or(bundled))
 }
 
-/// Validates a document, including its time zones.
+fn unknown_zone(path: String, name: &str) -> Finding {
+    let message = format!(
+        "unknown time zone {:?}",
+        sdk_transport::text::shorten(name.to_owned(), 80)
+    );
+    Finding::new(Code::Invalid, path, message).hint(time_zone_hint(name))
+}
+
+/// Validates a cluster document, including its time zone.
+pub(crate) fn check_cluster(document: &ClusterDocument) -> Vec<Finding> {
+    let unknown = document.time_zone.as_ref().and_then(|name| {
+        let finding = unknown_zone("/time_zone".to_owned(), name);
+        // Palette gets the name as it is written.
+        let zone = TimeZoneDatabase::bundled().get(name.trim()).ok();
+        match zone.as_ref().and_then(TimeZone::iana_name) {
+            Some(known) if known == name => None,
+            Some(known) => Some(finding.hint(format!("did you mean \"{known}\"?"))),
+            None => Some(finding),
+        }
+    });
+    unknown.into_iter().chain(document.check()).collect()
+}
+
+/// Validates a machine pools document, including its time zones.
 pub(crate) fn check_document(document: &PoolsDocument) -> Vec<Finding> {
     let windows = document.maintenance_windows.iter().flatten().enumerate();
     let unknown = windows
-        .filter(|(_, it)| find_zone(&it.time_zone).is_none())
+        .filter(|(_, window)| find_zone(&window.time_zone).is_none())
         .map(|(index, window)| {
-            let hint = time_zone_hint(&window.time_zone);
-
-            let message = format!(
-                "unknown time zone {:?}",
-                sdk_transport::text::shorten(window.time_zone.clone(), 80)
-            );
-            Finding::new(
-                Code::Invalid,
-                format!("/maintenance_windows/{index}/time_zone"),
-                message,
-            )
-            .hint(hint)
+            let path = format!("/maintenance_windows/{index}/time_zone");
+            unknown_zone(path, &window.time_zone)
         });
 
     unknown.chain(document.check()).collect()

@@ -7,13 +7,13 @@ use std::future::Future;
 use call_definitions::data;
 use lifecycle_core::{MachineStatus, Millis, duration_text};
 use maas_client::DnsResource;
-use sdk_transport::{Clock, Error, ErrorKind, write_escaped};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message, write_escaped};
 
 use crate::inventory::is_being_released;
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
+use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{ObservedMachine, Status, count};
 use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};
 
@@ -253,6 +253,16 @@ pub(crate) fn find_unreleased_machines(
     leftovers.collect()
 }
 
+/// Describes the wait for a machine's release. `label` is its current MAAS status.
+pub(crate) fn awaited_release(hostname: &str, label: &str) -> Awaited {
+    let hint = message![
+        "erasing disks can take a day; in any other status, inspect the machine with ",
+        Suggestion::call_on("machine(…)", "diagnose").for_object(hostname)
+    ];
+    let machine = format!("machine \"{hostname}\" in MAAS");
+    Awaited::new("status_name", &machine, "be Ready", hint).with_evidence("MAAS status", label)
+}
+
 pub(crate) fn cluster_deleting_error(name: &str) -> Error {
     Error::new(
         ErrorKind::StateConflict,
@@ -268,6 +278,11 @@ pub(crate) trait DeletionBackend: Send {
 
     /// Requests the deletion. Succeeds if the cluster is already deleted.
     fn delete(&mut self) -> impl Future<Output = Result<(), Error>> + Send;
+
+    /// See [`Reconciler::awaited`].
+    fn awaited(&self) -> Option<Awaited> {
+        None
+    }
 
     fn timeout_error(&self) -> Error;
 }
@@ -355,6 +370,18 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
         let total = count(machines.iter());
         let percent = back * 95 / total.max(1);
         Some((u8::try_from(percent).unwrap_or(100), back, total))
+    }
+
+    fn awaited(&self) -> Option<Awaited> {
+        let mut machines = self.last_status.machines.iter();
+        let releasing = machines.find(|machine| is_machine_releasing(machine));
+        let unreleased = self
+            .deleted_at_ms
+            .and(self.last_status.unreleased_machines().next());
+        match releasing.or(unreleased) {
+            Some(machine) => Some(awaited_release(&machine.hostname, &machine.label)),
+            None => self.cluster.awaited(),
+        }
     }
 
     fn timeout_error(&self) -> Error {

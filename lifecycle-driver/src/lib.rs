@@ -60,6 +60,8 @@ pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::IN_MAINTENANCE;
 pub use inventory::reservations::RESERVED_MACHINE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
+#[doc(hidden)]
+pub use palette::list_feasible_zones;
 pub use palette::{
     AppliedProfile, ClusterOrGateway, CreatedCluster, DeletedProfile, Driver, ProfileAction,
     ProfileChange, ProfileFile, ProfileFile as ProfileDocument, ProfilePreview, ProfileSelector,

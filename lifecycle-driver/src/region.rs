@@ -40,6 +40,11 @@ impl LocalClusters {
         !cluster.nodes.is_empty() && !self.uids().contains(cluster.uid)
     }
 
+    /// Returns whether a check has shown that the cluster is in this region.
+    pub(crate) fn contains(&self, uid: &str) -> bool {
+        self.uids().contains(uid)
+    }
+
     pub(crate) fn add(&self, cluster: &ReportedCluster<'_>) {
         self.uids().insert(cluster.uid.to_owned());
     }

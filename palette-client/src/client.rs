@@ -61,6 +61,8 @@ pub struct Client {
     http: HttpClient,
     base: Arc<Url>,
     scope: Scope,
+    /// The project of the client that [`Client::tenant`] was called on, in which gateways may still be readable.
+    former_project: Option<Arc<ProjectScope>>,
     pub(crate) credentials: Arc<Credentials>,
     name_cache: NameCache,
 }
@@ -125,8 +127,13 @@ impl Client {
     /// Returns a client that is scoped to the tenant instead of a project.
     #[must_use]
     pub fn tenant(&self) -> Self {
+        let former_project = match &self.scope {
+            Scope::Project(project) => Some(Arc::clone(project)),
+            Scope::Tenant => self.former_project.clone(),
+        };
         Self {
             scope: Scope::Tenant,
+            former_project,
             ..self.clone()
         }
     }
@@ -276,10 +283,52 @@ impl Client {
         let build = |project: Option<&str>| {
             request::build_call(&self.base, definition, operation, request.clone(), project)
         };
-        self.send_scoped(&self.http, operation.tenant, build)
-            .await
+        let response = if reads_gateways(operation) {
+            Box::pin(self.send_in_either_scope(definition, build)).await
+        } else {
+            self.send_scoped(&self.http, operation.tenant, build).await
+        };
+        response
             .map(Some)
             .map_err(|error| error.with_operation(definition.name))
+    }
+
+    /// Gateways belong to the tenant, but a project role may read them only in its project. Spectro Cloud's Terraform
+    /// provider sends the project too.
+    async fn send_in_either_scope(
+        &self,
+        definition: &'static Definition,
+        build: impl Fn(Option<&str>) -> Result<Call, Error>,
+    ) -> Result<Response<Bytes>, Error> {
+        let first = self.send_scoped(&self.http, false, &build).await;
+        let other_scope = match (&self.scope, &self.former_project) {
+            (Scope::Project(_), _) => Scope::Tenant,
+            (Scope::Tenant, Some(project)) => Scope::Project(Arc::clone(project)),
+            (Scope::Tenant, None) => return first,
+        };
+
+        let is_denied =
+            |error: &Error| matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::Scope);
+        let is_hidden = match &first {
+            Ok(response) => {
+                matches!(definition.answer, Type::Elements(_))
+                    && reading::parse_raw_page(response.body())
+                        .is_ok_and(|page| page.items.is_empty())
+            }
+            Err(error) => is_denied(error) || error.kind() == ErrorKind::NotFound,
+        };
+        if !is_hidden {
+            return first;
+        }
+
+        let other = Self {
+            scope: other_scope,
+            ..self.clone()
+        };
+        match other.send_scoped(&self.http, false, &build).await {
+            Err(error) if is_denied(&error) => first,
+            second => second,
+        }
     }
 
     /// Sends a call in the client's scope. If the session token is rejected, renews it and retries once.
@@ -491,6 +540,15 @@ impl Client {
             }
         })
     }
+}
+
+/// Whether the request lists or gets gateways, or tests a MAAS API key through one.
+fn reads_gateways(operation: &Operation) -> bool {
+    matches!(
+        (operation.method, operation.path),
+        ("GET", "/v1/overlords" | "/v1/overlords/{uid}")
+            | ("POST", "/v1/overlords/maas/{uid}/account/validate")
+    )
 }
 
 fn decode_item<T: Readable>(index: usize, text: &[u8]) -> Result<T, Error> {
@@ -720,6 +778,7 @@ impl ClientBuilder {
         let http = HttpClient::new(Arc::new(service), &base, redactor, self.options)?;
 
         Ok(Client {
+            former_project: None,
             http,
             base: Arc::new(base),
             credentials,

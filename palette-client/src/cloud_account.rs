@@ -308,6 +308,14 @@ impl CloudAccountHandle {
             }
             None => self.client.cloud_accounts().validate(&credentials).await?,
         }
+
+        // A project can read an account that the tenant shares, but cannot change it.
+        let scope = account.metadata.annotations.get("scope");
+        let owner = match scope.map(String::as_str) {
+            Some("tenant") => self.client.tenant().cloud_account(&account.metadata.uid),
+            _ => self.clone(),
+        };
+
         let mut options = CloudAccountOptions::default()
             .name(&account.metadata.name)
             .labels(account.metadata.labels)
@@ -315,7 +323,7 @@ impl CloudAccountHandle {
         for (name, value) in account.metadata.annotations {
             options = options.extra(format!("metadata/annotations/{name}"), value);
         }
-        self.update(&options).await
+        owner.update(&options).await
     }
 
     /// Sets the geographic location of the account's machines.

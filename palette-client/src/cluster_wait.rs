@@ -108,8 +108,8 @@ fn observe_not_running<T>(cluster: &Cluster) -> Option<Observation<T>> {
             state: format!("{state}, repave pending"),
             reason: format!(
                 "a change that replaces nodes needs approval; review it with {} and approve it with {}",
-                Suggestion::call("repave"),
-                Suggestion::call("approve_repave")
+                Suggestion::call("repave").for_object(&cluster.metadata.uid),
+                Suggestion::call("approve_repave").for_object(&cluster.metadata.uid)
             ),
         },
         ClusterState::Running => return None,

@@ -32,12 +32,10 @@ pub struct Gateway {
 }
 
 impl Gateway {
-    /// Returns whether the gateway can accept work: it is running and is not reported as inactive or not ready.
-    ///
-    /// The built-in gateway of a self-hosted Palette always counts as running, as in Spectro Cloud's own client.
+    /// Returns whether the gateway's state is `Running`. Like Spectro Cloud's own client, this ignores the optional
+    /// `is_active` and `is_ready`, and always counts the built-in gateway of a self-hosted Palette as running.
     pub fn is_running(&self) -> bool {
-        self.metadata.name == "System Private Gateway"
-            || (self.status.state == RUNNING && self.status.is_active && self.status.is_ready)
+        self.metadata.name == "System Private Gateway" || self.status.state == RUNNING
     }
 
     /// Returns whether the gateway is being upgraded. Palette queues new clusters until the upgrade ends.
@@ -410,15 +408,30 @@ impl GatewayHandle {
     pub async fn reset(&self) -> Result<(), Error>;
 
     /// Lists the clusters that depend on the gateway. Covers all projects that your API key can see.
+    ///
+    /// # Errors
+    /// [`StateConflict`](crate::ErrorKind::StateConflict) if a MAAS cluster names no gateway, and its cloud account
+    /// cannot be read.
     pub async fn clusters(&self) -> Result<Vec<ClusterSummary>, Error> {
         let uid = self.uid.resolve(&self.client).await?;
         let all = self.client.tenant().clusters();
         let all = all.list(&ClusterFilter::default()).collect_all().await?;
-        let mut found = all.complete()?;
-        found.retain(|cluster| {
-            cluster.metadata.gateway_uid() == Some(&*uid)
-                && cluster.status.state != Some(ClusterState::Deleted)
-        });
+
+        let mut found = Vec::new();
+        for cluster in all.complete()? {
+            let is_listed = cluster.status.state != Some(ClusterState::Deleted);
+            if is_listed && self.client.depends_on_gateway(&cluster, &uid).await? {
+                found.push(cluster);
+            }
+        }
+
+        // The search may include the cluster that runs the gateway, which belongs to no project.
+        let is_in_tenant = |cluster: &ClusterSummary| cluster.owning_project_uid().is_none();
+        if found.iter().any(is_in_tenant)
+            && let Ok(gateway) = self.get().await
+        {
+            found.retain(|cluster| cluster.metadata.uid != gateway.spec.spectro_cluster_uid);
+        }
         Ok(found)
     }
 
@@ -476,7 +489,7 @@ impl GatewayHandle {
         }
     }
 
-    /// Waits until the gateway is running, connected and ready.
+    /// Waits until the gateway is running.
     ///
     /// # Errors
     /// [`Timeout`](crate::ErrorKind::Timeout), with the last observed state, if the wait times out.

@@ -127,6 +127,7 @@ mod resource_limit;
 mod role;
 mod scan;
 mod scan_report;
+mod search_results;
 mod session;
 mod splunk_sink;
 mod ssh_key;

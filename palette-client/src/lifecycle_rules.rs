@@ -19,8 +19,8 @@ pub(crate) fn check_gateway_unused(clusters: &[ClusterSummary]) -> Result<(), Er
     Err(Error::new(ErrorKind::StateConflict, message)
         .with_rule(GATEWAY_IN_USE)
         .with_hint(message![
-            "delete the clusters, or move them to another gateway with ",
-            Suggestion::call("migrate")
+            "delete the clusters, or move them to another gateway: see ",
+            Suggestion::call("migrate").for_object("--help")
         ]))
 }
 

@@ -6,7 +6,8 @@ use sdk_transport::{
 };
 
 use crate::{
-    ClusterHandle, Metadata, NamespaceOptions, Reference, ResourceStatus, feature::always_send_list,
+    ClusterHandle, Metadata, NamespaceOptions, Reference, ResourceStatus,
+    feature::always_send_list, rbac::kept_fields, reading::require_found,
 };
 
 /// The resource quota for a namespace, or for all namespaces that match a pattern. Mirrors
@@ -19,6 +20,25 @@ pub struct NamespaceLimits {
     pub spec: NamespaceSpec,
     /// Any errors from applying the quota.
     pub status: ResourceStatus,
+}
+
+impl NamespaceLimits {
+    /// Returns the options that keep this namespace and its quota in [`ClusterHandle::replace_namespace_limits`].
+    pub fn to_options(&self) -> NamespaceOptions {
+        let mut options = NamespaceOptions::default()
+            .name(&self.metadata.name)
+            .is_regex(self.spec.is_regex);
+        if let Some(resources) = &self.spec.resources {
+            // Palette returns 0 for no limit, but accepts only positive values.
+            options.cpu_cores = Some(resources.cpu_cores).filter(|cores| *cores > 0.0);
+            options.memory_mib = Some(resources.memory_mib).filter(|mib| *mib > 0.0);
+            options.gpu_limit = resources.gpu.as_ref().map(|gpu| gpu.limit);
+        }
+
+        let kept = kept_fields(&self.metadata, self.spec.related_object.as_ref());
+        kept.into_iter()
+            .fold(options, |options, (path, value)| options.extra(path, value))
+    }
 }
 
 /// A resource quota and the namespaces that it applies to. Mirrors `v1ClusterNamespaceSpec`.
@@ -67,7 +87,7 @@ pub struct Namespace {
 /// The resource quotas for all namespaces of a cluster. Mirrors `v1ClusterNamespaceResourcesUpdateEntity`.
 #[options(finish = namespaces)]
 pub struct NamespacesOptions {
-    /// The complete list of namespace quotas. An empty list removes all quotas.
+    /// The complete list of namespace quotas. An empty list deletes all of these namespaces.
     pub namespaces: Vec<NamespaceOptions>,
 }
 
@@ -91,7 +111,8 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/config/namespaces", called = "limits")]
     pub async fn namespace_limits(&self) -> Result<List<NamespaceLimits>, Error>;
 
-    /// Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
+    /// Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
+    /// namespace that you omit, with everything in it.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
     #[put(
@@ -99,6 +120,20 @@ impl ClusterHandle {
         called = "replace_limits"
     )]
     pub async fn replace_namespace_limits(&self, options: &NamespacesOptions) -> Result<(), Error>;
+
+    /// Deletes a namespace that Palette manages, with everything in it. The other namespaces and their quotas stay.
+    ///
+    /// # Errors
+    /// [`NotFound`](crate::ErrorKind::NotFound) if Palette manages no namespace with this name.
+    pub async fn delete_namespace(&self, name: &str) -> Result<(), Error> {
+        let mut kept = self.namespace_limits().await?.complete()?;
+        let index = kept.iter().position(|limits| limits.metadata.name == name);
+        kept.remove(require_found(index, "namespace", name)?);
+
+        let options = NamespacesOptions::default();
+        let options = options.namespaces(kept.iter().map(NamespaceLimits::to_options));
+        self.replace_namespace_limits(&options).await
+    }
 
     /// Updates the resource quota of one namespace.
     ///

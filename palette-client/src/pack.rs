@@ -559,6 +559,6 @@ pub fn has_masked_value(values: &str) -> bool {
     let lines = values
         .lines()
         .filter(|line| !line.trim_start().starts_with('#'));
-    let mut words = lines.flat_map(|line| line.split([' ', '"', '\'', ',', '[', ']', '}']));
+    let mut words = lines.flat_map(|line| line.split([' ', '"', '\'', ',', '[', ']', '}', '=']));
     values.contains(MASK) && words.any(|word| word == MASK)
 }

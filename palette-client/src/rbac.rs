@@ -4,10 +4,11 @@ use sdk_transport::{
     Error, List,
     definition::{calls, model, options},
 };
+use serde_json::{Value, json};
 
 use crate::{
-    BindingType, ClusterHandle, Metadata, RbacOptions, Reference, RoleKind, SubjectType,
-    feature::always_send_list,
+    BindingType, COMPUTED_ANNOTATIONS, ClusterHandle, Metadata, RbacOptions, Reference,
+    RoleBindingOptions, RoleKind, SubjectOptions, SubjectType, feature::always_send_list,
 };
 
 /// A set of Kubernetes role bindings that Palette manages on a cluster. Mirrors `v1ClusterRbac`.
@@ -19,6 +20,75 @@ pub struct Rbac {
     pub spec: RbacSpec,
     /// Any errors from applying the role bindings.
     pub status: ResourceStatus,
+}
+
+impl Rbac {
+    /// Returns the options that keep this set of role bindings in [`ClusterHandle::replace_rbacs`].
+    pub fn to_options(&self) -> RbacOptions {
+        let bindings = self.spec.bindings.iter().map(RoleBinding::to_options);
+        let mut options = RbacOptions::default().bindings(bindings);
+        options.name = non_empty(&self.metadata.name);
+
+        let mut kept = kept_fields(&self.metadata, self.spec.related_object.as_ref());
+        if self.spec.is_system {
+            kept.push(("spec/isSystem", json!(true)));
+        }
+        kept.into_iter()
+            .fold(options, |options, (path, value)| options.extra(path, value))
+    }
+}
+
+impl RoleBinding {
+    fn to_options(&self) -> RoleBindingOptions {
+        let subjects = self.subjects.iter().map(|subject| SubjectOptions {
+            kind: subject.kind.clone(),
+            name: non_empty(&subject.name),
+            namespace: non_empty(&subject.namespace),
+            ..SubjectOptions::default()
+        });
+        RoleBindingOptions {
+            kind: self.kind.clone(),
+            namespace: non_empty(&self.namespace),
+            role_kind: self.role.as_ref().and_then(|role| role.kind.clone()),
+            role_name: self.role.as_ref().map(|role| role.name.clone()),
+            subjects: subjects.collect(),
+            ..RoleBindingOptions::default()
+        }
+    }
+}
+
+fn non_empty(text: &str) -> Option<String> {
+    (!text.is_empty()).then(|| text.to_owned())
+}
+
+/// Returns the request fields that identify a namespace or a set of role bindings, and the object that owns it.
+pub(crate) fn kept_fields(
+    metadata: &Metadata,
+    owner: Option<&Reference>,
+) -> Vec<(&'static str, Value)> {
+    let mut annotations = metadata.annotations.clone();
+    annotations.retain(|name, _| !COMPUTED_ANNOTATIONS.contains(&name.as_str()));
+
+    let mut fields = Vec::new();
+    if !metadata.uid.is_empty() {
+        fields.push(("metadata/uid", json!(metadata.uid)));
+    }
+    if !metadata.labels.is_empty() {
+        fields.push(("metadata/labels", json!(metadata.labels)));
+    }
+    if !annotations.is_empty() {
+        fields.push(("metadata/annotations", json!(annotations)));
+    }
+    if let Some(Reference {
+        uid, name, kind, ..
+    }) = owner
+    {
+        let parts = [("uid", uid), ("name", name), ("kind", kind)].into_iter();
+        let parts = parts.filter(|(_, value)| !value.is_empty());
+        let owner = parts.map(|(key, value)| (key, value.as_str()));
+        fields.push(("spec/relatedObject", owner.collect()));
+    }
+    fields
 }
 
 /// The contents of a set of role bindings. Mirrors `v1ClusterRbacSpec`.

@@ -768,7 +768,8 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
+   * Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
+   * namespace that you omit, with everything in it.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
    *
@@ -776,6 +777,15 @@ export class ClusterHandle extends Calls {
    */
   async replaceNamespaceLimits(options?: AnyCase<NamespacesOptions> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.replace_namespace_limits', {}, options, call);
+  }
+
+  /**
+   * Deletes a namespace that Palette manages, with everything in it. The other namespaces and their quotas stay.
+   *
+   * @throws `NOT_FOUND` if Palette manages no namespace with this name.
+   */
+  async deleteNamespace(name: string, call?: CallOptions): Promise<void> {
+    await this._value('ClusterHandle.delete_namespace', { name }, {}, call);
   }
 
   /**

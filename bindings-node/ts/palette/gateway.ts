@@ -298,7 +298,11 @@ export class GatewayHandle extends Calls {
     await this._value('GatewayHandle.reset', {}, {}, call);
   }
 
-  /** Lists the clusters that depend on the gateway. Covers all projects that your API key can see. */
+  /**
+   * Lists the clusters that depend on the gateway. Covers all projects that your API key can see.
+   *
+   * @throws `STATE_CONFLICT` if a MAAS cluster names no gateway, and its cloud account cannot be read.
+   */
   async clusters(call?: CallOptions): Promise<ClusterSummary[]> {
     return this._value('GatewayHandle.clusters', {}, {}, call);
   }
@@ -341,7 +345,7 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Waits until the gateway is running, connected and ready.
+   * Waits until the gateway is running.
    *
    * @throws `TIMEOUT`, with the last observed state, if the wait times out. `CANCELLED` if it is cancelled.
    */

@@ -64,7 +64,7 @@ export interface NamespaceSpec {
 
 /** The resource quotas for all namespaces of a cluster. Mirrors `v1ClusterNamespaceResourcesUpdateEntity`. */
 export interface NamespacesOptions {
-  /** The complete list of namespace quotas. An empty list removes all quotas. */
+  /** The complete list of namespace quotas. An empty list deletes all of these namespaces. */
   namespaces?: Many<NamespaceOptions> | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;

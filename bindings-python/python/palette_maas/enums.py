@@ -123,6 +123,14 @@ class BillFormat(StrEnum):
     SYFT: Final = "syft-json"
 
 
+class BindingSubjectKind(StrEnum):
+    """The values of `lifecycle_types.BindingSubjectKind`."""
+
+    USER: Final = "User"
+    GROUP: Final = "Group"
+    SERVICE_ACCOUNT: Final = "ServiceAccount"
+
+
 class BindingType(StrEnum):
     """The values of `palette.BindingType`."""
 
@@ -154,6 +162,13 @@ class BootResourceType(StrEnum):
 
     SYNCED: Final = "Synced"
     UPLOADED: Final = "Uploaded"
+
+
+class BoundRoleKind(StrEnum):
+    """The values of `lifecycle_types.BoundRoleKind`."""
+
+    CLUSTER_ROLE: Final = "ClusterRole"
+    ROLE: Final = "Role"
 
 
 class BridgeType(StrEnum):
@@ -563,7 +578,11 @@ class ErrorCode(StrEnum):
     W_MACHINE_UNFIT: Final = "W_MACHINE_UNFIT"
     W_MANUAL_POWER: Final = "W_MANUAL_POWER"
     W_MOUNT_LOST: Final = "W_MOUNT_LOST"
+    W_NAMESPACE_KEPT: Final = "W_NAMESPACE_KEPT"
+    W_NOT_REPORTED: Final = "W_NOT_REPORTED"
+    W_NO_PROGRESS: Final = "W_NO_PROGRESS"
     W_NO_SPARE: Final = "W_NO_SPARE"
+    W_NO_ZONES: Final = "W_NO_ZONES"
     W_ORPHANS: Final = "W_ORPHANS"
     W_OTHER_PROGRAM: Final = "W_OTHER_PROGRAM"
     W_OTHER_USER: Final = "W_OTHER_USER"

@@ -485,6 +485,17 @@ class BackupPolicy(Data):
     """Retention period of each backup, in hours. The minimum is 1 hour."""
 
 
+class BindingSubject(Data):
+    """A user, group or service account in a role binding."""
+
+    kind: BindingSubjectKind
+    """Kind of the subject: `User`, `Group` or `ServiceAccount`."""
+    name: str
+    """Name of the subject. A user or group has the name that your identity provider gives it."""
+    namespace: str | None = None
+    """Namespace of a service account. This field is required for a service account, and not allowed otherwise."""
+
+
 class CapacityReport(Data):
     """Result of `check_capacity`: whether there are enough free machines for each pool of a cluster."""
 
@@ -517,13 +528,17 @@ class Choice(Data):
 
 
 class CloudAccount(Data):
-    """Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
+    """Palette cloud account that gives access to MAAS. The MAAS API key comes from the environment, never from the
     document.
     """
 
     gateway: str
     """Name of the Private Cloud Gateway through which Palette reaches MAAS. A self-hosted Palette also has the
     built-in `System Private Gateway`.
+    """
+    maas_url: str | None = None
+    """URL at which the gateway reaches MAAS, such as `http://10.11.12.13:5240/MAAS`. A new cloud account gets this URL,
+    and an existing account must have it. Default: the URL that palette-maas uses for MAAS.
     """
     name: str
     """Name of the Palette cloud account. `apply` creates the cloud account if it does not exist."""
@@ -649,16 +664,28 @@ class ClusterDocument(Data):
     """
     name: str
     """Name of the cluster: 1 to 63 lowercase letters, digits and dashes."""
+    namespaces: list[NamespaceDocument] | None = None
+    """Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
+    this field, Palette keeps its namespaces and quotas.
+    """
     network: NetworkDocument = default({})
     """IP address ranges for machines, pods and services."""
     ntp_servers: list[str] = default([])
     """NTP servers for the nodes. Default: the servers configured in the image."""
+    role_bindings: list[RoleBindingDocument] | None = None
+    """Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
+    it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
+    """
     schema_version: int = 1
     """Version of the document format, which must be 1. Default: 1."""
     ssh_keys: list[str] = default([])
     """Public SSH keys that are authorized to log in to the nodes. Default: none."""
     tags: list[str] = default([])
     """Palette tags for the cluster, each either `key:value` or a single word. Default: none."""
+    time_zone: str | None = None
+    """IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
+    field, Palette keeps its value.
+    """
     update_order: list[str] = default([])
     """Names of the worker pools, in the order in which to update them. Each listed pool is updated after the previous
     pool finishes, and unlisted pools are updated last. If the list is empty, Palette chooses the order, and
@@ -693,11 +720,14 @@ class ClusterDocument(Data):
             managed_by: ManagedBy = ...,
             max_lost: Pct | None = ...,
             name: str,
+            namespaces: list[NamespaceDocument] | None = ...,
             network: NetworkDocument = ...,
             ntp_servers: list[str] = ...,
+            role_bindings: list[RoleBindingDocument] | None = ...,
             schema_version: int = ...,
             ssh_keys: list[str] = ...,
             tags: list[str] = ...,
+            time_zone: str | None = ...,
             update_order: list[str] = ...,
             vm_hosts: bool = ...,
             workers: list[WorkerPoolDocument] = ...,
@@ -904,6 +934,10 @@ class ControlPlaneDocument(Data):
     """
     allow_workloads: bool = False
     """Allow workloads to be scheduled on the control-plane nodes. Default: `false`."""
+    annotations: dict[str, str] | None = None
+    """Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
+    you omit this field, Palette keeps its annotations.
+    """
     drain_deadline_s: int = 900
     """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
     erase: Erase = 'none'
@@ -2204,6 +2238,21 @@ class Memory(Data):
     """State that the engine remembers about each pool, keyed by `cluster/pool`."""
     v: int | None = None
     """Version of the format in which the engine stores its memory. The version is always 1."""
+
+
+class NamespaceDocument(Data):
+    """A Kubernetes namespace that Palette creates, with its resource quota. An omitted limit keeps its value in Palette."""
+
+    cpu_cores: Any | None = None
+    """Maximum number of CPU cores, such as `4` or `0.5`. A value of 0 removes the limit."""
+    gpu_limit: int | None = None
+    """Maximum number of NVIDIA GPUs. A value of -1 removes the limit."""
+    memory_mib: int | None = None
+    """Maximum memory, in MiB. A value of 0 removes the limit."""
+    name: str
+    """Name of the namespace. A regular expression between slashes, such as `/team-.*/`, sets the quota of each
+    matching namespace. A leading `~` selects the namespaces that do not match.
+    """
 
 
 class NetSpec(TypedDict):
@@ -3521,6 +3570,19 @@ class Resource(Data):
     """The ID on its server. Absent if the resource was requested and the outcome is unknown."""
 
 
+class RoleBindingDocument(Data):
+    """Grants a Kubernetes role to users, groups or service accounts."""
+
+    namespace: str | None = None
+    """Namespace in which the role is granted, with a RoleBinding. Default: all namespaces, with a ClusterRoleBinding."""
+    role: str
+    """Name of the role, such as `view`, `edit` or `cluster-admin`. The role must exist in the cluster."""
+    role_kind: BoundRoleKind = 'ClusterRole'
+    """Kind of the role: `ClusterRole`, or `Role` for a role in `namespace`. Default: `ClusterRole`."""
+    subjects: list[BindingSubject]
+    """Users, groups and service accounts that get the role."""
+
+
 class RolloutFrozen(Data, of='Rollout'):
     """The rolling update is suspended. The value is the reason: `new_revision_failing` or `no_progress`."""
 
@@ -3957,6 +4019,10 @@ class WindowSchedule(Data):
 class WorkerPoolDocument(Data):
     """One entry of `workers` in a cluster document: a pool of identically configured worker nodes."""
 
+    annotations: dict[str, str] | None = None
+    """Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
+    you omit this field, Palette keeps its annotations.
+    """
     drain_deadline_s: int = 900
     """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
     erase: Erase = 'none'
@@ -4061,6 +4127,10 @@ AnswerKind = Literal['text', 'texts', 'yes_no', 'one', 'several', 'secret']
 """The type of answer that a wizard question expects."""
 Arch = Literal['amd64', 'arm64']
 """CPU architecture of a pool's machines."""
+BindingSubjectKind = Literal['User', 'Group', 'ServiceAccount']
+"""Kind of a subject in a role binding."""
+BoundRoleKind = Literal['ClusterRole', 'Role']
+"""Kind of the role in a role binding."""
 Change = Literal['other_strategy', 'one_more_spare']
 """How an alternative plan differs from the requested one."""
 CheckName = Literal['document', 'maas_server', 'palette_server', 'maas_key', 'palette_key', 'project', 'gateway', 'cloud_account', 'cluster_profile', 'name', 'dns', 'clocks', 'backups', 'domain', 'image', 'placement', 'machines', 'network', 'plan', 'bootstrap_cluster']
@@ -4069,7 +4139,7 @@ CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
 """The outcome of a preflight check."""
 ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings", "ClusterChangeAddonProfile"]
 """One difference between a cluster and its document."""
-Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'W_EMPTY_VALUE', 'E_NOT_MENTIONED']
+Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'W_EMPTY_VALUE', 'W_NO_ZONES', 'W_NO_PROGRESS', 'W_NOT_REPORTED', 'W_NAMESPACE_KEPT', 'E_NOT_MENTIONED']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind', 'OutsideWindow']
 """Types of status conditions for clusters and gateways."""

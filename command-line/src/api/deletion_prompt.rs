@@ -9,13 +9,16 @@ use crate::output::{can_prompt, prompt_for_confirmation};
 
 const YES: &str = "yes";
 
-/// Returns the start of the prompt, if the call deletes a cluster, a gateway or a node pool.
+/// Returns the start of the prompt, if the call deletes a cluster, a gateway, a node pool or a namespace.
 fn action_of(known: &ApiCommand) -> Option<&'static str> {
     match (known.class, known.call.function) {
         ("ClusterHandle", "delete") => Some("Delete cluster"),
         ("ClusterHandle", "force_delete") => Some("Force delete cluster"),
         ("GatewayHandle", "delete" | "delete_in_use") => Some("Delete gateway"),
         ("ClusterHandle", "delete_node_pool") => Some("Delete a node pool of cluster"),
+        ("ClusterHandle", "delete_namespace") => {
+            Some("Delete a namespace, with its contents, of cluster")
+        }
         ("NodePoolHandle", "delete") => Some("Delete node pool"),
         _ => None,
     }

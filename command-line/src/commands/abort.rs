@@ -7,6 +7,7 @@ use lifecycle_driver::any::{AnyDriver, AnyOutcome};
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult};
 use crate::output::plan_text::log_plan;
@@ -25,6 +26,8 @@ pub(crate) struct AbortArguments {
     /// Show the plan without changing anything
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
+    #[command(flatten)]
+    wait: TimeoutArgs,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
 }
@@ -60,7 +63,7 @@ pub(crate) async fn run(
         }
         log_plan(&view);
 
-        let mut approved = driver.clone();
+        let mut approved = arguments.wait.limit_palette(driver.clone());
         if !arguments.yes {
             let prompt = format!("Abort the provisioning of \"{name}\", and release its machines?");
             prompt_for_plan_approval(&prompt, attempt).await?;

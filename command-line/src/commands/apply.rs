@@ -57,7 +57,7 @@ pub(crate) struct ApplyArguments {
     /// Approve replacing cluster or gateway nodes; `--yes` alone does not approve this
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
-    /// Start even if the plan is blocked, for example by too few machines, and let Palette wait
+    /// Start even if Palette's validation fails, or the plan is blocked, for example by too few machines. Safety checks still apply
     #[arg(long = "ignore-blockers", alias = "despite-blockers", help_heading = CLUSTER_OPTIONS)]
     despite_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
@@ -115,6 +115,7 @@ pub(crate) async fn apply_documents(
         let driver = pools::add_shell_hooks_to_pool_driver(driver, &arguments.hooks)
             .with_limits(None, arguments.max_lost)
             .ignore_windows(arguments.ignore_windows)
+            .ignore_validation(arguments.despite_blockers)
             .with_bootstrap_kubeconfig(arguments.bootstrap.kubeconfig());
         match arguments.timeout {
             Some(timeout) => driver.timeout(timeout),
@@ -251,9 +252,14 @@ async fn run_step(
 
 impl ApplyArguments {
     /// Returns the arguments for applying a document that was generated from a running cluster.
-    pub(crate) fn for_generated_document(yes: bool, backend: BackendArgs) -> Self {
+    pub(crate) fn for_generated_document(
+        yes: bool,
+        timeout: Option<Duration>,
+        backend: BackendArgs,
+    ) -> Self {
         Self {
             yes,
+            timeout,
             backend,
             is_generated: true,
             ..Self::default()
@@ -278,7 +284,7 @@ impl ApplyArguments {
             (
                 "--ignore-blockers",
                 self.despite_blockers,
-                OptionScope::ClustersAndGateways,
+                OptionScope::AllButPools,
             ),
             ("--manifest", self.manifest.is_some(), OptionScope::Gateways),
             self.bootstrap.flag(),

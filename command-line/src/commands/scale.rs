@@ -11,6 +11,7 @@ use sdk_transport::Error;
 use crate::commands::apply::{ApplyArguments, apply_documents};
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
@@ -27,6 +28,8 @@ pub(crate) struct ScaleArguments {
     /// Skip the confirmation prompt
     #[arg(short, long)]
     yes: bool,
+    #[command(flatten)]
+    wait: TimeoutArgs,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -116,13 +119,15 @@ pub(crate) async fn run(
             driver = driver.with_limits(preview.agreement(), None);
         }
 
+        let driver = arguments.wait.limit(driver);
         let scaling = driver.palette("`scale`")?.scale(&name, pool, size);
         let scaled = AnyOutcome::from(run_with_progress(invocation, scaling).await?);
         invocation.output.print_value(&name, &scaled)?;
     } else {
         // A separate patch would take `replicas` from the field manager of `apply`, which would then conflict.
         let documents = resized_document(driver.describe(&name).await?, pool, size)?;
-        let apply = ApplyArguments::for_generated_document(arguments.yes, backend);
+        let apply =
+            ApplyArguments::for_generated_document(arguments.yes, arguments.wait.timeout, backend);
         apply_documents(invocation, apply, documents).await?;
     }
 

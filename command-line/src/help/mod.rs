@@ -176,12 +176,11 @@ fn adapt_global_option(option: Arg, path: &str) -> Arg {
     }
 }
 
-/// Whether the Palette project affects a command, such as `status` or `pools list`. Gateways belong to the tenant.
+/// Whether the Palette project affects a command, such as `status` or `pools list`.
 pub(crate) fn uses_palette_project(path: &str) -> bool {
     let command = path.split(' ').next().unwrap_or_default();
     ![
         "completion",
-        "gateway",
         "logout",
         "maas",
         "pools",

@@ -10,17 +10,17 @@ use crate::args::DocumentKind;
 pub(crate) enum OptionScope {
     Clusters,
     Gateways,
-    ClustersAndGateways,
+    AllButPools,
     Pools,
 }
 
 impl OptionScope {
     fn applies_to(self, kind: DocumentKind) -> bool {
         match kind {
-            DocumentKind::Cluster => matches!(self, Self::Clusters | Self::ClustersAndGateways),
-            DocumentKind::Gateway => matches!(self, Self::Gateways | Self::ClustersAndGateways),
+            DocumentKind::Cluster => matches!(self, Self::Clusters | Self::AllButPools),
+            DocumentKind::Gateway => matches!(self, Self::Gateways | Self::AllButPools),
             DocumentKind::Pools => self == Self::Pools,
-            DocumentKind::Profile => false,
+            DocumentKind::Profile => self == Self::AllButPools,
         }
     }
 
@@ -28,7 +28,7 @@ impl OptionScope {
         match self {
             Self::Clusters => "clusters",
             Self::Gateways => "gateways",
-            Self::ClustersAndGateways => "clusters and gateways",
+            Self::AllButPools => "clusters, gateways and profiles",
             Self::Pools => "machine pools",
         }
     }

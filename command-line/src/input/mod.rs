@@ -5,3 +5,4 @@ pub(crate) mod deletion_operands;
 pub(crate) mod documents;
 pub(crate) mod inapplicable_options;
 pub(crate) mod saved_plan;
+pub(crate) mod timeout;

@@ -19,6 +19,36 @@ pub(crate) enum Value {
     Map(Map),
 }
 
+/// Whether two texts, such as embedded configuration files, differ only where one has a mask.
+fn is_same_masked_text(one: &str, other: &str) -> bool {
+    let is_same_line =
+        |(a, b): (&str, &str)| a == b || is_masked_form(a, b) || is_masked_form(b, a);
+    let mut lines = one.split('\n').zip(other.split('\n'));
+    one.matches('\n').count() == other.matches('\n').count() && lines.all(is_same_line)
+}
+
+/// Whether `masked` is `line` with masks in place of some values. A mask may add quotes.
+fn is_masked_form(masked: &str, line: &str) -> bool {
+    let parts: Vec<&str> = masked
+        .split(MASK)
+        .map(|part| part.trim_matches(['"', '\'']))
+        .collect();
+    let [first, middle @ .., last] = parts.as_slice() else {
+        return false;
+    };
+
+    let line = line.trim_matches(['"', '\'']);
+    let between = line
+        .strip_prefix(first)
+        .and_then(|rest| rest.strip_suffix(last));
+    let rest = between.and_then(|between| {
+        middle
+            .iter()
+            .try_fold(between, |rest, part| Some(rest.split_once(part)?.1))
+    });
+    rest.is_some()
+}
+
 impl Value {
     pub(crate) fn from_unquoted(text: String) -> Self {
         let digits = text.trim_start_matches(['-', '+']).replace('_', "");
@@ -78,6 +108,7 @@ impl Value {
     pub(crate) fn equals_ignoring_masks(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Text(text), _) | (_, Self::Text(text)) if text == MASK => true,
+            (Self::Text(a), Self::Text(b)) => a == b || is_same_masked_text(a, b),
             (Self::Literal(a), Self::Literal(b)) => a == b || number::is_same_number(a, b),
             (Self::List(a), Self::List(b)) => {
                 a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.equals_ignoring_masks(b))

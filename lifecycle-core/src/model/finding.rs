@@ -113,6 +113,10 @@ codes! {
     LocalVolumes "W_LOCAL_VOLUMES" "A machine that is released or redeployed holds local PersistentVolumes."
     ManualPower "W_MANUAL_POWER" "A step needs a person, because MAAS cannot control the machine's power."
     EmptyValue "W_EMPTY_VALUE" "A key without a value is ignored, which allows more disruption than a value would."
+    NoZones "W_NO_ZONES" "A new node pool has no `availability_zones`, which Palette 4.7.13 and later require."
+    NoProgress "W_NO_PROGRESS" "An operation has waited for 15 minutes without progress. The warning names the awaited field."
+    NotReported "W_NOT_REPORTED" "Palette omits an optional field, refuses a route that only informs, or stores a setting differently."
+    NamespaceKept "W_NAMESPACE_KEPT" "Palette has a namespace that the document does not list. `apply` never deletes a namespace."
     NotMentioned "E_NOT_MENTIONED" "A pool that has machines is missing from the document."
 }
 

@@ -175,7 +175,7 @@ fn read_http_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String>
 }
 
 /// Reads a MAAS URL, which must end in `/MAAS`.
-fn read_maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
+pub(super) fn read_maas_url(node: &Node, path: &str, reader: &mut Reader) -> Option<String> {
     let url = read_http_url(node, path, reader)?;
     if url.trim_end_matches('/').ends_with("/MAAS") {
         return Some(url);

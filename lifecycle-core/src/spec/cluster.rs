@@ -1,12 +1,15 @@
 //! The cluster document (`cluster.yaml`).
 
+use super::namespace::check_namespaces;
 use super::reader::{Fields, Located, New, Read, Reader, read_list};
+use super::role_binding::check_role_bindings;
 use super::tree::{Node, Value};
 use super::{
-    AddonProfile, ClusterProfile, ControlPlaneDocument, Features, NetworkDocument,
-    WorkerPoolDocument, document_path,
+    AddonProfile, ClusterProfile, ControlPlaneDocument, Features, NamespaceDocument,
+    NetworkDocument, RoleBindingDocument, WorkerPoolDocument, document_path,
 };
 use crate::prelude::*;
+use crate::validate::check_annotation_keys;
 use crate::{
     ClusterSpec, Code, Desired, Finding, ManagedBy, NetworkInput, Pct, Policy, Severity, Version,
     plan_network, validate,
@@ -103,9 +106,18 @@ pub struct ClusterDocument {
     /// Palette management features: OS patching, scans and backups. All of the features are disabled by default.
     #[or_default]
     pub features: Features,
+    /// IANA time zone in which Palette schedules the cluster's maintenance, such as `Europe/Berlin`. If you omit this
+    /// field, Palette keeps its value.
+    pub time_zone: Option<String>,
+    /// Namespaces that Palette creates in the cluster, with their quotas. `apply` never deletes a namespace. If you omit
+    /// this field, Palette keeps its namespaces and quotas.
+    pub namespaces: Option<Vec<NamespaceDocument>>,
+    /// Role bindings that Palette creates in the cluster. Removing an entry revokes its role only if a document granted
+    /// it. To revoke all of those roles, write `[]`. If you omit this field, Palette keeps its role bindings.
+    pub role_bindings: Option<Vec<RoleBindingDocument>>,
 }
 
-/// Palette cloud account that gives access to MAAS. The MAAS URL and API key come from the environment, never from the
+/// Palette cloud account that gives access to MAAS. The MAAS API key comes from the environment, never from the
 /// document.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
@@ -120,6 +132,10 @@ pub struct CloudAccount {
         schemars(regex(pattern = "^([a-z0-9-]{1,63}|System Private Gateway)$"))
     )]
     pub gateway: String,
+    /// URL at which the gateway reaches MAAS, such as `http://10.11.12.13:5240/MAAS`. A new cloud account gets this URL,
+    /// and an existing account must have it. Default: the URL that palette-maas uses for MAAS.
+    #[read(with = super::access::read_maas_url)]
+    pub maas_url: Option<String>,
 }
 
 pub(super) fn default_managed_by() -> ManagedBy {
@@ -193,7 +209,29 @@ impl ClusterDocument {
             );
         }
 
+        findings.extend(self.check_annotations());
+        findings.extend(check_namespaces(
+            self.namespaces.as_deref().unwrap_or_default(),
+        ));
+        findings.extend(check_role_bindings(
+            self.role_bindings.as_deref().unwrap_or_default(),
+        ));
+
         findings.stable_sort_by_key(|finding| finding.severity != Severity::Error);
+        findings
+    }
+
+    fn check_annotations(&self) -> Vec<Finding> {
+        let mut findings = Vec::new();
+        if let Some(annotations) = &self.control_plane.annotations {
+            findings.extend(check_annotation_keys(annotations, "/control_plane"));
+        }
+        for (index, pool) in self.workers.iter().enumerate() {
+            if let Some(annotations) = &pool.annotations {
+                let path = format!("/workers/{index}");
+                findings.extend(check_annotation_keys(annotations, &path));
+            }
+        }
         findings
     }
 
@@ -311,9 +349,14 @@ fn check_cluster_fields(f: &mut Fields<'_, '_>) {
 }
 
 fn reject_credential_fields(f: &mut Fields<'_, '_>) {
-    for name in ["api_key", "key", "endpoint", "url", "api_endpoint"] {
+    for name in ["api_key", "key"] {
         let message = format!("`{name}` is not allowed in a document");
-        let hint = "remove it, and set MAAS_URL and MAAS_API_KEY in the environment";
+        let hint = "remove it, and set MAAS_API_KEY in the environment";
+        f.reject_field(name, &message, hint);
+    }
+    for name in ["endpoint", "url", "api_endpoint"] {
+        let message = format!("`{name}` is not allowed in a document");
+        let hint = "set MAAS_URL in the environment, or `maas_url` here if the gateway reaches MAAS by another URL";
         f.reject_field(name, &message, hint);
     }
 }

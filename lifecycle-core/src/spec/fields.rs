@@ -272,6 +272,13 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         NEEDS_NEW_CLUSTER,
         REPLACES_NOTHING,
     ),
+    field_row(
+        "/cloud_account/maas_url",
+        Refused(
+            "change the account's URL in Palette first, because other clusters may use the account",
+        ),
+        REPLACES_NOTHING,
+    ),
     field_row("/domain", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
     field_row(
         "/image",
@@ -390,6 +397,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         REPLACES_NOTHING,
     ),
     field_row("/control_plane/labels", CarriedOut, KUBEADM_REPLACES_POOL),
+    field_row("/control_plane/annotations", CarriedOut, REPLACES_NOTHING),
     field_row(
         "/control_plane/taints/*/key",
         CarriedOut,
@@ -512,6 +520,7 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     ),
     field_row("/workers/*/erase", PALETTE_IGNORES_ERASE, REPLACES_NOTHING),
     field_row("/workers/*/labels", CarriedOut, KUBEADM_REPLACES_POOL),
+    field_row("/workers/*/annotations", CarriedOut, REPLACES_NOTHING),
     field_row("/workers/*/taints/*/key", CarriedOut, KUBEADM_REPLACES_POOL),
     field_row(
         "/workers/*/taints/*/value",
@@ -590,6 +599,29 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     ),
     field_row(
         "/features/backup_policy/include_cluster_resources",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row("/time_zone", CarriedOut, REPLACES_NOTHING),
+    field_row("/namespaces/*/name", CarriedOut, REPLACES_NOTHING),
+    field_row("/namespaces/*/cpu_cores", CarriedOut, REPLACES_NOTHING),
+    field_row("/namespaces/*/memory_mib", CarriedOut, REPLACES_NOTHING),
+    field_row("/namespaces/*/gpu_limit", CarriedOut, REPLACES_NOTHING),
+    field_row("/role_bindings/*/role", CarriedOut, REPLACES_NOTHING),
+    field_row("/role_bindings/*/role_kind", CarriedOut, REPLACES_NOTHING),
+    field_row("/role_bindings/*/namespace", CarriedOut, REPLACES_NOTHING),
+    field_row(
+        "/role_bindings/*/subjects/*/kind",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/role_bindings/*/subjects/*/name",
+        CarriedOut,
+        REPLACES_NOTHING,
+    ),
+    field_row(
+        "/role_bindings/*/subjects/*/namespace",
         CarriedOut,
         REPLACES_NOTHING,
     ),

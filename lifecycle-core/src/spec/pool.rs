@@ -181,6 +181,9 @@ pub struct ControlPlaneDocument {
     /// Kubernetes labels to set on the pool's nodes. Default: none.
     #[or_default]
     pub labels: BTreeMap<String, String>,
+    /// Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
+    /// you omit this field, Palette keeps its annotations.
+    pub annotations: Option<BTreeMap<String, String>>,
     /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
     pub taints: Vec<Taint>,
@@ -279,6 +282,9 @@ pub struct WorkerPoolDocument {
     /// Kubernetes labels to set on the pool's nodes. Default: none.
     #[or_default]
     pub labels: BTreeMap<String, String>,
+    /// Kubernetes annotations that Palette sets on the pool's nodes. They replace the pool's annotations in Palette. If
+    /// you omit this field, Palette keeps its annotations.
+    pub annotations: Option<BTreeMap<String, String>>,
     /// Kubernetes taints to set on the pool's nodes. Default: none.
     #[or_default]
     pub taints: Vec<Taint>,

@@ -333,13 +333,13 @@ macro_rules! read_integer {
                 };
                 match Self::try_from(n) {
                     Ok(n) => Some(n),
-                    Err(_) => reader.report_invalid_value(node, path, &format!("must be between 0 and {}", Self::MAX), ""),
+                    Err(_) => reader.report_invalid_value(node, path, &format!("must be between {} and {}", Self::MIN, Self::MAX), ""),
                 }
             }
         }
     )*};
 }
-read_integer!(u8, u32);
+read_integer!(u8, u32, i32);
 
 impl<T: Read> Read for Vec<T> {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {

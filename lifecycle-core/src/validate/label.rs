@@ -1,4 +1,4 @@
-//! Validation of labels and taints against the Kubernetes syntax rules.
+//! Validation of labels, annotations and taints against the Kubernetes syntax rules.
 
 use super::LazyJsonPointer;
 use crate::model::Findings;
@@ -67,6 +67,19 @@ pub(super) fn validate_labels(
             findings.push(invalid_syntax_finding("label value", value, path()));
         }
     }
+}
+
+/// Checks the annotations of the pool at this path. Their values may be any text.
+pub(crate) fn check_annotation_keys(
+    annotations: &BTreeMap<String, String>,
+    pool: &str,
+) -> Vec<Finding> {
+    let invalid = annotations.keys().filter(|key| !is_valid_label_key(key));
+    let findings = invalid.map(|key| {
+        let path = format!("{pool}/annotations/{}", escape_pointer_token(key));
+        invalid_syntax_finding("annotation key", key, path)
+    });
+    findings.collect()
 }
 
 pub(super) fn validate_taints(

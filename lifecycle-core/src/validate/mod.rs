@@ -4,6 +4,7 @@ mod label;
 mod pool;
 mod version;
 
+pub(crate) use label::check_annotation_keys;
 pub(crate) use version::is_skew_allowed;
 
 /// The JSON pointer of a finding. It is only formatted if there is a finding.

@@ -18,6 +18,11 @@ fn complete_document(by: ManagedBy) -> Value {
     let packs = json!([{"name": "nginx", "values": "a: 1"}]);
     document["addon_profiles"] =
         json!([{"name": "web", "version": "1.0.0", "packs": packs, "variables": {}}]);
+    document["namespaces"] =
+        json!([{"name": "shop", "cpu_cores": 2, "memory_mib": 512, "gpu_limit": 1}]);
+    let subject = json!({"kind": "ServiceAccount", "name": "robot", "namespace": "shop"});
+    document["role_bindings"] =
+        json!([{"role": "view", "namespace": "shop", "subjects": [subject]}]);
     document
 }
 
@@ -35,6 +40,11 @@ fn different_value(field: &str, value: &Value) -> Value {
         ("machine_subnet" | "pod_cidr" | "service_cidr", _) => json!("10.77.0.0/16"),
         ("scope", _) => json!("tenant"),
         ("secret_variables", _) => json!({"token": {"env": "TOKEN"}}),
+        ("maas_url", _) => json!("http://10.77.0.2:5240/MAAS"),
+        ("time_zone", _) => json!("Europe/Berlin"),
+        ("annotations", _) => json!({"lab.test/owner": "shop"}),
+        ("role_kind", _) => json!("Role"),
+        ("kind", _) => json!("Group"),
         ("vip", _) => json!("10.77.0.1"),
         ("arch", _) => json!("arm64"),
         ("rolling_update", _) => json!("contract_first"),

@@ -158,7 +158,14 @@ fn describe_patch_diff(diff: &FieldDiff) -> Option<(String, String)> {
 
 fn key_by_name(mut fields: Value) -> Value {
     encode_patches(&mut fields, false);
-    for key in ["pools", "workers", "addon_profiles", "packs", "variables"] {
+    for key in [
+        "pools",
+        "workers",
+        "addon_profiles",
+        "packs",
+        "variables",
+        "namespaces",
+    ] {
         if let Some(Value::Array(items)) = fields.get(key) {
             let named = items
                 .iter()

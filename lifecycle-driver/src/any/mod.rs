@@ -143,6 +143,16 @@ impl AnyDriver {
         }
     }
 
+    /// Makes the findings of Palette's validation warnings, in plans and in operations.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn ignore_validation(mut self, ignore: bool) -> Self {
+        if let Self::Clusters(driver) = &mut self {
+            driver.context.ignores_validation |= ignore;
+        }
+        self
+    }
+
     /// Returns a driver that plans against `forecast`. It must not start operations.
     pub(crate) fn with_forecast(mut self, forecast: &Forecast) -> Self {
         let own = match &mut self {
@@ -275,7 +285,9 @@ impl AnyDriver {
                 to_any(driver.apply_gateway(gateway, &document.positions, manifest, options))
             }
             (Self::Clusters(driver), Described::Profile(_)) => {
-                to_any(driver.apply_profile(&document.profile()?))
+                let context = driver.context.clone();
+                let context = context.ignoring_validation(options.despite_blockers);
+                to_any(Driver { context }.apply_profile(&document.profile()?))
             }
             (Self::Clusters(driver), _) => to_any(driver.apply(&document.cluster()?, options)),
             (Self::ClusterApi(driver), _) => {

@@ -1,13 +1,19 @@
 //! Read-only compatibility checks. Makes each read call once, and records errors and unknown response fields.
 
+mod assumption;
+mod clusters;
+mod gateways;
+mod profiles;
+mod sample;
+
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use palette_client::{ClusterHandle, ClusterProfileFilter, MASK};
 use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, invoke};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
+pub use self::assumption::{Finding, Verdict};
 use crate::problem::none_if_not_found;
 
 /// The oldest MAAS version that this package was tested with.
@@ -15,7 +21,7 @@ pub const OLDEST_MAAS: (u32, u32) = (2, 9);
 /// The newest MAAS version that this package was tested with.
 pub const NEWEST_MAAS: (u32, u32) = (3, 8);
 
-/// The result of one call.
+/// The result of one call, or of the test of one assumption.
 #[derive(Debug)]
 pub struct Made {
     /// The name of the call, such as `cluster.get`.
@@ -26,6 +32,8 @@ pub struct Made {
     pub error: Option<Error>,
     /// Response fields that this version does not know, such as `Subnet.colour`. They are harmless.
     pub unknown: BTreeSet<String>,
+    /// What the existing objects say about an assumption. `None` for a call.
+    pub finding: Option<Finding>,
 }
 
 /// Makes calls in sequence and records their results. A failure does not stop later calls.
@@ -86,15 +94,19 @@ impl Calls {
             Ok(value) => (Some(value), None),
             Err(error) => (None, Some(error)),
         };
-        let made = Made {
+        self.record(Made {
             name: name.to_owned(),
             took: started.elapsed(),
             error,
             unknown,
-        };
+            finding: None,
+        });
+        value
+    }
+
+    fn record(&mut self, made: Made) {
         (self.report)(&made);
         self.made.push(made);
-        value
     }
 
     /// Returns the number of failed calls.
@@ -212,9 +224,19 @@ pub async fn read_maas(maas: &maas_client::Client, calls: &mut Calls) -> Option<
 }
 
 /// Reads the lists that the Palette API key may see, and the details of one cluster: the one called `name`, or else the
-/// first MAAS cluster. Returns the name of that cluster.
+/// first MAAS cluster. Then tests the assumptions about Palette. Returns the name of that cluster.
 pub async fn read_palette(
     palette: &palette_client::Client,
+    name: Option<&str>,
+    calls: &mut Calls,
+) -> Option<String> {
+    read_palette_and_region(palette, None, name, calls).await
+}
+
+/// Like [`read_palette`], and also looks for the clusters' nodes in `maas`.
+pub async fn read_palette_and_region(
+    palette: &palette_client::Client,
+    maas: Option<&maas_client::Client>,
     name: Option<&str>,
     calls: &mut Calls,
 ) -> Option<String> {
@@ -248,9 +270,16 @@ pub async fn read_palette(
         None => clusters.and_then(|clusters| clusters.get(0).cloned()),
     };
 
-    let cluster = found?["metadata"].take();
-    probe_cluster_endpoints(palette, &cluster["uid"], calls).await;
-    cluster["name"].as_str().map(str::to_owned)
+    let cluster = found.map(|mut cluster| cluster["metadata"].take());
+    if let Some(cluster) = &cluster {
+        probe_cluster_endpoints(palette, &cluster["uid"], calls).await;
+    }
+
+    let samples = Box::pin(sample::read_clusters(palette, name)).await;
+    Box::pin(profiles::test_assumptions(palette, &samples, calls)).await;
+    Box::pin(clusters::test_assumptions(maas, &samples, calls)).await;
+    Box::pin(gateways::test_assumptions(palette, calls)).await;
+    cluster?["name"].as_str().map(str::to_owned)
 }
 
 async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, calls: &mut Calls) {
@@ -271,7 +300,6 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
     let handle = palette.cluster(uid.as_str().unwrap_or_default());
     let repave = async { none_if_not_found(handle.repave().await) };
     calls.make("cluster.repave", repave).await;
-    check_profile_assumptions(palette, &handle, calls).await;
 
     let cluster = cluster.unwrap_or_default();
     let Some(config) = cluster["spec"]["cloud_config_ref"]["uid"].as_str() else {
@@ -285,108 +313,6 @@ async fn probe_cluster_endpoints(palette: &palette_client::Client, uid: &Value, 
         let key = json!({ "cloud_config_uid": config, "pool": pool["name"] });
         calls.probe(palette, "NodePoolHandle.machines", key).await;
     }
-}
-
-/// Checks the assumptions about profiles in `docs/simulation.md` that need no write.
-async fn check_profile_assumptions(
-    palette: &palette_client::Client,
-    handle: &ClusterHandle,
-    calls: &mut Calls,
-) {
-    // A failure of this call is already recorded.
-    let Ok(cluster) = handle.get().await else {
-        return;
-    };
-
-    let require = |holds: bool, message: &str| match holds {
-        true => Ok(()),
-        false => Err(Error::decode(message.to_owned())),
-    };
-    let profiles = &cluster.spec.profiles;
-    let packs: Vec<_> = profiles.iter().flat_map(|profile| &profile.packs).collect();
-
-    let scopes = async {
-        let listed = palette
-            .cluster_profiles()
-            .list(&ClusterProfileFilter::default())
-            .collect_all()
-            .await?;
-        require(
-            listed
-                .iter()
-                .all(|it| it.metadata.annotations.contains_key("scope")),
-            "a profile has no `scope` annotation",
-        )
-    };
-    calls.make("assumption.profile_scopes", scopes).await;
-
-    let secrets = async {
-        let mut variables = handle
-            .variables()
-            .await?
-            .into_iter()
-            .flat_map(|it| it.variables);
-        let is_masked = variables.all(|it| {
-            let may_be_unset = !it.required || !it.default_value.is_empty();
-            !it.is_sensitive || it.value == MASK || (it.value.is_empty() && may_be_unset)
-        });
-        require(
-            is_masked,
-            "a sensitive variable is not returned as ********",
-        )
-    };
-    calls.make("assumption.masked_variables", secrets).await;
-
-    let are_masked = packs.iter().all(|pack| has_only_masked_passwords(pack));
-    let passwords = require(
-        are_masked,
-        "a password in a pack's values is not returned as ********",
-    );
-    calls
-        .make("assumption.masked_passwords", async { passwords })
-        .await;
-
-    let manifests = async {
-        for pack in packs.iter().filter(|pack| !pack.manifests.is_empty()) {
-            palette
-                .cluster(&cluster.metadata.uid)
-                .pack_manifests(pack)
-                .await?;
-        }
-        Ok(())
-    };
-    calls.make("assumption.pack_manifests", manifests).await;
-
-    let is_reported = cluster
-        .status
-        .iter()
-        .flat_map(|it| &it.packs)
-        .all(|it| it.condition.is_some() && !it.profile_uid.is_empty());
-    let statuses = require(
-        is_reported,
-        "a pack's status has no condition or no profile UID",
-    );
-    calls
-        .make("assumption.pack_statuses", async { statuses })
-        .await;
-}
-
-/// Returns whether each value that the pack's schema calls a password is masked, empty or a template.
-fn has_only_masked_passwords(pack: &palette_client::Pack) -> bool {
-    let values =
-        crate::document::read_tree(&pack.values).map_or(Value::Null, |tree| tree.to_json());
-    let passwords = pack
-        .schema
-        .iter()
-        .filter(|field| field.format.contains("password"));
-    let mut passwords = passwords.filter_map(|field| {
-        field
-            .name
-            .split('.')
-            .fold(&values, |parent, key| &parent[key])
-            .as_str()
-    });
-    passwords.all(|value| value.is_empty() || value == MASK || value.contains("{{"))
 }
 
 /// Returns the API server of the current kubeconfig context, and the proxy for it. Sends no request.

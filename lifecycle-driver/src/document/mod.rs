@@ -258,7 +258,7 @@ pub fn locate(findings: Vec<Finding>, positions: &Positions) -> Vec<Located<Find
 pub fn read_checked_cluster(
     text: &str,
 ) -> Result<(ClusterDocument, Positions, Vec<Located<Finding>>), DocumentError> {
-    parse_and_validate(text, ClusterDocument::read, ClusterDocument::check)
+    parse_and_validate(text, ClusterDocument::read, crate::calendar::check_cluster)
 }
 
 /// Parses a gateway document and [validates](GatewayDocument::check) it. Returns it with its positions and warnings.

@@ -1,9 +1,10 @@
 //! The read-only context of the Palette back end, and the project that it is scoped to.
 
 use lifecycle_core::{Millis, Policy, World};
-use palette_client::{CloudAccount, MaasCredentials};
+use palette_client::MaasCredentials;
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
+use super::stored_forms::FoundForms;
 use crate::WatchOptions;
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
@@ -77,7 +78,12 @@ pub(crate) struct Context {
     pub(crate) local_clusters: LocalClusters,
     /// The profiles that previews and checks treat as published.
     pub(crate) planned_profiles: Vec<PlannedProfile>,
+    /// The profiles of the same set as their documents define them, with the passwords that Palette masks.
+    pub(crate) written_profiles: Vec<palette_client::ClusterProfile>,
     pub(crate) forecast: Forecast,
+    /// Whether the findings of Palette's validation routes are only warnings.
+    pub(crate) ignores_validation: bool,
+    pub(crate) stored_forms: FoundForms,
 }
 
 impl Context {
@@ -96,7 +102,10 @@ impl Context {
             machine_cache: MachineListCache::default(),
             local_clusters: LocalClusters::default(),
             planned_profiles: Vec::new(),
+            written_profiles: Vec::new(),
             forecast: Forecast::default(),
+            ignores_validation: false,
+            stored_forms: FoundForms::default(),
         }
     }
 
@@ -105,8 +114,14 @@ impl Context {
         Self {
             machine_cache: MachineListCache::enabled(),
             planned_profiles: Vec::new(),
+            stored_forms: FoundForms::default(),
             ..self.clone()
         }
+    }
+
+    pub(crate) fn ignoring_validation(mut self, ignore: bool) -> Self {
+        self.ignores_validation |= ignore;
+        self
     }
 
     pub(crate) fn now_ms(&self) -> Millis {
@@ -127,28 +142,6 @@ impl Context {
             .with_hint(
                 "pass a MAAS API key to the driver, or create the cloud account in the Palette UI",
             )),
-        }
-    }
-
-    /// Returns the field and value by which an existing cloud account differs from the one that the driver would
-    /// create.
-    pub(crate) fn find_cloud_account_mismatch(
-        &self,
-        account: &CloudAccount,
-        gateway_uid: &str,
-    ) -> Option<(&'static str, String)> {
-        let endpoint = match &self.account {
-            Some((endpoint, _)) => endpoint.clone(),
-            None => self.maas.base_url().to_string(),
-        };
-        let actual = &account.spec.api_endpoint;
-        if normalize_maas_endpoint(actual) != normalize_maas_endpoint(&endpoint) {
-            return Some(("MAAS URL", actual.clone()));
-        }
-        match account.gateway_uid() {
-            Some(uid) if uid == gateway_uid => None,
-            Some(uid) => Some(("gateway", uid.to_owned())),
-            None => Some(("gateway", "none".to_owned())),
         }
     }
 

@@ -9,6 +9,7 @@ use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, previe
 use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
+use super::cloud_account::{find_mismatch, new_account_credentials};
 use super::context::Context;
 use super::counted;
 use super::create_request::{cluster_create_options, validate_new_cluster};
@@ -22,13 +23,13 @@ use super::profiles::requests::{confirm_records, published_copy};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
 use super::sections::profile::addon_change;
-use super::stored_cluster::{find_cluster, find_gateway};
+use super::stored_cluster::{find_cluster, find_gateway, is_palette_not_found_error};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
-use crate::reconcile::{Reporter, retry};
+use crate::reconcile::{Awaited, Reporter, Wait, retry};
 use crate::{
     ClusterPreview, Created, DocumentRef, EventKind, Operation, Preflight, Problem, Resource,
     ResourceKind, Status,
@@ -285,6 +286,19 @@ pub(crate) async fn submit_new_cluster(
     send_create_cluster(context, document, &account, &palette, permit, report).await
 }
 
+/// Describes the wait for a gateway to run.
+pub(super) fn awaited_gateway(name: &str, state: &str) -> Awaited {
+    let hint =
+        "check the gateway's events in the Palette UI; Palette continues if you stop waiting";
+    Awaited::new(
+        "status.state",
+        &format!("gateway \"{name}\""),
+        "be Running",
+        hint,
+    )
+    .with_evidence("state", state)
+}
+
 /// Palette would queue the cluster itself, but an upgrading gateway cannot validate a cloud account.
 async fn wait_for_gateway_upgrade(
     context: &Context,
@@ -311,9 +325,8 @@ async fn wait_for_gateway_upgrade(
                     "nothing was created; apply the document again after the upgrade",
                 )))
             } else {
-                ControlFlow::Continue(format!(
-                    "{name} (gateway): waiting for its upgrade to finish"
-                ))
+                let line = format!("{name} (gateway): waiting for its upgrade to finish");
+                ControlFlow::Continue(Wait::new(line, awaited_gateway(name, "Upgrading")))
             },
         )
     };
@@ -350,7 +363,7 @@ async fn ensure_cloud_account(
     let gateway = inventory.find_gateway(&desired.gateway).ok_or_else(|| {
         Error::invalid_input(format!("gateway \"{}\" not found", desired.gateway))
     })?;
-    let credentials = context.maas_credentials()?;
+    let credentials = new_account_credentials(context, desired)?;
     let options = CloudAccountOptions::new(&desired.name, &gateway.metadata.uid, credentials)
         .labels([(CREATED_FOR_LABEL, document.name.as_str())]);
     let resource = Resource::cloud_account(&desired.name, None);
@@ -364,11 +377,14 @@ async fn ensure_cloud_account(
     if matches!(&outcome, Err(error) if error.kind() == ErrorKind::AlreadyExists) {
         // A concurrent cluster creation may have created the same account.
         let accounts = list_cloud_accounts(&context.palette).await?;
-        let same = accounts.into_iter().find(|account| {
-            let mismatch = context.find_cloud_account_mismatch(account, &gateway.metadata.uid);
-            account.metadata.name == desired.name && mismatch.is_none()
-        });
-        if let Some(account) = same {
+        let same = accounts
+            .into_iter()
+            .find(|account| account.metadata.name == desired.name);
+        if let Some(account) = same
+            && Box::pin(find_mismatch(context, desired, &account, gateway, &[]))
+                .await
+                .is_none()
+        {
             report.forget_uncreated_resource(&resource);
             return reused(&account);
         }
@@ -410,10 +426,20 @@ async fn send_create_cluster(
         "Palette is still creating cluster \"{name}\"; run {} with the same document to wait for it",
         Suggestion::Update));
 
+    wait_until_readable(context, &uid).await;
     if let Ok(profiles) = &inventory.profiles {
         confirm_records(&context.palette.cluster(&uid), profiles, report).await?;
     }
     Ok(uid)
+}
+
+/// A new cluster may be unknown to the first reads, which must not count as its deletion. The next read reports errors.
+pub(super) async fn wait_until_readable(context: &Context, uid: &str) {
+    let cluster = context.palette.cluster(uid);
+    let is_missing =
+        |read: &Result<(), Error>| read.as_ref().is_err_and(is_palette_not_found_error);
+    let read = || async { Box::pin(cluster.get()).await.map(drop) };
+    drop(retry(&context.clock, &context.watch, None, is_missing, read).await);
 }
 
 /// Returns the UID from a create response. If the response was lost, searches for the resource by name.

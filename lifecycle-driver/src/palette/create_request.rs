@@ -7,8 +7,10 @@ use super::context::Context;
 use super::inventory::PaletteInventory;
 use super::profiles::requests::add_profiles_to_request;
 use super::sections::cluster_settings::{add_metadata_to_request, add_ssh_and_ntp_to_request};
+use super::sections::namespaces::add_namespaces_to_request;
 use super::sections::node_pool_spec::pools_from_document;
 use super::sections::packs::published_packs;
+use super::sections::role_bindings::add_role_bindings_to_request;
 use super::sections::schedules::add_schedules_to_request;
 use super::validation::Validation;
 use crate::Problem;
@@ -29,6 +31,9 @@ pub(super) fn cluster_create_options(
     let backups = document.features.backup_policy.as_ref();
     let location = backups.and_then(|policy| inventory.find_backup_location(&policy.location));
     let mut options = add_schedules_to_request(document, location, options);
+    options.timezone.clone_from(&document.time_zone);
+    add_namespaces_to_request(document, &mut options);
+    add_role_bindings_to_request(document, &mut options);
     if let Ok(profiles) = &inventory.profiles {
         add_profiles_to_request(profiles, &mut options);
     }
@@ -72,7 +77,7 @@ pub(super) async fn validate_new_cluster(
         .iter()
         .flat_map(|it| &it.variables)
         .filter_map(|it| it.value.clone());
-    Validation::new("the cluster", texts, variables.collect()).problems(response, |name| {
+    Validation::new(context, "the cluster", texts, variables.collect()).problems(response, |name| {
         let profile = profiles.iter().find(|it| {
             published_packs(&it.profile)
                 .iter()

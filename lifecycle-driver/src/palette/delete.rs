@@ -7,6 +7,7 @@ use lifecycle_core::{
 };
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
+use super::awaited::CHECK_PALETTE;
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
 use super::guarded_requests::{
@@ -14,6 +15,7 @@ use super::guarded_requests::{
 };
 use super::inventory::list_cloud_accounts;
 use super::machine_maintenance::check_not_in_maintenance;
+use super::optional_routes::none_if_unavailable;
 use super::project::{
     find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
     try_scope_to_cluster_project,
@@ -31,7 +33,7 @@ use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
 use crate::plan::safety_limits::Permit;
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::Reporter;
+use crate::reconcile::{Awaited, Reporter};
 use crate::status::planning_input::EngineInput;
 use crate::status::{Status, count};
 use crate::{Created, EventKind, Operation, Resource, ResourceKind};
@@ -126,7 +128,7 @@ pub(crate) async fn preview_deletion(
     };
     let (stored, watch) = observe_before_deletion(&scoped, name, &found.uid).await?;
     let (stored, before) = (stored.as_ref(), watch.last);
-    let account = stored.and_then(|stored| stored.account_uid.as_deref());
+    let account = stored.map(|stored| &*stored.account.uid);
     let accounts = find_driver_created_cloud_accounts(&scoped, name, account).await?;
     if before.repave_pending {
         sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
@@ -153,7 +155,7 @@ fn pending_repave_warning(name: &str) -> Problem {
     let message = format!("cluster \"{name}\" has a pending repave, which can stall its deletion");
     Problem::warning(Code::Stuck.as_str(), message).hint(message![
         "approve the repave in the Palette UI, or with ",
-        Suggestion::ClusterCall("approve_repave")
+        Suggestion::ClusterCall("approve_repave").for_object(name)
     ])
 }
 
@@ -261,7 +263,7 @@ async fn delete_existing_cluster(
         created.put(Resource::cluster(name, Some(found.uid.clone())));
     });
     watch.record_held_machines(report);
-    let account_uid = stored.as_ref().and_then(|it| it.account_uid.as_deref());
+    let account_uid = stored.as_ref().map(|stored| &*stored.account.uid);
     let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
     for account in &accounts {
         report.update_created_resources(|created| created.put(account.clone()));
@@ -283,7 +285,7 @@ async fn delete_existing_cluster(
     report.announce_step(message).await;
     report.set_resume_hint(format!(
         "Palette is still deleting cluster \"{name}\"; run {} again to wait for it and clean up",
-        Suggestion::Delete
+        Suggestion::Delete.for_object(name)
     ));
 
     let cluster = Resource::cluster(name, Some(found.uid.clone()));
@@ -295,7 +297,7 @@ async fn delete_existing_cluster(
         leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
     }
     report.report_step(format!("{name} (cluster): checking for leftover resources"));
-    leftovers.extend(find_undeleted_cluster(context, name).await?);
+    leftovers.extend(find_undeleted_cluster(context, name, &found.uid).await?);
     leftovers.extend(watch.unreleased_machines());
 
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
@@ -325,19 +327,16 @@ async fn fail_if_hosts_vms(
 }
 
 async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
-    match context.palette.my_roles().await {
-        Ok(roles) => {
-            let has = |name| roles.iter().any(|role| role.name == name);
-            Ok(match (has("Tenant Admin"), has("Project Admin")) {
-                (true, _) => Role::TenantAdmin,
-                (_, true) => Role::ProjectAdmin,
-                _ => Role::Other,
-            })
-        }
-        // A project admin may be unable to read users. Let Palette accept or reject the deletion.
-        Err(error) if error.kind() == ErrorKind::Forbidden => Ok(Role::ProjectAdmin),
-        Err(error) => Err(error),
-    }
+    // A project admin may be unable to read users. Let Palette accept or reject the deletion.
+    let Some(roles) = none_if_unavailable(context.palette.my_roles().await)? else {
+        return Ok(Role::ProjectAdmin);
+    };
+    let has = |name| roles.iter().any(|role| role.name == name);
+    Ok(match (has("Tenant Admin"), has("Project Admin")) {
+        (true, _) => Role::TenantAdmin,
+        (_, true) => Role::ProjectAdmin,
+        _ => Role::Other,
+    })
 }
 
 /// Returns the mode in which the engine admits the deletion.
@@ -420,6 +419,7 @@ pub(crate) async fn delete_and_wait(
         is_forced,
         permit,
         stuck_check,
+        has_reported_stuck: false,
     };
     let deletion = DeletionReconciler::new(cluster, is_forced);
     deletion.run(&context.clock, &context.watch, report).await
@@ -448,7 +448,10 @@ async fn find_driver_created_cloud_accounts(
     cluster: &str,
     uid: Option<&str>,
 ) -> Result<Vec<Resource>, Error> {
-    let accounts = list_cloud_accounts(&context.palette).await?;
+    // A role that cannot list accounts cannot delete them either.
+    let denied = [ErrorKind::Forbidden, ErrorKind::Scope];
+    let accounts = ignore_error_kinds(&denied, list_cloud_accounts(&context.palette).await)?;
+    let accounts = accounts.unwrap_or_default();
     let ours = accounts
         .into_iter()
         .map(|it| it.metadata)
@@ -500,9 +503,15 @@ async fn delete_unused_cloud_account(
     Ok(None)
 }
 
-async fn find_undeleted_cluster(context: &Context, name: &str) -> Result<Option<Leftover>, Error> {
-    let found = find_cluster(&context.palette, name).await?;
-    let leftover = found.filter(|found| found.state() != ClusterState::Deleted);
+/// Finds another cluster with the deleted cluster's name. A search may list the deleted cluster for a while.
+async fn find_undeleted_cluster(
+    context: &Context,
+    name: &str,
+    deleted_uid: &str,
+) -> Result<Option<Leftover>, Error> {
+    let found = none_if_unavailable(find_cluster(&context.palette, name).await)?.flatten();
+    let leftover =
+        found.filter(|found| found.uid != deleted_uid && found.state() != ClusterState::Deleted);
     Ok(leftover.map(|found| Leftover {
         resource: Resource::cluster(name, Some(found.uid)),
         detail: format!("still exists in state {}", found.state),
@@ -518,13 +527,28 @@ struct ClusterDeletion<'w, 'a> {
     permit: Option<Permit>,
     /// `None` after the warning, or if force delete does not apply.
     stuck_check: Option<StuckCheck>,
+    has_reported_stuck: bool,
+}
+
+impl ClusterDeletion<'_, '_> {
+    fn describe_wait(&self) -> Awaited {
+        let cluster = format!("cluster \"{}\"", self.resource.name);
+        Awaited::new("status.state", &cluster, "be Deleted", CHECK_PALETTE)
+            .with_evidence(
+                "not released",
+                describe_unreleased_machines(&self.watch.last),
+            )
+            .caused_by(self.watch.rejected_key.as_ref())
+    }
 }
 
 impl DeletionBackend for ClusterDeletion<'_, '_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
         let status = self.watch.poll(Some(report)).await?;
         if let Some(check) = self.stuck_check.take_if(|check| check.is_stuck(&status)) {
-            report.warn(check.warning(&self.resource.name));
+            let warning = check.warning(&self.resource.name);
+            report.warn(self.describe_wait().add_to_warning(warning));
+            self.has_reported_stuck = true;
         }
         Ok(status)
     }
@@ -544,8 +568,13 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
         }
     }
 
+    fn awaited(&self) -> Option<Awaited> {
+        (!self.has_reported_stuck).then(|| self.describe_wait())
+    }
+
     fn timeout_error(&self) -> Error {
-        deletion_timeout_error(self.resource, &self.watch.last, self.is_forced)
+        let error = deletion_timeout_error(self.resource, &self.watch.last, self.is_forced);
+        self.describe_wait().add_to_error(error)
     }
 }
 

@@ -11,12 +11,16 @@ use serde_json::{Value, json};
 use super::context::Context;
 use super::diff::DiffSources;
 use super::inventory::list_gateways;
+use super::optional_routes::none_if_unavailable;
 use super::profiles::ObservedProfiles;
 use super::profiles::export::{Overrides, export_profiles, omitted_manifests};
 use super::profiles::lookup::fetch_attached_profiles;
 use super::project::find_cluster_or_fail;
 use super::sections::cluster_settings::read_pod_and_service_cidrs;
+use super::sections::collections::{fetch_namespaces, fetch_role_bindings};
+use super::sections::namespaces::export_namespaces;
 use super::sections::node_pool_spec::build_skeleton_pool;
+use super::sections::role_bindings::export_role_bindings;
 use super::sections::schedules::schedules_to_document;
 use super::sections::{current_cluster_as_document, fetch_cluster_details};
 use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster};
@@ -31,11 +35,12 @@ pub(crate) async fn export_document(
 ) -> Result<ClusterDocument, Error> {
     let (scoped, found) = find_cluster_or_fail(context, name).await?;
     let uid = found.uid;
-    let (stored, details, gateways) = tokio::try_join!(
+    let (stored, mut details, gateways) = tokio::try_join!(
         fetch_cluster(&scoped, &uid),
         fetch_cluster_details(&scoped.palette, &uid),
         list_gateways(&scoped.palette),
     )?;
+    details.unreadable.extend(stored.unknown_account_fields());
     if let Some(problem) = details.unreadable.first() {
         return Err(unreadable_field_error(name, problem));
     }
@@ -58,6 +63,7 @@ pub(crate) async fn export_document(
 
     let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
     let mut warnings = export_profiles(&profiles, overrides, &mut document);
+    warnings.extend(Box::pin(export_cluster_settings(&scoped, &stored, &mut document)).await?);
     for profile in &profiles {
         warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
     }
@@ -68,6 +74,29 @@ pub(crate) async fn export_document(
     let mut fields = serde_json::to_value(&document).unwrap_or_default();
     fields["features"] = remove_empty_values(schedules_to_document(&sources));
     Ok(cluster_of(&fields, &Positions::default())?)
+}
+
+/// Adds the time zone, namespaces and role bindings. Returns warnings about those that cannot be read, which is
+/// harmless, because applying a document without these fields changes nothing.
+async fn export_cluster_settings(
+    context: &Context,
+    stored: &StoredCluster,
+    document: &mut ClusterDocument,
+) -> Result<Vec<String>, Error> {
+    document.time_zone = Some(stored.settings.timezone.clone()).filter(|zone| !zone.is_empty());
+
+    let mut warnings = Vec::new();
+    let unreadable =
+        |field: &str| format!("the document omits `{field}`, which Palette does not return");
+    match none_if_unavailable(fetch_namespaces(&context.palette, stored).await)? {
+        Some(namespaces) => document.namespaces = export_namespaces(&namespaces, stored),
+        None => warnings.push(unreadable("namespaces")),
+    }
+    match none_if_unavailable(fetch_role_bindings(&context.palette, stored).await)? {
+        Some(sets) => document.role_bindings = export_role_bindings(&sets, stored),
+        None => warnings.push(unreadable("role_bindings")),
+    }
+    Ok(warnings)
 }
 
 pub(crate) async fn export_cluster_api_document(
@@ -138,7 +167,6 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
         }
     };
 
-    let resources = settings.resources.clone().unwrap_or_default();
     add(
         "the cluster",
         &[
@@ -149,15 +177,6 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
             (
                 stored.has_deferred_profile_change,
                 "a profile change that is not applied yet",
-            ),
-            (
-                !settings.rbacs.is_empty() || !resources.rbacs.is_empty(),
-                "role bindings",
-            ),
-            (!resources.namespaces.is_empty(), "namespaces"),
-            (
-                !matches!(&*settings.timezone, "" | "UTC" | "Etc/UTC"),
-                "time zone",
             ),
             (!settings.meta_attribute.is_empty(), "meta attribute"),
             (
@@ -176,7 +195,6 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
         add(
             &format!("pool \"{}\"", pool.name),
             &[
-                (!pool.additional_annotations.is_empty(), "node annotations"),
                 (!pool.additional_tags.is_empty(), "resource tags"),
                 (
                     pool.network
@@ -213,7 +231,7 @@ fn build_skeleton_document(
     let fields = json!({
         "schema_version": 1, "name": stored.name, "domain": stored.config.domain,
         "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),
-        "cloud_account": {"name": stored.account_name, "gateway": "gateway"},
+        "cloud_account": {"name": stored.account.name, "gateway": "gateway"},
         "control_plane": control_plane.first().map(pool), "workers": workers.iter().map(pool).collect::<Vec<_>>(),
     });
     Ok(cluster_of(&fields, &Positions::default())?)

@@ -15,7 +15,9 @@ use super::profiles::ObservedProfiles;
 use super::profiles::values::changed_paths;
 use super::sections::node_pool_spec::NodePoolSpec;
 use super::sections::packs::same_normalized_values;
+use super::sections::role_bindings::GrantChanges;
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
+use super::stored_forms::StoredForms;
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::loss_limit::PoolSize;
@@ -144,6 +146,10 @@ pub(crate) struct ChangeSet {
     pub(crate) problems: Vec<Problem>,
     /// Everything that the steps change, for the saved plan.
     pub(crate) settings: PlannedSettings,
+    /// The changed fields, by their path in `settings`.
+    pub(crate) fields: BTreeMap<String, FieldDiff>,
+    /// The differences that are no changes, because Palette stores these fields in its own way.
+    pub(crate) explained: StoredForms,
     pub(crate) pending_repave: PendingRepave,
     /// The Kubernetes version that the nodes run until the pending repave is approved.
     pub(crate) approved_version: Option<Version>,
@@ -169,6 +175,41 @@ pub(crate) enum PendingRepave {
 }
 
 impl ChangeSet {
+    /// Records a field that differs, and returns whether it is a change. `setting` is its path in a saved plan.
+    pub(crate) fn add_field(
+        &mut self,
+        stored: &StoredCluster,
+        setting: String,
+        field: &FieldDiff,
+    ) -> bool {
+        let Some(form) = stored.stored_forms.find(&setting, field) else {
+            self.settings
+                .add_field(&setting, &field.current, &field.desired);
+            self.fields.insert(setting, field.clone());
+            return true;
+        };
+
+        if form.is_dropped() {
+            self.problems
+                .push(form.warning(&setting).with_path(&field.path));
+        }
+        self.explained.0.insert(setting, form.clone());
+        false
+    }
+
+    /// Returns whether Palette must allocate or release a machine, for which it needs the cloud account's key.
+    pub(crate) fn needs_maas(&self) -> bool {
+        let resizes = self.fields.keys().any(|setting| setting.ends_with("/size"));
+        let moves_machines = |step: &ChangeStep| {
+            step.change.replaces_nodes()
+                || matches!(
+                    step.change,
+                    Change::NewPool { .. } | Change::RemovedPool { .. }
+                )
+        };
+        resizes || self.steps.iter().any(moves_machines)
+    }
+
     pub(crate) fn add_settings_change(
         &mut self,
         request: UpdateRequest,
@@ -289,6 +330,10 @@ pub(crate) enum UpdateRequest {
     Scans,
     Backups,
     Access,
+    TimeZone,
+    /// Contains the names of the namespaces to add or update.
+    Namespaces(Vec<String>),
+    RoleBindings(GrantChanges),
     Pool(Box<NodePoolSpec>),
     Profile,
     Variables,

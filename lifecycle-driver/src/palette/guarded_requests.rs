@@ -1,4 +1,5 @@
-//! The Palette requests that allocate or release machines, and the saved plans that a [`Permit`] requires.
+//! The Palette requests that allocate or release machines or can delete data, and the saved plans that a [`Permit`]
+//! requires.
 #![expect(
     clippy::disallowed_methods,
     reason = "the only module that may send these requests"
@@ -9,8 +10,9 @@ use std::sync::Arc;
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::{
     CloudAccountHandle, CloudConfigHandle, ClusterHandle, ClusterOptions, Clusters,
-    GatewayConfigOptions, GatewayHandle, MaasConfigOptions, NodePoolHandle, NodePoolOptions,
-    ProfileValuesOptions, ProfilesOptions,
+    GatewayConfigOptions, GatewayHandle, MaasConfigOptions, NamespaceLimits, NamespaceOptions,
+    NamespacesOptions, NodePoolHandle, NodePoolOptions, ProfileValuesOptions, ProfilesOptions,
+    RbacsOptions,
 };
 use sdk_transport::Error;
 
@@ -48,8 +50,33 @@ requests! {
     delete_node = NodePoolHandle.delete_machine(uid: &str) -> ();
     delete_account = CloudAccountHandle.delete() -> ();
     install_gateway = GatewayHandle.create_config(options: &GatewayConfigOptions) -> String;
+    update_gateway = GatewayHandle.update_config(options: &GatewayConfigOptions) -> ();
     reset_gateway = GatewayHandle.reset() -> ();
     delete_gateway = GatewayHandle.delete() -> ();
+    replace_role_bindings = ClusterHandle.replace_rbacs(options: &RbacsOptions) -> ();
+}
+
+impl Permit {
+    /// Adds or updates namespaces. The request repeats every other namespace, because Palette deletes those it omits.
+    pub(crate) async fn upsert_namespaces(
+        self,
+        cluster: &ClusterHandle,
+        existing: &[NamespaceLimits],
+        changed: Vec<NamespaceOptions>,
+    ) -> Result<(), Error> {
+        let mut namespaces: Vec<_> = existing.iter().map(NamespaceLimits::to_options).collect();
+        for namespace in changed {
+            match namespaces
+                .iter_mut()
+                .find(|kept| kept.name == namespace.name)
+            {
+                Some(kept) => *kept = namespace,
+                None => namespaces.push(namespace),
+            }
+        }
+        let options = NamespacesOptions::default().namespaces(namespaces);
+        cluster.replace_namespace_limits(&options).await
+    }
 }
 
 pub(crate) fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {

@@ -7,6 +7,7 @@ use palette_client::{Client, CloudAccount, CloudAccountFilter, Gateway, User};
 use sdk_transport::Error;
 
 use super::context::Context;
+use super::optional_routes::is_route_unavailable;
 use super::profiles::ObservedProfiles;
 use super::profiles::lookup::resolve_profiles;
 use super::stored_cluster::{ClusterMatch, find_cluster, string_or_empty};
@@ -91,7 +92,11 @@ impl PaletteInventory {
 async fn check_name_is_free(palette: &Client, name: &str) -> Result<Option<ClusterMatch>, Error> {
     let found = find_cluster(palette, name).await?;
     if found.is_none() {
-        palette.clusters().validate_name(name).await?;
+        match palette.clusters().validate_name(name).await {
+            // The create request checks the name too.
+            Err(error) if is_route_unavailable(&error) => {}
+            validated => validated?,
+        }
     }
     Ok(found)
 }

@@ -66,8 +66,8 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
                 pool.id
             );
             let hint = message![
-                "prevent the allocation by marking each machine as broken with ",
-                Suggestion::call_on("machine", "mark_broken")
+                "prevent the allocation by marking each machine as broken, as in ",
+                Suggestion::call_on("machine", "mark_broken").for_object(names[0])
             ];
             let place = format!("{path}/machines");
             let problem = Problem::new(Code::WouldWait, place, message)

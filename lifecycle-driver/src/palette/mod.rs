@@ -3,6 +3,8 @@
 //! `driver` delegates to the operations (`create`, `update`, `delete`, `preview`, `describe` and `gateway`). An update
 //! is planned in `plan`, compared and sent in `sections`, and run by `reconciler`, which polls through `watch`.
 
+mod awaited;
+mod cloud_account;
 mod cluster_or_gateway;
 mod context;
 mod create;
@@ -11,39 +13,51 @@ mod delete;
 mod describe;
 mod diff;
 mod driver;
+mod event_feed;
 pub mod gateway;
 mod guarded_requests;
 mod inventory;
 mod machine_claims;
 mod machine_maintenance;
+mod optional_routes;
 mod plan;
 mod preflight;
 mod preview;
 mod profile_document;
 mod profiles;
 mod project;
+mod readiness;
 mod reconciler;
 mod region;
 mod repave;
 mod scale;
 mod sections;
 mod stored_cluster;
+mod stored_forms;
 mod update;
+mod update_goal;
 mod validation;
 mod watch;
+mod zones;
 
 pub use self::cluster_or_gateway::ClusterOrGateway;
 pub(crate) use self::context::PlannedProfile;
 pub use self::create::CreatedCluster;
+pub(crate) use self::optional_routes::is_route_unavailable;
 pub use self::plan::UpdatePreview;
 pub(crate) use self::profile_document::plan_profile;
 pub use self::profile_document::{
     AppliedProfile, DeletedProfile, ProfileAction, ProfileChange, ProfileFile, ProfilePreview,
     ProfileSelector,
 };
+pub(crate) use self::project::project_uid_and_name;
+pub(crate) use self::readiness::reported_readiness;
 pub use self::repave::UpdateOptions;
 pub use self::scale::select_pool_to_scale;
+pub(crate) use self::stored_forms::StoredForms;
 pub use self::update::UpdatedCluster;
+pub(crate) use self::watch::to_observed_node;
+pub use self::zones::list_feasible_zones;
 
 use self::context::Context;
 

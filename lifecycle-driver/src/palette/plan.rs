@@ -11,6 +11,7 @@ use lifecycle_core::{
 use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
+use super::cloud_account::check_account_key;
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
@@ -18,19 +19,24 @@ use super::inventory::{
     BackupLocation, PaletteInventory, add_planned_gateway, list_backup_locations, list_gateways,
 };
 use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
+use super::optional_routes::none_if_unavailable;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::lookup::{fetch_attached_profiles, resolve_profiles};
 use super::profiles::requests::check_repave;
 use super::profiles::settings::resolved_versions;
 use super::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use super::project::find_cluster_and_project;
+use super::repave::fetch_repave_reasons;
+use super::sections::collections::{fetch_namespaces, fetch_role_bindings};
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::keep_current_autoscaled_sizes;
 use super::sections::{
     adjust_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
 };
 use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_cluster};
+use super::validation::overridable;
 use super::watch::poll_status_once;
+use super::zones::missing_zones_warnings;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
@@ -97,7 +103,7 @@ pub(crate) async fn build_update_plan(
 }
 
 /// Points a problem to the document that the user wrote. A gateway document has other fields than its cluster.
-fn locate(mut problem: Problem, source: DocumentRef<'_>) -> Problem {
+pub(super) fn locate(mut problem: Problem, source: DocumentRef<'_>) -> Problem {
     if is_gateway_cluster(source.document) {
         map_problem_path_to_gateway(&mut problem);
     }
@@ -171,6 +177,16 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
     })
 }
 
+/// Tests the key of the cluster's cloud account. A rejected key is an error if the changes need it.
+pub(super) async fn check_key_for_update(context: &Context, diff: &ClusterDiff) -> Option<Problem> {
+    let problem = Box::pin(check_account_key(context, &diff.stored.account)).await?;
+    Some(if diff.changes.needs_maas() {
+        overridable(context, problem)
+    } else {
+        problem.into_warning()
+    })
+}
+
 pub(crate) fn fail_if_plan_has_blockers(plan: &Plan) -> Result<(), Error> {
     let blockers = plan_blocking_problems(plan);
     if blockers.is_empty() {
@@ -207,13 +223,15 @@ pub(crate) async fn observe_profiles(
     uid: &str,
 ) -> Result<(StoredCluster, ClusterDetails, ObservedProfiles), Error> {
     let palette = &context.palette;
-    let (stored, details) = tokio::try_join!(
+    let (stored, mut details) = tokio::try_join!(
         fetch_cluster(context, uid),
         fetch_cluster_details(palette, uid)
     )?;
     if is_gateway_cluster(document) {
         return Ok((stored, details, ObservedProfiles::default()));
     }
+
+    details.unreadable.extend(stored.unknown_account_fields());
     let attached = fetch_attached_profiles(palette, &stored, &details).await?;
     let mut profiles = resolve_profiles(context, document, attached).await?;
     for problem in &mut profiles.missing {
@@ -228,23 +246,39 @@ async fn observe_cluster(
     document: &ClusterDocument,
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
-    let ((stored, details, mut profiles), mut maas, mut gateways, locations, in_maintenance) = tokio::try_join!(
-        Box::pin(observe_profiles(context, document, uid)),
-        MaasInventory::fetch_cached(
-            &context.maas,
-            document,
-            &context.machine_cache,
-            &context.forecast
-        ),
-        list_gateways(&context.palette),
-        list_backup_locations(&context.palette, document),
-        system_ids_in_maintenance(&context.maas, &context.policy),
-    )?;
+    let ((stored, mut details, mut profiles), mut maas, mut gateways, locations, in_maintenance) =
+        tokio::try_join!(
+            Box::pin(observe_profiles(context, document, uid)),
+            MaasInventory::fetch_cached(
+                &context.maas,
+                document,
+                &context.machine_cache,
+                &context.forecast
+            ),
+            list_gateways(&context.palette),
+            list_backup_locations(&context.palette, document),
+            system_ids_in_maintenance(&context.maas, &context.policy),
+        )?;
     add_planned_gateway(context, document, &mut gateways);
+    if document.namespaces.is_some() {
+        details.namespaces = Box::pin(fetch_namespaces(&context.palette, &stored)).await?;
+    }
+    if document.role_bindings.is_some() {
+        details.role_bindings = Box::pin(fetch_role_bindings(&context.palette, &stored)).await?;
+    }
+    if document
+        .cloud_account
+        .iter()
+        .any(|account| account.maas_url.is_some())
+    {
+        let account = Box::pin(context.palette.cloud_account(&stored.account.uid).get()).await;
+        details.account_url =
+            none_if_unavailable(account)?.map(|account| account.spec.api_endpoint);
+    }
 
     let status = poll_status_once(context, &document.name, &stored).await?;
     let repave_reasons = match status.repave_pending {
-        true => context.palette.cluster(uid).repave().await?.spec.reasons,
+        true => fetch_repave_reasons(context, uid).await?,
         false => Vec::new(),
     };
 
@@ -312,7 +346,7 @@ fn diff_cluster(
     if status.repave_pending {
         let desired = scaled.cluster_profile.as_ref();
         let reasons = &observed.repave_reasons;
-        adjust_for_pending_repave(&mut changes, reasons, desired, profile);
+        adjust_for_pending_repave(&mut changes, &stored.name, reasons, desired, profile);
     }
 
     warn_of_replacements_in_removed_pools(&mut changes);
@@ -335,6 +369,14 @@ fn diff_cluster(
         changes.changed_pools().any(|pool| Some(pool) == pool_name)
     });
     changes.problems.extend(pool_warnings);
+    let is_new_worker =
+        |name: &str| name != document.control_plane.name && stored.pool(name).is_none();
+    changes.problems.extend(missing_zones_warnings(
+        context,
+        document,
+        &observed.machines,
+        is_new_worker,
+    ));
 
     let mut target = scaled.plan();
     for pool in &mut target.workers {

@@ -5,11 +5,13 @@ use lifecycle_core::{Code, Subnet};
 use palette_client::{Pack, PackLayer};
 use sdk_transport::{Error, Suggestion, message};
 
+use super::cloud_account::check_cloud_account;
 use super::context::Context;
 use super::counted;
 use super::create_request::validate_new_cluster;
 use super::inventory::{PaletteInventory, format_palette_user, unknown_backup_location};
 use super::machine_maintenance::warn_if_maintenance_machines_allocatable;
+use super::optional_routes::not_reported;
 use super::plan::observe_profiles;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::ranges::check_range_overlaps;
@@ -22,7 +24,9 @@ use super::sections::packs::{
 };
 use super::sections::profile::validate_profile;
 use super::stored_cluster::build_warning;
+use super::zones::missing_zones_warnings;
 use crate::DocumentRef;
+use crate::calendar::check_cluster;
 use crate::inventory::MaasInventory;
 use crate::inventory::reservations::check_reservations;
 use crate::preflight::{
@@ -108,9 +112,21 @@ pub(crate) async fn run_preflight_checks(
     }
 
     if let Ok(inventory) = maas {
-        checks.extend(maas::check_referenced_resources(document, inventory));
-        let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
         let known = inventory.machines.as_deref().unwrap_or_default();
+        let [domain, image, mut placement] = maas::check_referenced_resources(document, inventory);
+        // The plan of an existing cluster warns about its new pools.
+        if palette
+            .as_ref()
+            .is_ok_and(|palette| matches!(palette.cluster, Ok(None)))
+        {
+            placement
+                .problems
+                .extend(missing_zones_warnings(context, document, known, |_| true));
+            placement = Check::new(placement.name, placement.summary, placement.problems);
+        }
+        checks.extend([domain, image, placement]);
+
+        let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
         let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
         let reserved = check_reservations(&document.plan(), &inventory.reserved, |_| true);
         let problems = [reserved, machines.problems, warnings].concat();
@@ -151,8 +167,7 @@ pub(crate) async fn run_preflight_checks(
 }
 
 fn check_cluster_document(document: &ClusterDocument) -> Check {
-    let problems: Vec<Problem> = document
-        .check()
+    let problems: Vec<Problem> = check_cluster(document)
         .into_iter()
         // `check_network` validates the addresses again, with the subnets from MAAS.
         .filter(|finding| !is_ip_address_error_code(finding.code))
@@ -208,18 +223,6 @@ async fn run_palette_checks(
     checks
 }
 
-async fn warn_if_tenant_account_not_shared(context: &Context, name: &str) -> Option<Problem> {
-    let accounts = context.palette.tenant().cloud_accounts();
-    // There is no warning if the API key cannot read the tenant's accounts.
-    accounts.find(name).await.ok()?;
-    let message = format!(
-        "tenant cloud account \"{name}\" is not shared with projects, so a second one will be created"
-    );
-    let hint = "share the tenant's account in the Palette UI, or change `cloud_account.name`";
-    let path = "/cloud_account/name";
-    Some(build_warning(Code::NameTaken, path, message, hint))
-}
-
 fn check_profiles(
     document: &ClusterDocument,
     inventory: &PaletteInventory,
@@ -265,69 +268,6 @@ fn check_profiles(
         summaries.join("; ")
     };
     Check::new(NAME, summary, problems)
-}
-
-/// An existing account must have the same MAAS URL and gateway. For a new account, the gateway tests the credentials.
-async fn check_cloud_account(
-    context: &Context,
-    document: &ClusterDocument,
-    inventory: &PaletteInventory,
-) -> Check {
-    const NAME: CheckName = CheckName::CloudAccount;
-    let Some(desired) = &document.cloud_account else {
-        return Check::skipped(NAME, "not set in the document");
-    };
-    if let Err(error) = &inventory.accounts {
-        return Check::from_error(NAME, "cannot be read", error);
-    }
-    let Some(gateway) = inventory.find_gateway(&desired.gateway) else {
-        return Check::skipped(NAME, "requires an existing gateway");
-    };
-
-    let name = &desired.name;
-    if let Some(account) = inventory.find_cloud_account(name) {
-        let Some((field, actual)) =
-            context.find_cloud_account_mismatch(account, &gateway.metadata.uid)
-        else {
-            return Check::passed(NAME, format!("{name} exists and will be reused"));
-        };
-
-        let message = format!("cloud account \"{name}\" already exists with a different {field}");
-        let is_gateway_gone = account.gateway_uid().is_some_and(|uid| {
-            inventory
-                .gateways
-                .iter()
-                .flatten()
-                .all(|it| it.metadata.uid != uid)
-        });
-        let hint = match is_gateway_gone {
-            true => {
-                "the account's gateway was not found: delete the account, or change `cloud_account.name`"
-            }
-            false => "change `cloud_account.name` to create a separate account",
-        };
-        let problem = Problem::new(Code::NameTaken, "/cloud_account/name", message)
-            .with_evidence(&format!("existing {field}"), actual)
-            .hint(hint);
-        return Check::failed(NAME, "name already in use", problem);
-    }
-
-    if !gateway.is_running() || inventory.is_gateway_planned {
-        return Check::skipped(NAME, "requires a running gateway");
-    }
-
-    let credentials = match context.maas_credentials() {
-        Ok(credentials) => credentials,
-        Err(error) => return Check::from_error(NAME, "cannot be created", &error),
-    };
-    let gateway = context.palette.gateway(&gateway.metadata.uid);
-    if let Err(error) = gateway.validate_account(&credentials).await {
-        return Check::from_error(NAME, "the gateway cannot connect to MAAS", &error);
-    }
-
-    let summary = format!("{name} will be created; the gateway can connect to MAAS");
-    let unshared = warn_if_tenant_account_not_shared(context, name).await;
-    Check::new(NAME, summary, Vec::from_iter(unshared))
 }
 
 fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) -> Check {
@@ -394,7 +334,16 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
             "" => format!("{name} is {state}"),
             health => format!("{name} is {state}, {health}"),
         };
-        return Check::passed(NAME, summary);
+        let is_disconnected = !status.is_active && !gateway.spec.is_system;
+        let warning = is_disconnected.then(|| {
+            let message = format!("gateway \"{name}\" is Running, but lacks `status.isActive`");
+            not_reported(
+                message,
+                "check in the Palette UI that the gateway is connected",
+            )
+            .with_path(path)
+        });
+        return Check::new(NAME, summary, warning.into_iter().collect());
     }
     if gateway.is_upgrading() {
         let hint = "no action is needed: `apply` waits for the upgrade before it creates a cluster";

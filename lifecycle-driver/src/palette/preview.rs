@@ -7,7 +7,9 @@ use sdk_transport::Error;
 use super::context::Context;
 use super::create::plan_creation;
 use super::guarded_requests::saved_plan_for_update;
-use super::plan::{blockers_with_source_positions, build_update_plan};
+use super::plan::{
+    blockers_with_source_positions, build_update_plan, check_key_for_update, locate,
+};
 use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::reconciler::UpdateReconciler;
 use super::repave::{Approval, needs_user_approval};
@@ -96,6 +98,14 @@ pub(crate) async fn preview_existing_cluster(
             result.blockers = problems_from_error(&error);
             return Ok(result);
         }
+    }
+
+    match check_key_for_update(context, &diff)
+        .await
+        .map(|problem| locate(problem, source))
+    {
+        Some(problem) if problem.is_error() => result.blockers.push(problem),
+        warning => result.warnings.extend(warning),
     }
 
     let failed_packs = failed_packs_error(source.name(), &diff.status);

@@ -10,7 +10,7 @@ use sdk_transport::{Error, ErrorKind, List};
 
 use super::context::{Context, Project, SELECT_PROJECT_HINT};
 use super::inventory::list_gateways;
-use super::stored_cluster::ClusterMatch;
+use super::stored_cluster::{ClusterMatch, is_deleted_since_search};
 use crate::problem::ignore_error_kinds;
 
 fn empty_list_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
@@ -193,7 +193,14 @@ async fn list_clusters_by_name(palette: &Client, name: &str) -> Result<Vec<Clust
         cluster.metadata.name == name
             && cluster.status.state != Some(palette_client::ClusterState::Deleted)
     });
-    Ok(found)
+
+    let mut existing = Vec::new();
+    for cluster in found {
+        if !is_deleted_since_search(palette, &cluster).await {
+            existing.push(cluster);
+        }
+    }
+    Ok(existing)
 }
 
 async fn has_deleted_cluster(palette: &Client, name: &str) -> Result<bool, Error> {
@@ -216,7 +223,7 @@ async fn has_deleted_cluster(palette: &Client, name: &str) -> Result<bool, Error
     Ok(false)
 }
 
-pub(super) fn project_uid_and_name(cluster: &ClusterSummary) -> Option<(String, String)> {
+pub(crate) fn project_uid_and_name(cluster: &ClusterSummary) -> Option<(String, String)> {
     let project = cluster.spec.project_meta.clone().unwrap_or_default();
     let uid = cluster
         .metadata

@@ -1,10 +1,10 @@
 //! The reconciler for cluster creation and updates. Each request follows from the current diff, so any process can
 //! resume.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::iter::once;
 
-use lifecycle_core::{ClusterSpec, MachineStatus, Millis, Timings};
+use lifecycle_core::{MachineStatus, Millis};
 use sdk_transport::{Error, ErrorKind, message};
 
 use super::context::Context;
@@ -20,14 +20,16 @@ use super::sections::send_update_request;
 use super::stored_cluster::{
     ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
 };
-use super::watch::{ClusterWatch, are_old_machines_released, is_ready_and_staying};
+use super::stored_forms::{ReadBack, StoredForms, Verdict};
+use super::update_goal::UpdateGoal;
+use super::watch::ClusterWatch;
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
-use crate::status::{ObservedNode, Status, count};
+use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
+use crate::status::Status;
 use crate::{Change, DocumentRef, Problem};
 
 /// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
@@ -62,6 +64,9 @@ pub(crate) struct UpdateReconciler<'a> {
     sent: BTreeSet<String>,
     /// The fingerprints of the requests whose response was lost. Each is sent again if the next diff still needs it.
     unconfirmed: BTreeSet<String>,
+    /// The permit of the last requests, which also covers their repetition.
+    last_permit: Option<Permit>,
+    read_back: ReadBack,
     /// Whether this operation created the cluster, which sent the whole document.
     is_created: bool,
     ends_when_created: bool,
@@ -92,6 +97,10 @@ pub(crate) enum UpdateStep {
     HandleRepave(Permit),
     /// Sends changes, up to the first one that may need repave approval.
     SendChanges(Box<ClusterDiff>, Permit),
+    /// Sends changes again that Palette has never shown.
+    RepeatChanges(Box<ClusterDiff>, Permit),
+    /// Records how Palette stores some settings. Contains all forms, and those that are new.
+    RecordForms(StoredForms, StoredForms),
     RemovePools(Box<ClusterDiff>, Permit),
 }
 
@@ -158,7 +167,7 @@ impl<'a> UpdateReconciler<'a> {
         let watch = ClusterWatch::new(context, source.name(), uid, pools);
         Self {
             is_created: true,
-            needs_replan: false,
+            read_back: ReadBack::for_new_cluster(),
             last_write_ms: Some(status.at_ms),
             ..Self::from_parts(context, source, watch, goal, &status)
         }
@@ -182,6 +191,8 @@ impl<'a> UpdateReconciler<'a> {
             goal,
             sent: BTreeSet::new(),
             unconfirmed: BTreeSet::new(),
+            last_permit: None,
+            read_back: ReadBack::default(),
             is_created: false,
             ends_when_created: false,
             drift_count: 0,
@@ -316,6 +327,33 @@ impl<'a> UpdateReconciler<'a> {
             .with_hint(message![hint, "; then apply the document again"]))
     }
 
+    /// Decides whether the differences that remain after all requests are Palette's own.
+    fn judge_differences(&mut self, diff: &ClusterDiff, is_drift_check_due: bool) -> Verdict {
+        let is_overdue = is_drift_check_due && self.drift_count + 1 >= MAX_DRIFT_CHECKS;
+        let verdict = self.read_back.judge(&diff.changes.fields, is_overdue);
+        let mut steps = diff.changes.steps.iter();
+        if matches!(verdict, Verdict::Accept(_)) && steps.any(|step| step.change.replaces_nodes()) {
+            self.goal.doubt_outdated_nodes();
+        }
+        verdict
+    }
+
+    async fn record_forms(&self, all: StoredForms, new: &StoredForms, report: &Reporter) {
+        for (setting, form) in &new.0 {
+            report.warn(form.warning(setting));
+        }
+        // Without the annotation, the next plan merely shows these settings as changes.
+        if let Err(error) = all.store(&self.watch.cluster_handle()).await {
+            report.report_poll_failure(&error);
+        }
+        self.context.stored_forms.set(all);
+    }
+
+    fn describe_wait(&self) -> Awaited {
+        let awaited = self.goal.awaited(self.source.name(), &self.watch.last);
+        awaited.caused_by(self.watch.rejected_key.as_ref())
+    }
+
     fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
         // Another client's change can make the update invalid after it has started.
         validate_changes(final_diff, self.source)?;
@@ -374,13 +412,10 @@ impl<'a> UpdateReconciler<'a> {
         self.record_changed_pools(current);
         self.watch
             .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
-        let sender = UpdateSender {
-            context: self.context,
-            document: self.source.document,
-            diff: current,
-            report,
-            permit,
-        };
+        self.last_permit = Some(permit);
+        self.read_back.record_request();
+
+        let sender = self.sender(current, permit, report);
         for step in &current.changes.steps {
             if step.request == UpdateRequest::RemovePool
                 || self.is_request_already_sent(&step.request, current)
@@ -395,12 +430,33 @@ impl<'a> UpdateReconciler<'a> {
                 return if is_first_loss { Ok(()) } else { Err(error) };
             }
             self.sent.insert(fingerprint);
+            if let Change::NewPool { pool, .. } = &step.change {
+                self.read_back.record_new_pool(pool);
+            }
             if step.request.changes_profile() {
                 // Palette may now ask for repave approval.
                 break;
             }
         }
         Ok(())
+    }
+
+    fn sender<'s>(
+        &self,
+        diff: &'s ClusterDiff,
+        permit: Permit,
+        report: &'s Reporter,
+    ) -> UpdateSender<'s>
+    where
+        'a: 's,
+    {
+        UpdateSender {
+            context: self.context,
+            document: self.source.document,
+            diff,
+            report,
+            permit,
+        }
     }
 }
 
@@ -485,6 +541,7 @@ impl Reconciler for UpdateReconciler<'_> {
             }
             ClusterState::Creating | ClusterState::Running | ClusterState::Other => {}
         }
+        self.watch.fail_if_readiness_is_unknown()?;
 
         let Some(plan) = observation.plan else {
             return Ok(Next::Wait);
@@ -524,6 +581,27 @@ impl Reconciler for UpdateReconciler<'_> {
                 return Ok(Next::Execute(UpdateStep::SendChanges(changes, permit)));
             }
             drifted = sent;
+        }
+
+        let mut forms = final_diff.changes.explained.clone();
+        let verdict = self.judge_differences(final_diff, observation.is_drift_check_due);
+        match (verdict, self.last_permit) {
+            (Verdict::Accept(new), _) => {
+                forms.0.extend(new.0.clone());
+                return Ok(Next::Execute(UpdateStep::RecordForms(forms, new)));
+            }
+            (Verdict::Repeat, Some(permit)) => {
+                let step = UpdateStep::RepeatChanges(Box::new(plan.diff), permit);
+                return Ok(Next::Execute(step));
+            }
+            // A form that explains nothing any more could hide a later change.
+            _ if drifted.is_empty() && forms != final_diff.stored.stored_forms => {
+                return Ok(Next::Execute(UpdateStep::RecordForms(
+                    forms,
+                    StoredForms::default(),
+                )));
+            }
+            _ => {}
         }
 
         if observation.is_drift_check_due {
@@ -580,6 +658,18 @@ impl Reconciler for UpdateReconciler<'_> {
             UpdateStep::SendChanges(diff, permit) => {
                 self.send_changes(&diff, permit, report).await?;
             }
+            UpdateStep::RepeatChanges(diff, permit) => {
+                let sender = self.sender(&diff, permit, report);
+                for step in &diff.changes.steps {
+                    if matches!(step.change, Change::Pool { .. } | Change::Settings { .. }) {
+                        send_update_request(&sender, &step.request).await?;
+                    }
+                }
+            }
+            UpdateStep::RecordForms(all, new) => {
+                self.record_forms(all, &new, report).await;
+                return Ok(Requeue::Now);
+            }
             UpdateStep::RemovePools(diff, permit) => {
                 delete_removed_pools(self.context, &diff, permit, report).await?;
                 self.goal.removed_pools.extend(diff.changes.removed_pools());
@@ -607,117 +697,11 @@ impl Reconciler for UpdateReconciler<'_> {
         });
     }
 
+    fn awaited(&self) -> Option<Awaited> {
+        Some(self.describe_wait())
+    }
+
     fn timeout_error(&self) -> Error {
-        self.watch.timeout_error()
-    }
-}
-
-/// If Palette may have nothing to do, the cluster counts as settled once its nodes are unchanged for this long.
-const SETTLE_TIME_MS: Millis = 10 * 60_000;
-
-#[derive(Default)]
-struct UpdateGoal {
-    sizes: BTreeMap<String, u32>,
-    /// The minimum and maximum size of each autoscaled pool.
-    autoscaled: BTreeMap<String, (u32, u32)>,
-    /// The UIDs of the nodes that must be replaced.
-    outdated: BTreeSet<String>,
-    /// The UIDs of the nodes that Palette may find to be up to date.
-    possibly_outdated: BTreeSet<String>,
-    /// The UID and readiness of each node, unchanged since `since_ms`.
-    last_nodes: Vec<(String, bool)>,
-    since_ms: Millis,
-    replaced: BTreeSet<String>,
-    removed_pools: Vec<String>,
-}
-
-impl UpdateGoal {
-    fn new(before: &Status) -> Self {
-        Self {
-            since_ms: before.at_ms,
-            ..Self::default()
-        }
-    }
-
-    fn set_pool_sizes(&mut self, target: &ClusterSpec) {
-        let sizes = target.pools().map(|pool| (pool.id.clone(), pool.size));
-        self.sizes = sizes.collect();
-    }
-
-    fn set_expected_changes(&mut self, diff: &ClusterDiff) {
-        self.set_pool_sizes(&diff.target);
-        self.autoscaled.clone_from(&diff.autoscaled);
-        for node in &diff.status.nodes {
-            if diff.changes.certainly_replaces_pool(&node.pool) {
-                self.outdated.insert(node.uid.clone());
-            } else if diff.changes.may_replace_pool(&node.pool) {
-                self.possibly_outdated.insert(node.uid.clone());
-            }
-        }
-        let pools = diff.target.pools().map(|pool| &pool.id);
-        let replaced = pools.filter(|pool| diff.changes.may_replace_pool(pool));
-        self.replaced.extend(replaced.cloned());
-    }
-
-    /// Waits for a repave that another client has caused. Once it is approved, no diff shows it.
-    fn expect_pending_repave(&mut self, diff: &ClusterDiff) {
-        for node in diff
-            .status
-            .nodes
-            .iter()
-            .filter(|it| diff.changes.is_in_pending_repave(&it.pool))
-        {
-            self.possibly_outdated.insert(node.uid.clone());
-            self.replaced.insert(node.pool.clone());
-        }
-    }
-
-    /// An interrupted operation may have left any of the nodes outdated.
-    fn mark_nodes_possibly_outdated(&mut self, status: &Status) {
-        let nodes = status.nodes.iter().map(|node| node.uid.clone());
-        self.possibly_outdated.extend(nodes);
-    }
-
-    fn track_node_changes(&mut self, status: &Status) {
-        let nodes = status.nodes.iter();
-        let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
-        if last_nodes != self.last_nodes || status.repave_pending {
-            (self.last_nodes, self.since_ms) = (last_nodes, status.at_ms);
-        }
-    }
-
-    /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
-    /// for disk erasure, which can take a day.
-    fn is_reached(&self, status: &Status) -> bool {
-        let complete = self.sizes.iter().all(|(pool, size)| {
-            let (min, max) = self.autoscaled.get(pool).copied().unwrap_or((*size, *size));
-            (min..=max).contains(&count(status.pool(pool)))
-                && status
-                    .pool(pool)
-                    .all(|node| is_ready_and_staying(node) && !self.outdated.contains(&node.uid))
-        });
-        let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
-        let mut possibly_outdated = status.nodes.iter().map(|node| &node.uid);
-        let settled = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
-            || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
-        status.is_running_and_healthy()
-            && !status.repave_pending
-            && complete
-            && !status.nodes.iter().any(is_in_removed_pool)
-            && are_old_machines_released(status)
-            && settled
-    }
-
-    fn progress(&self, status: &Status, timings: &Timings) -> (u8, u32, u32) {
-        let replaced = self.replaced.iter();
-        let total = replaced.filter_map(|pool| self.sizes.get(pool)).sum();
-        if total == 0 {
-            return status.creation_progress(&self.sizes, timings);
-        }
-        status.progress(total, timings, |node| {
-            self.replaced.contains(&node.pool)
-                && !self.outdated.contains(&node.uid)
-                && !self.possibly_outdated.contains(&node.uid)
-        })
+        self.watch.timeout_error(&self.describe_wait())
     }
 }

@@ -1,15 +1,16 @@
 //! Approval of node replacement. Palette calls a replacement a repave, and asks for approval only of profile changes.
 
 use call_definitions::Setters;
-use palette_client::RepaveState;
+use palette_client::{RepaveReason, RepaveState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use serde::{Deserialize, Serialize};
 
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest};
+use super::optional_routes::none_if_unavailable;
 use super::profiles::CLUSTER_PROFILE;
 use super::profiles::requests::check_repave;
-use super::stored_cluster::APPROVAL_ANNOTATION;
+use super::stored_cluster::{APPROVAL_ANNOTATION, cluster_to_status};
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
     approval_needed_error, approval_not_saved_warning, describe_replacement,
@@ -81,9 +82,18 @@ pub(crate) async fn palette_requires_approval(
         return Ok(is_required);
     }
     // Without a result from Palette's repave check, the user must approve the replacement in advance.
-    Ok(check_repave(&context.palette, diff.uid(), resolved)
-        .await?
-        .unwrap_or(false))
+    let is_required =
+        none_if_unavailable(check_repave(&context.palette, diff.uid(), resolved).await)?;
+    Ok(is_required.flatten().unwrap_or(false))
+}
+
+/// Returns why a repave is pending. Without reasons, it counts as replacing the nodes of all pools that receive updates.
+pub(super) async fn fetch_repave_reasons(
+    context: &Context,
+    uid: &str,
+) -> Result<Vec<RepaveReason>, Error> {
+    let repave = none_if_unavailable(context.palette.cluster(uid).repave().await)?;
+    Ok(repave.map(|repave| repave.spec.reasons).unwrap_or_default())
 }
 
 /// Determines whether the operation may proceed, without changing anything. Fails with `APPROVAL_NEEDED` if not.
@@ -192,8 +202,9 @@ pub(crate) async fn save_palette_ui_approval(context: &Context, uid: &str, appro
     if approval.options.approve_repave || !approval.is_stored_in_annotation() {
         return;
     }
-    let response = context.palette.cluster(uid).repave().await;
-    if response.is_ok_and(|response| response.status.state == Some(RepaveState::Approved)) {
+    let cluster = Box::pin(context.palette.cluster(uid).get()).await.ok();
+    let state = cluster.and_then(|cluster| cluster.status?.repave?.state);
+    if state == Some(RepaveState::Approved) {
         drop(save_approval(context, uid, approval).await);
     }
 }
@@ -208,7 +219,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
     report: &Reporter,
 ) -> Result<bool, Error> {
     let cluster = context.palette.cluster(uid);
-    let reasons = cluster.repave().await?.spec.reasons;
+    let reasons = fetch_repave_reasons(context, uid).await?;
     report.emit(EventKind::RepavePending {
         reasons: reasons
             .into_iter()
@@ -248,11 +259,11 @@ pub(crate) async fn approve_pending_repave_if_allowed(
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),
         Err(error) if error.kind() == ErrorKind::BadRequest => {
             // Another process may have approved the repave first.
-            let state = cluster.repave().await?.status.state;
-            match state == Some(RepaveState::Pending) {
-                true => Err(error),
-                false => Ok(true),
+            let current = Box::pin(cluster.get()).await?;
+            if cluster_to_status(&current, context.now_ms()).repave_pending {
+                return Err(error);
             }
+            Ok(true)
         }
         sent => sent.map(|()| true),
     }

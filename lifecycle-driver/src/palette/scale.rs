@@ -1,6 +1,6 @@
 //! Resizes a worker pool or a gateway. The only write is the pool as Palette returned it, with a new size.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::ControlFlow;
 
 use lifecycle_core::spec::fingerprint;
@@ -9,10 +9,13 @@ use palette_client::NodePool;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::Mutex;
 
+use super::awaited::Expectation;
+use super::cloud_account::check_account_key;
 use super::context::Context;
+use super::gateway::resize::update_gateway_pool;
 use super::inventory::list_gateways;
 use super::project::find_cluster_or_fail;
-use super::sections::node_pool_spec::autoscaling_bounds;
+use super::sections::node_pool_spec::{autoscaling_bounds, gb_to_gib};
 use super::sections::paused_cluster_problem;
 use super::stored_cluster::{
     ClusterState, StoredCluster, describe_unmet_conditions, fetch_cluster,
@@ -31,7 +34,7 @@ use crate::inventory::{
 use crate::plan::plan_update;
 use crate::plan::settings::PlannedSettings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
-use crate::reconcile::{Reporter, poll_until, without_timeout};
+use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
 use crate::status::count;
 use crate::status::planning_input::EngineInput;
 use crate::{
@@ -85,6 +88,7 @@ pub(crate) struct Resize {
     status: Status,
     pool: String,
     size: u32,
+    is_gateway: bool,
     /// Why the rules forbid this size, whatever machines are free.
     size_blocker: Option<Problem>,
 }
@@ -115,6 +119,7 @@ impl Resize {
             status,
             pool,
             size,
+            is_gateway: false,
             size_blocker: None,
         })
     }
@@ -150,6 +155,7 @@ impl Resize {
             stored,
             status,
             size,
+            is_gateway: true,
             size_blocker,
         })
     }
@@ -176,6 +182,12 @@ impl Resize {
                 .blockers
                 .extend(paused_cluster_problem(&self.stored));
             self.add_engine_plan(&mut preview).await?;
+
+            // This only warns, because `scale` has no option to ignore a blocker.
+            let key = Box::pin(check_account_key(&self.context, &self.stored.account)).await;
+            preview
+                .warnings
+                .extend(key.map(|problem| problem.with_path("").into_warning()));
         }
 
         if self.size < current {
@@ -327,12 +339,12 @@ impl Resize {
                 .announce_step(format!("{pool} (pool): scaling to {}", self.size))
                 .await;
             let handle = context.palette.node_pool(&self.stored.config_uid, pool);
-            permit
-                .update_pool(
-                    &handle,
-                    &resized(handle.get().await?, self.size).to_options(),
-                )
-                .await?;
+            let options = self.resized(handle.get().await?).to_options();
+            if self.is_gateway {
+                Box::pin(update_gateway_pool(context, permit, &self.stored, &options)).await?;
+            } else {
+                permit.update_pool(&handle, &options).await?;
+            }
             report.set_resume_hint(format!(
                 "Palette continues to scale pool \"{pool}\" in the background"
             ));
@@ -366,24 +378,30 @@ impl Resize {
         let poll = || async {
             let mut watch = watch.lock().await;
             let status = watch.poll(Some(report)).await?;
-            Ok(ControlFlow::Break(
-                match ClusterState::from_status(&status) {
-                    ClusterState::Deleting | ClusterState::Deleted => {
-                        Err(watch.failure_error("another user or process deleted the cluster"))
-                    }
-                    ClusterState::Error => {
-                        Err(watch.failure_error(&describe_unmet_conditions(&status)))
-                    }
-                    _ if is_done(&status) => Ok(status),
-                    _ if report.is_timed_out(&context.watch) => Err(watch.timeout_error()),
-                    _ => {
-                        return Ok(ControlFlow::Continue(format!(
-                            "{} (pool): waiting for {awaited}",
-                            self.pool
-                        )));
-                    }
-                },
-            ))
+            match ClusterState::from_status(&status) {
+                ClusterState::Deleting | ClusterState::Deleted => {
+                    return Err(watch.failure_error("another user or process deleted the cluster"));
+                }
+                ClusterState::Error => {
+                    return Err(watch.failure_error(&describe_unmet_conditions(&status)));
+                }
+                _ if is_done(&status) => return Ok(ControlFlow::Break(Ok(status))),
+                _ => watch.fail_if_readiness_is_unknown()?,
+            }
+
+            let expectation = Expectation {
+                cluster: &self.stored.name,
+                sizes: BTreeMap::from([(&*self.pool, (self.size, self.size))]),
+                outdated: None,
+            };
+            let field = expectation
+                .find_awaited(&status)
+                .caused_by(watch.rejected_key.as_ref());
+            if report.is_timed_out(&context.watch) {
+                return Ok(ControlFlow::Break(Err(watch.timeout_error(&field))));
+            }
+            let line = format!("{} (pool): waiting for {awaited}", self.pool);
+            Ok(ControlFlow::Continue(Wait::new(line, field)))
         };
 
         poll_until(
@@ -394,15 +412,28 @@ impl Resize {
         )
         .await?
     }
-}
 
-fn resized(mut pool: NodePool, size: u32) -> NodePool {
-    // Bounds that equal the size mean no autoscaling, so they follow the size.
-    if pool.size > 0 && [pool.min_size, pool.max_size] == [Some(pool.size); 2] {
-        (pool.min_size, pool.max_size) = (Some(size), Some(size));
+    fn resized(&self, mut pool: NodePool) -> NodePool {
+        // Bounds that equal the size mean no autoscaling, so they follow the size.
+        if pool.size > 0 && [pool.min_size, pool.max_size] == [Some(pool.size); 2] {
+            (pool.min_size, pool.max_size) = (Some(self.size), Some(self.size));
+        }
+        pool.size = self.size;
+
+        // Palette may hold a disk size that it does not return, and another size could replace the nodes.
+        let setting = format!("pools/{}/machines/min_disk_gb", self.pool);
+        let disk = &mut pool.instance_type.min_disk_gib;
+        let form = self.stored.stored_forms.0.get(&setting);
+        if let Some(form) = form.filter(|form| form.stored.is_null() == disk.is_none()) {
+            let sent = form.sent.as_u64().and_then(|gb| u32::try_from(gb).ok());
+            *disk = if pool.use_lxd_vm {
+                sent
+            } else {
+                sent.map(gb_to_gib)
+            };
+        }
+        pool
     }
-    pool.size = size;
-    pool
 }
 
 pub(crate) fn start_scale(

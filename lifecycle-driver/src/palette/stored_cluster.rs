@@ -6,15 +6,19 @@ use lifecycle_core::{ClusterSpec, Code, Version};
 use maas_client::Method;
 use palette_client::{
     ApplyAction, ApplyStatus, Client, Cluster, ClusterConfig, ClusterProfileTemplate,
-    ClusterSummary, Gateway, MaasConfig, NodePool, Pack, ProfileType, ProfileVariable,
+    ClusterSummary, Gateway, MaasConfig, NamespaceLimits, NodePool, Pack, ProfileType,
+    ProfileVariable, Rbac, Reference,
 };
 use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
 use super::context::Context;
+use super::optional_routes::{none_if_unavailable, not_reported};
 use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
+use super::sections::role_bindings::AddedBindings;
+use super::stored_forms::StoredForms;
 use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
@@ -74,8 +78,16 @@ pub(crate) async fn find_cluster(
     palette: &Client,
     name: &str,
 ) -> Result<Option<ClusterMatch>, Error> {
-    let found = no_match_error_to_none(palette.clusters().find(name).await)?;
-    Ok(found.map(ClusterMatch::from))
+    match no_match_error_to_none(palette.clusters().find(name).await)? {
+        Some(found) if !is_deleted_since_search(palette, &found).await => Ok(Some(found.into())),
+        _ => Ok(None),
+    }
+}
+
+/// A search may show a cluster as Deleting for a while after its deletion.
+pub(super) async fn is_deleted_since_search(palette: &Client, cluster: &ClusterSummary) -> bool {
+    cluster.status.state == Some(palette_client::ClusterState::Deleting)
+        && Box::pin(palette.is_cluster_deleted(cluster)).await
 }
 
 pub(crate) async fn find_gateway(palette: &Client, name: &str) -> Result<Option<Gateway>, Error> {
@@ -95,8 +107,8 @@ pub(crate) struct StoredCluster {
     pub(crate) uid: String,
     pub(crate) name: String,
     pub(crate) config_uid: String,
-    pub(crate) account_uid: Option<String>,
-    pub(crate) account_name: String,
+    /// The cloud account. Its UID and its name are empty if they are unknown.
+    pub(crate) account: Reference,
     /// The DNS names of the Kubernetes API server.
     pub(crate) api_hosts: Vec<String>,
     pub(crate) gateway_uid: Option<String>,
@@ -111,6 +123,9 @@ pub(crate) struct StoredCluster {
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,
     pub(crate) applied_profiles: AppliedProfiles,
+    /// The role bindings that documents have added. `None` if the cluster has no such record.
+    pub(crate) added_bindings: Option<AddedBindings>,
+    pub(crate) stored_forms: StoredForms,
     /// The cluster template that manages the profiles, if there is one.
     pub(crate) template_uid: Option<String>,
     pub(crate) created_ms: Option<i64>,
@@ -131,9 +146,20 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     }
 
     let config = context.palette.cloud_config(&config_uid).get().await?;
-    let account = config.spec.cloud_account_ref.unwrap_or_default();
-
     let metadata = cluster.metadata;
+
+    // Both are optional here, and the account has them too.
+    let mut account = config.spec.cloud_account_ref.unwrap_or_default();
+    let mut gateway_uid = metadata.gateway_uid().map(str::to_owned);
+    let is_incomplete = account.name.is_empty() || gateway_uid.is_none();
+    if is_incomplete && !account.uid.is_empty() {
+        let read = Box::pin(context.palette.cloud_account(&account.uid).get()).await;
+        if let Some(read) = none_if_unavailable(read)? {
+            gateway_uid = gateway_uid.or_else(|| read.gateway_uid().map(str::to_owned));
+            account.name = read.metadata.name;
+        }
+    }
+
     let status = cluster.status.unwrap_or_default();
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
@@ -146,10 +172,9 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     Ok(StoredCluster {
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
-        account_uid: Some(account.uid).filter(|uid| !uid.is_empty()),
-        account_name: account.name,
+        account,
         api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
-        gateway_uid: metadata.gateway_uid().map(str::to_owned),
+        gateway_uid,
         description: description.cloned().unwrap_or_default(),
         approved: metadata
             .annotations
@@ -157,6 +182,8 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
             .filter(|it| !it.is_empty())
             .cloned(),
         applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
+        added_bindings: AddedBindings::from_annotations(&metadata.annotations),
+        stored_forms: context.stored_forms.get_or_read(&metadata.annotations),
         created_ms: metadata
             .creation_timestamp
             .map(jiff::Timestamp::as_millisecond),
@@ -178,6 +205,34 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
 }
 
 impl StoredCluster {
+    /// Returns a warning for each field of `cloud_account` that neither the cluster nor its account shows.
+    pub(crate) fn unknown_account_fields(&self) -> Vec<Problem> {
+        let fields = [
+            (
+                "name",
+                "`cloudAccountRef.name`",
+                self.account.name.is_empty(),
+            ),
+            (
+                "gateway",
+                "annotation `overlordUid`",
+                self.gateway_uid.is_none(),
+            ),
+        ];
+        let unknown = fields.into_iter().filter(|(.., is_unknown)| *is_unknown);
+        let warnings = unknown.map(|(field, source, _)| {
+            let message = format!(
+                "Palette omits the cluster's {source}, so `cloud_account.{field}` is not compared"
+            );
+            not_reported(
+                message,
+                "use an API key that can read the cluster's cloud account",
+            )
+            .with_path(format!("/cloud_account/{field}"))
+        });
+        warnings.collect()
+    }
+
     pub(crate) fn kubernetes_version(&self) -> Option<Version> {
         kubernetes_version(self.packs())
     }
@@ -328,6 +383,11 @@ pub(crate) struct ClusterDetails {
     pub(crate) schedules: Schedules,
     /// The variables of all profiles. `None` if they cannot be read.
     pub(crate) variables: Option<Vec<Variable>>,
+    /// These two are read only for a document that has the field.
+    pub(crate) namespaces: Vec<NamespaceLimits>,
+    pub(crate) role_bindings: Vec<Rbac>,
+    /// The URL of the cloud account, if the document has one and the account is readable.
+    pub(crate) account_url: Option<String>,
     /// A warning for each field that could not be read, and therefore cannot be compared.
     pub(crate) unreadable: Vec<Problem>,
 }

@@ -14,7 +14,9 @@ use super::context::Context;
 use super::create::{OnBlockers, plan_creation, submit_new_cluster, wait_for_creation};
 use super::diff::{ClusterDiff, PendingRepave};
 use super::guarded_requests::saved_plan_for_update;
-use super::plan::{UpdatePreview, build_update_plan, fail_if_plan_has_blockers};
+use super::plan::{
+    UpdatePreview, build_update_plan, check_key_for_update, fail_if_plan_has_blockers,
+};
 use super::profiles::compare::ProfileComparison;
 use super::profiles::lookup::resolve_profiles;
 use super::profiles::requests::profile_options;
@@ -196,6 +198,14 @@ async fn authorize_changes(
     if starts_change && !options.despite_blockers {
         fail_if_plan_has_blockers(&preview.plan)?;
     }
+    if diff.changes.needs_maas()
+        && !options.despite_blockers
+        && let Some(problem) = check_key_for_update(context, diff)
+            .await
+            .filter(Problem::is_error)
+    {
+        return Err(problems_to_error(&[problem]));
+    }
     check_repave_approval(context, diff, &with_plan_approval(context, options)).await
 }
 
@@ -231,6 +241,7 @@ pub(crate) async fn authorize_apply(
         }
         Some(found) => authorize_update(&context, source, &found.uid, options).await,
         None => {
+            let context = context.ignoring_validation(options.despite_blockers);
             let creation = plan_creation(&context, source).await;
             creation
                 .authorize(&context, source.document, options.despite_blockers)
@@ -276,6 +287,7 @@ pub(crate) fn start_apply(
     options: UpdateOptions,
 ) -> Operation<AppliedCluster> {
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
+    let context = context.ignoring_validation(options.despite_blockers);
     Operation::start("apply", context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;

@@ -2,32 +2,56 @@
 
 use lifecycle_core::Code;
 use palette_client::ClusterProblem;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
+use super::context::Context;
+use super::optional_routes::is_route_unavailable;
 use crate::Problem;
 
 /// Shorter text would also match the words of a message.
 const MIN_SECRET_BYTES: usize = 4;
 
+/// Gives an error that rests on Palette's advice a way past it: a warning if the user ignores blockers, and otherwise a
+/// hint that names that option.
+pub(super) fn overridable(context: &Context, problem: Problem) -> Problem {
+    if context.ignores_validation || !problem.is_error() {
+        return problem.into_warning();
+    }
+    let fix = problem.to_message(&problem.hint);
+    let option = Suggestion::Option("ignore_blockers");
+    problem.hint(message![
+        fix,
+        ", or apply with ",
+        option,
+        " to start anyway"
+    ])
+}
+
 /// One request to validate a profile or a cluster.
-pub(crate) struct Validation {
+pub(crate) struct Validation<'a> {
+    context: &'a Context,
     /// What is validated, such as `the cluster`.
     subject: &'static str,
     /// The request's credentials, the longest first. Palette's messages may quote them.
     secrets: Vec<String>,
 }
 
-impl Validation {
+impl<'a> Validation<'a> {
     /// `texts` are the request's pack values and manifests, and `secrets` the values of its sensitive variables.
-    pub(crate) fn new<'a>(
+    pub(crate) fn new<'t>(
+        context: &'a Context,
         subject: &'static str,
-        texts: impl Iterator<Item = &'a String>,
+        texts: impl Iterator<Item = &'t String>,
         mut secrets: Vec<String>,
     ) -> Self {
         secrets.extend(texts.flat_map(|it| pack_values::split_credentials(it).1));
         secrets.retain(|it| it.len() >= MIN_SECRET_BYTES);
         secrets.sort_by_key(|it| std::cmp::Reverse(it.len()));
-        Self { subject, secrets }
+        Self {
+            context,
+            subject,
+            secrets,
+        }
     }
 
     /// `locate` returns the JSON pointer for the name of a pack or pool.
@@ -62,9 +86,10 @@ impl Validation {
 
     fn rejection(&self, code: &str, reason: &str) -> Problem {
         let message = format!("Palette rejects {}: {}", self.subject, self.redact(reason));
-        Problem::new(Code::Invalid, "", message)
+        let problem = Problem::new(Code::Invalid, "", message)
             .with_evidence("Palette code", code)
-            .hint("change the document to meet this requirement")
+            .hint("change the document to meet this requirement");
+        overridable(self.context, problem)
     }
 
     fn redact(&self, message: &str) -> String {
@@ -84,15 +109,16 @@ fn is_name_taken(error: &Error) -> bool {
 /// Returns whether Palette has judged the request. A missing route, a missing permission and an outage say nothing about it.
 fn is_rejection(error: &Error) -> bool {
     // The router's own errors have a number as their code.
-    let Some(code) = error.server_code().filter(|it| it.parse::<u32>().is_err()) else {
-        return false;
-    };
-    match error.kind() {
-        ErrorKind::BadRequest | ErrorKind::StateConflict | ErrorKind::AlreadyExists => {
-            error.status() != Some(405)
-        }
-        // `PackMacroUndefined` has status 404, and `PackValuesOverrideForbidden` has 403.
-        ErrorKind::NotFound | ErrorKind::Forbidden => code.starts_with("Pack"),
-        _ => false,
-    }
+    let has_api_code = error
+        .server_code()
+        .is_some_and(|code| code.parse::<u32>().is_err());
+    let is_refusal = matches!(
+        error.kind(),
+        ErrorKind::BadRequest
+            | ErrorKind::StateConflict
+            | ErrorKind::AlreadyExists
+            | ErrorKind::NotFound
+            | ErrorKind::Forbidden
+    );
+    has_api_code && is_refusal && !is_route_unavailable(error)
 }

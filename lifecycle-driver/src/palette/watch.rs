@@ -3,15 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 
-use futures_util::StreamExt;
 use futures_util::future::try_join_all;
 use lifecycle_core::{MachineStatus, Millis};
 use maas_client::{MachineFilter, NodeStatus};
-use palette_client::{ClusterHandle, EventFilter, MachineState, NodePoolHandle};
+use palette_client::{ClusterHandle, ClusterOverview, Machine, MachineState, NodePoolHandle};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 
+use super::cloud_account::check_account_key;
 use super::context::Context;
+use super::event_feed::EventFeed;
+use super::optional_routes::none_if_unavailable;
 use super::project::find_cluster_or_fail;
+use super::readiness::{Omission, ReadinessEvidence, reported_readiness};
 use super::region::check_region;
 use super::stored_cluster::{
     ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found_error,
@@ -21,12 +24,16 @@ use crate::inventory::{
     MachineSummary, convert_machine_status, is_being_released, is_free, is_in_use,
     list_machines_by_filter,
 };
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
+use crate::reconcile::stall::STALL_AFTER_MS;
+use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::node_machines::{MachineIdentity, match_nodes};
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedMachine, ObservedNode, Status, cluster_timeout_error};
-use crate::{EventKind, Holder, Operation, Resource, WatchOptions};
+use crate::{Holder, Operation, Problem, Resource, WatchOptions};
+
+/// While an operation makes no progress, the cloud account's key is tested at this interval.
+const KEY_CHECK_INTERVAL_MS: Millis = 5 * 60_000;
 
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
 pub(crate) struct ClusterWatch<'a> {
@@ -42,8 +49,15 @@ pub(crate) struct ClusterWatch<'a> {
     cluster_annotations: BTreeSet<String>,
     /// The system IDs of machines whose annotations name another cluster.
     foreign: BTreeSet<String>,
-    reported_events: BTreeSet<String>,
-    last_message: String,
+    events: EventFeed,
+    /// The optional field that Palette omits, and since when.
+    omission: Option<(Omission, Millis)>,
+    has_reported_omission: bool,
+    /// Set if MAAS rejected the key of the cluster's cloud account in the last test.
+    pub(super) rejected_key: Option<Problem>,
+    key_checked_ms: Millis,
+    /// False for a watch without a goal, whose cluster may be idle.
+    explains_stalls: bool,
     pub(crate) last: Status,
     allocations: AllocationTracker,
     started_ms: Millis,
@@ -62,8 +76,12 @@ impl<'a> ClusterWatch<'a> {
             ownership: BTreeMap::new(),
             cluster_annotations: BTreeSet::new(),
             foreign: BTreeSet::new(),
-            reported_events: BTreeSet::new(),
-            last_message: String::new(),
+            events: EventFeed::default(),
+            omission: None,
+            has_reported_omission: false,
+            rejected_key: None,
+            key_checked_ms: context.now_ms(),
+            explains_stalls: true,
             last: Status::default(),
             allocations: AllocationTracker::default(),
             started_ms: context.now_ms(),
@@ -109,17 +127,30 @@ impl<'a> ClusterWatch<'a> {
 
         let state = ClusterState::from_status(&status);
         let deleted = state == ClusterState::Deleted;
-        let (health, nodes, events) = tokio::try_join!(
-            self.fetch_health(state == ClusterState::Running),
+        let handle = self.cluster_handle();
+        let event_limit = if deleted || report.is_none() {
+            0
+        } else {
+            usize::MAX
+        };
+        let (overview, nodes, events) = tokio::join!(
+            self.fetch_overview(state == ClusterState::Running),
             self.fetch_nodes(deleted),
-            self.fetch_new_events(if deleted || report.is_none() {
-                0
-            } else {
-                usize::MAX
-            }),
-        )?;
-        status.health = health;
+            self.events.fetch_new(&handle, event_limit),
+        );
+        let (overview, (nodes, unreported)) = (overview?, nodes?);
         status.nodes = nodes;
+
+        let conditions = cluster.iter().flat_map(|cluster| cluster.conditions());
+        let changes = conditions.filter_map(|condition| condition.last_transition_time);
+        let evidence = ReadinessEvidence {
+            overview: overview.as_deref(),
+            unreported: &unreported,
+            changed_ms: changes.max().map(jiff::Timestamp::as_millisecond),
+            previous: &self.last,
+        };
+        let omission = (state == ClusterState::Running).then(|| evidence.complete(&mut status));
+        self.track_omission(omission.flatten(), at_ms, report);
 
         // Every operation learns of the cluster's machines here.
         if let Some(cluster) = &cluster {
@@ -139,38 +170,63 @@ impl<'a> ClusterWatch<'a> {
         }
 
         if let Some(report) = report {
-            self.emit_events(events, &status, report);
+            self.events.emit(events, &status, report);
             let changes = self.failures.explain_failures(&self.last, &status).await;
             changes.into_iter().for_each(|change| report.emit(change));
             let resource_of = |machine: &ObservedMachine| self.machine_as_created_resource(machine);
             self.allocations
                 .track_allocations(&status, resource_of, report);
+            if !deleted {
+                self.check_key_if_stalled(report).await;
+            }
         }
         self.last = status.clone();
         Ok(status)
     }
 
-    fn emit_events(
+    fn track_omission(
         &mut self,
-        events: Vec<palette_client::Event>,
-        status: &Status,
-        report: &Reporter,
+        omission: Option<Omission>,
+        at_ms: Millis,
+        report: Option<&Reporter>,
     ) {
-        for event in events.into_iter().rev() {
-            // Conditions are reported separately, and a repeated message is reported once.
-            let is_duplicate = status
-                .conditions
-                .iter()
-                .any(|it| it.message == event.message)
-                || self.last_message == event.message;
-            if self.reported_events.insert(event.metadata.uid.clone()) && !is_duplicate {
-                self.last_message.clone_from(&event.message);
-                report.emit(EventKind::PaletteEvent {
-                    severity: event.severity,
-                    reason: event.reason,
-                    message: event.message,
-                });
+        if self.omission.map(|(known, _)| known) != omission {
+            self.omission = omission.map(|omission| (omission, at_ms));
+        }
+        if !self.has_reported_omission
+            && let Some((report, warning)) = report.zip(omission.and_then(Omission::warning))
+        {
+            self.has_reported_omission = true;
+            report.warn(warning);
+        }
+    }
+
+    /// Ends a wait for ready nodes that Palette will never report as ready.
+    pub(crate) fn fail_if_readiness_is_unknown(&self) -> Result<(), Error> {
+        match self.omission {
+            Some((Omission::Both, since_ms)) if self.last.at_ms - since_ms >= STALL_AFTER_MS => {
+                let reason = "Palette omits `status.ready` and `status.health` of its nodes, and `status.health` of the cluster";
+                Err(self.failure_error(reason).with_hint(
+                    "Palette has the change and continues; check the nodes with `kubectl get nodes`",
+                ))
             }
+            _ => Ok(()),
+        }
+    }
+
+    /// With a revoked key, Palette can neither allocate nor release machines, but reports the cluster as healthy.
+    async fn check_key_if_stalled(&mut self, report: &Reporter) {
+        let now_ms = report.now_ms();
+        let is_due = report.quiet_ms() >= KEY_CHECK_INTERVAL_MS
+            && now_ms - self.key_checked_ms >= KEY_CHECK_INTERVAL_MS;
+        if !is_due || !self.explains_stalls {
+            return;
+        }
+
+        self.key_checked_ms = now_ms;
+        if let Ok(stored) = Box::pin(fetch_cluster(self.context, &self.uid)).await {
+            let problem = Box::pin(check_account_key(self.context, &stored.account)).await;
+            self.rejected_key = problem.filter(Problem::is_error);
         }
     }
 
@@ -190,46 +246,40 @@ impl<'a> ClusterWatch<'a> {
         find_unreleased_machines(&self.last, |it| self.machine_as_created_resource(it))
     }
 
-    async fn fetch_health(&self, running: bool) -> Result<Option<String>, Error> {
-        // Only the overview has the health, and only after provisioning.
+    /// Only the overview has the health, and only after provisioning.
+    async fn fetch_overview(&self, running: bool) -> Result<Option<Box<ClusterOverview>>, Error> {
         if !running {
             return Ok(None);
         }
-        let overview = self.cluster_handle().overview().await?;
-        let health = overview.status.health.map(|health| health.state);
-        Ok(health.filter(|state| !state.is_empty()))
+        match self.cluster_handle().overview().await {
+            Err(error) if error.is_retryable() => Err(error),
+            overview => none_if_unavailable(overview.map(Box::new)),
+        }
     }
 
-    async fn fetch_nodes(&self, deleted: bool) -> Result<Vec<ObservedNode>, Error> {
-        if deleted {
-            return Ok(Vec::new());
-        }
-        let Some(config_uid) = self.config_uid.as_deref() else {
-            return Ok(Vec::new());
+    /// Returns the nodes, and the UIDs of those without a reported readiness.
+    async fn fetch_nodes(
+        &self,
+        deleted: bool,
+    ) -> Result<(Vec<ObservedNode>, BTreeSet<String>), Error> {
+        let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
+            return Ok(Default::default());
         };
         let config = self.context.palette.cloud_config(config_uid);
         let pools = self.pools.iter();
-        let lists = pools.map(|pool| list_pool_nodes(config.node_pool(pool), pool));
-        Ok(try_join_all(lists).await?.concat())
-    }
+        let lists = pools.map(|pool| list_pool_machines(config.node_pool(pool)));
 
-    /// Returns the Palette events that have not been reported, newest first.
-    async fn fetch_new_events(&self, limit: usize) -> Result<Vec<palette_client::Event>, Error> {
-        let mut fresh = Vec::new();
-        let mut events = self.cluster_handle().events(&EventFilter::newest_first());
-        while fresh.len() < limit
-            && let Some(event) = events.next().await
-        {
-            match event {
-                Ok(event) if self.reported_events.contains(&event.metadata.uid) => break,
-                Ok(event) => fresh.push(event),
-                // An undecodable event or a deleted cluster does not stop the watch.
-                Err(error) if error.kind() == ErrorKind::Decode => {}
-                Err(error) if is_palette_not_found_error(&error) => break,
-                Err(error) => return Err(error),
+        let mut nodes = Vec::new();
+        let mut unreported = BTreeSet::new();
+        for (pool, machines) in self.pools.iter().zip(try_join_all(lists).await?) {
+            for machine in &machines {
+                nodes.push(to_observed_node(pool, machine));
+                if reported_readiness(machine).is_none() {
+                    unreported.insert(machine.metadata.uid.clone());
+                }
             }
         }
-        Ok(fresh)
+        Ok((nodes, unreported))
     }
 
     /// Counts a released machine as in use if the cluster has allocated the machine again.
@@ -297,7 +347,7 @@ impl<'a> ClusterWatch<'a> {
         Ok(())
     }
 
-    pub(crate) fn timeout_error(&self) -> Error {
+    pub(crate) fn timeout_error(&self, awaited: &Awaited) -> Error {
         let hint = if self.last.repave_pending {
             let option = Suggestion::Option("approve_repave");
             message![
@@ -315,7 +365,7 @@ impl<'a> ClusterWatch<'a> {
         };
         let elapsed_ms = self.context.now_ms().saturating_sub(self.started_ms);
         let error = cluster_timeout_error(&self.name, elapsed_ms, &self.last);
-        self.failures.add_evidence(error).with_hint(hint)
+        awaited.add_to_error(self.failures.add_evidence(error).with_hint(hint))
     }
 
     pub(crate) fn failure_error(&self, reason: &str) -> Error {
@@ -331,11 +381,7 @@ impl<'a> ClusterWatch<'a> {
 
     /// Takes the initial status, so that existing events and machines are not reported as new.
     pub(crate) async fn poll_initial_status(&mut self) -> Result<Status, Error> {
-        // Later polls stop at the first known event, so the newest ones are enough.
-        const NEWEST_EVENTS: usize = 20;
-        let events = self.fetch_new_events(NEWEST_EVENTS).await?;
-        self.reported_events
-            .extend(events.into_iter().map(|event| event.metadata.uid));
+        self.events.skip_existing(&self.cluster_handle()).await;
         let status = self.poll(None).await?;
         self.allocations = AllocationTracker::new(&status);
         Ok(status)
@@ -458,18 +504,19 @@ pub(crate) fn failed_packs_error(cluster: &str, status: &Status) -> Option<Error
     Some(error.with_hint("correct the pack's values or variables, then apply the document again"))
 }
 
-/// Returns whether every machine without a node is released or being erased.
-pub(crate) fn are_old_machines_released(status: &Status) -> bool {
-    status.machines.iter().all(|machine| {
+/// Finds a machine without a node that is neither released nor being erased.
+pub(super) fn find_unreleased_old_machine(status: &Status) -> Option<&ObservedMachine> {
+    status.machines.iter().find(|machine| {
         let is_released = machine.back
             || machine.status.is_gone()
             || machine.status == MachineStatus::DiskErasing;
-        is_released
-            || status
-                .nodes
-                .iter()
-                .any(|node| node.runs_on(&machine.system_id, &machine.hostname))
+        let mut nodes = status.nodes.iter();
+        !is_released && !nodes.any(|node| node.runs_on(&machine.system_id, &machine.hostname))
     })
+}
+
+pub(crate) fn are_old_machines_released(status: &Status) -> bool {
+    find_unreleased_old_machine(status).is_none()
 }
 
 /// Whether a node counts towards its pool's size. A node stays ready while Palette drains it for its removal.
@@ -481,17 +528,23 @@ pub(super) async fn list_pool_nodes(
     pool: NodePoolHandle,
     name: &str,
 ) -> Result<Vec<ObservedNode>, Error> {
-    let all = palette_client::MachineFilter::default();
-    let machines = match pool.machines(&all).collect_all().await {
-        // The pool may have been deleted since the last request.
-        Err(error) if is_palette_not_found_error(&error) => return Ok(Vec::new()),
-        machines => machines?.complete()?,
-    };
+    let machines = list_pool_machines(pool).await?;
     let nodes = machines.iter().map(|node| to_observed_node(name, node));
     Ok(nodes.collect())
 }
 
-fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> ObservedNode {
+async fn list_pool_machines(pool: NodePoolHandle) -> Result<Vec<Machine>, Error> {
+    let all = palette_client::MachineFilter::default();
+    let mut machines = match pool.machines(&all).collect_all().await {
+        // The pool may have been deleted since the last request.
+        Err(error) if is_palette_not_found_error(&error) => return Ok(Vec::new()),
+        machines => machines?.complete()?,
+    };
+    machines.retain(|machine| machine.status.instance_state != Some(MachineState::Deleted));
+    Ok(machines)
+}
+
+pub(crate) fn to_observed_node(pool: &str, machine: &Machine) -> ObservedNode {
     let host = if machine.spec.hostname.is_empty() {
         &machine.metadata.name
     } else {
@@ -508,13 +561,7 @@ fn to_observed_node(pool: &str, machine: &palette_client::Machine) -> ObservedNo
         pool: pool.to_owned(),
         zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
         state: state.map_or("Unknown", MachineState::as_str).to_owned(),
-        // `ready` is optional, and older releases of Palette lack it.
-        ready: status.ready
-            || state == Some(&MachineState::Running)
-                && status
-                    .health
-                    .as_ref()
-                    .is_some_and(|it| it.state.eq_ignore_ascii_case("Healthy")),
+        ready: reported_readiness(machine) == Some(true),
         cordoned: maintenance.is_some_and(|m| m.action == "cordon" && m.state != "Failed"),
         created_ms: created.map(jiff::Timestamp::as_millisecond),
         addresses: addresses.map(|it| it.address.clone()).collect(),
@@ -574,6 +621,7 @@ async fn stream_cluster_events(
     watch.poll_initial_status().await?;
     // Report the initial state as the first changes.
     watch.last = Status::default();
+    watch.explains_stalls = false;
     let mut follower = StatusFollower {
         watch,
         polls: 0,

@@ -266,7 +266,8 @@ pub struct ApplyOptions {
 }
 
 impl ApplyOptions {
-    /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
+    /// Starts although the plan has a blocker, such as too few machines or a finding of Palette's validation. No safety
+    /// guard is skipped.
     #[must_use]
     pub fn ignore_blockers(self, value: bool) -> Self {
         self.despite_blockers(value)

@@ -6,10 +6,12 @@ pub(crate) mod event;
 pub(crate) mod operation;
 pub(crate) mod options;
 pub(crate) mod poll;
+pub(crate) mod stall;
 
 pub(crate) use self::operation::Reporter;
 pub(crate) use self::options::{is_transient, without_timeout};
-pub(crate) use self::poll::{poll_until, retry, retry_with_limit};
+pub(crate) use self::poll::{Wait, poll_until, retry, retry_with_limit};
+pub(crate) use self::stall::Awaited;
 
 use std::future::ready;
 
@@ -112,6 +114,12 @@ pub(crate) trait Reconciler: Send {
     /// Called after [`Next::Wait`], to report what the operation is waiting for, once for each reason.
     fn report_waiting(&mut self, _: &Reporter) {}
 
+    /// Returns what the operation is waiting for, which the loop reports if the wait makes no progress. `None` if the
+    /// reconciler explains its stalls itself.
+    fn awaited(&self) -> Option<Awaited> {
+        None
+    }
+
     /// Returns the error for a timeout, which should say what the operation was waiting for.
     fn timeout_error(&self) -> Error {
         Error::new(ErrorKind::Timeout, "the operation timed out")
@@ -164,7 +172,10 @@ pub(crate) async fn reconcile<R: Reconciler>(
 
         match planned {
             Ok(Next::Done) => return Ok(()),
-            Ok(Next::Wait) => reconciler.report_waiting(report),
+            Ok(Next::Wait) => {
+                reconciler.report_waiting(report);
+                report.warn_if_stalled(|| reconciler.awaited());
+            }
             Ok(Next::Execute(step)) => match reconciler.execute(step, report).await {
                 Ok(requeue) => {
                     has_started = true;

@@ -18,6 +18,7 @@ use serde_json::{Map, Value, json};
 use tokio::sync::mpsc;
 use tracing::Instrument;
 
+use super::stall::{Awaited, StallTimer};
 use crate::progress::{Detail, ProgressLog};
 use crate::{Created, Event, EventKind, Problem, Resource, WatchOptions};
 
@@ -107,6 +108,7 @@ impl<T> Operation<T> {
             started: Arc::default(),
             eta_ms: Arc::default(),
             has_polled: Arc::default(),
+            stall_timer: Arc::default(),
             sender,
             remainder: Arc::clone(&remainder),
         };
@@ -316,6 +318,7 @@ pub(crate) struct Reporter {
     started: Arc<OnceLock<LocalTimestamp>>,
     eta_ms: Arc<Mutex<Option<Millis>>>,
     has_polled: Arc<AtomicBool>,
+    stall_timer: Arc<Mutex<StallTimer>>,
     sender: mpsc::UnboundedSender<Event>,
     remainder: Arc<Mutex<SharedRemainder>>,
 }
@@ -395,7 +398,26 @@ impl Reporter {
         });
     }
 
+    fn lock_stall_timer(&self) -> MutexGuard<'_, StallTimer> {
+        self.stall_timer
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Returns the time since the operation last made progress.
+    pub(crate) fn quiet_ms(&self) -> Millis {
+        self.lock_stall_timer().quiet_ms(self.now_ms())
+    }
+
+    pub(super) fn warn_if_stalled(&self, awaited: impl FnOnce() -> Option<Awaited>) {
+        let is_stalled = self.lock_stall_timer().fire(self.now_ms());
+        if is_stalled && let Some(awaited) = awaited() {
+            self.warn(awaited.to_warning());
+        }
+    }
+
     fn send(&self, event: Event) {
+        self.lock_stall_timer().record(&event.kind, event.at_ms);
         match &event.kind {
             kind @ (EventKind::Warning { .. } | EventKind::LookFailed { .. }) => {
                 tracing::warn!(target: TRACE_TARGET, "{kind}");

@@ -8,14 +8,36 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use super::operation::Reporter;
 use super::options::is_transient;
-use super::{MAX_CONSECUTIVE_FAILURES, Next, Reconciler, Requeue, reconcile};
+use super::{Awaited, MAX_CONSECUTIVE_FAILURES, Next, Reconciler, Requeue, reconcile};
 use crate::WatchOptions;
 
 /// Maximum time to keep polling a server that does not respond.
 const MAX_UNREACHABLE_MS: Millis = 3_600_000;
 
-/// Calls `poll` until it breaks with a value or fails. It continues with a reason for waiting, which is reported once
-/// unless it is empty.
+/// The reason why a poll is repeated.
+#[derive(Default)]
+pub(crate) struct Wait {
+    /// The progress line, which is reported once unless it is empty.
+    line: String,
+    awaited: Option<Awaited>,
+}
+
+impl Wait {
+    pub(crate) fn new(line: String, awaited: Awaited) -> Self {
+        let awaited = Some(awaited);
+        Self { line, awaited }
+    }
+
+    /// For a wait whose progress line already says what the user can do.
+    pub(crate) const fn explained(line: String) -> Self {
+        Self {
+            line,
+            awaited: None,
+        }
+    }
+}
+
+/// Calls `poll` until it breaks with a value or fails.
 pub(crate) async fn poll_until<T: Send, F>(
     clock: &Clock,
     options: &WatchOptions,
@@ -23,14 +45,14 @@ pub(crate) async fn poll_until<T: Send, F>(
     poll: impl FnMut() -> F + Send,
 ) -> Result<T, Error>
 where
-    F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
+    F: Future<Output = Result<ControlFlow<T, Wait>, Error>> + Send,
 {
     let mut wait = PollReconciler {
         poll,
         report,
         last_response_ms: report.now_ms(),
         result: None,
-        reason: String::new(),
+        reason: Wait::default(),
         reported_reason: String::new(),
     };
     Box::pin(reconcile(&mut wait, clock, options, report)).await?;
@@ -43,16 +65,16 @@ struct PollReconciler<'a, T, L> {
     report: &'a Reporter,
     last_response_ms: Millis,
     result: Option<T>,
-    reason: String,
+    reason: Wait,
     reported_reason: String,
 }
 
 impl<T: Send, L, F> Reconciler for PollReconciler<'_, T, L>
 where
     L: FnMut() -> F + Send,
-    F: Future<Output = Result<ControlFlow<T, String>, Error>> + Send,
+    F: Future<Output = Result<ControlFlow<T, Wait>, Error>> + Send,
 {
-    type Observation = ControlFlow<T, String>;
+    type Observation = ControlFlow<T, Wait>;
     type Step = Infallible;
 
     async fn observe(&mut self, report: &Reporter) -> Result<Self::Observation, Error> {
@@ -84,15 +106,20 @@ where
     }
 
     fn report_waiting(&mut self, report: &Reporter) {
-        if !self.reason.is_empty() && self.reported_reason != self.reason {
-            report.report_step(self.reason.clone());
-            self.reported_reason.clone_from(&self.reason);
+        let line = &self.reason.line;
+        if !line.is_empty() && self.reported_reason != *line {
+            report.report_step(line.clone());
+            self.reported_reason.clone_from(line);
         }
+    }
+
+    fn awaited(&self) -> Option<Awaited> {
+        self.reason.awaited.clone()
     }
 
     fn timeout_error(&self) -> Error {
         Error::new(ErrorKind::Timeout, "the operation timed out")
-            .with_evidence("last status", &self.reason)
+            .with_evidence("last status", &self.reason.line)
             .with_hint(message!["repeat ", Retry, " to resume"])
     }
 }

@@ -38,7 +38,7 @@ impl SetMember {
 pub(super) struct SetPlanner<'a> {
     members: &'a [SetMember],
     forecast: Forecast,
-    profiles: PlannedProfiles,
+    pub(super) profiles: PlannedProfiles,
     /// The `max_lost` of the call, if there are several documents.
     pub(super) limit: Option<SetLimit>,
 }

@@ -12,9 +12,10 @@ use super::documents::uses_profile;
 use super::planner::{SetMember, SetPlanner};
 use super::verdict::refuse_all;
 use crate::any::AnyOutcome;
+use crate::deletion::awaited_release;
 use crate::inventory::{convert_machine_status, is_being_released, list_machines_by_filter};
 use crate::progress::count_planned_replacements;
-use crate::reconcile::{Reporter, poll_until};
+use crate::reconcile::{Reporter, Wait, poll_until};
 use crate::{ApplyOptions, Operation};
 
 /// The operations of a set that has passed its verdict. Run each step, and report its result before taking the next.
@@ -65,6 +66,12 @@ impl SetRun {
         options: &ApplyOptions,
         manifest: &Path,
     ) -> Result<Self, Vec<Error>> {
+        for member in &mut members {
+            member.driver = member
+                .driver
+                .clone()
+                .ignore_validation(options.despite_blockers);
+        }
         let outlooks = match members.len() {
             1 => vec![Outlook::default()],
             _ => judge_members(&mut members, options).await?,
@@ -151,7 +158,7 @@ async fn judge_members(
         });
     }
 
-    let limit = planner.limit;
+    let (limit, profiles) = (planner.limit, planner.profiles);
     if let Some(limit) = &limit {
         for index in limit.documents_with_losses() {
             let exceeded = limit.check("nothing was changed").err();
@@ -162,6 +169,7 @@ async fn judge_members(
     refuse_all(&names, refusals, "applied")?;
 
     for (index, member) in members.iter_mut().enumerate() {
+        profiles.reveal_values(&mut member.driver);
         member.driver.limits_mut().share = limit.as_ref().map(|it| it.share_for_run(index));
     }
     Ok(outlooks)
@@ -213,8 +221,10 @@ async fn wait_for_release(
         let releasing = machines.find(|it| is_being_released(convert_machine_status(it.status)));
         Ok(releasing.map_or(ControlFlow::Break(()), |machine| {
             let (name, hostname) = (member.document.name(), &machine.hostname);
-            ControlFlow::Continue(format!(
-                "{name}: waiting until MAAS has released {hostname}"
+            let line = format!("{name}: waiting until MAAS has released {hostname}");
+            ControlFlow::Continue(Wait::new(
+                line,
+                awaited_release(hostname, &machine.status_name),
             ))
         }))
     };

@@ -134,7 +134,8 @@ impl Resource {
             let delete = ["--namespace", namespace, "delete"].into_iter();
             return match self.kind {
                 ResourceKind::Cluster => format!(
-                    "to delete it and release its machines, use {Delete} or `{}`",
+                    "to delete it and release its machines, use {} or `{}`",
+                    Delete.for_object(name),
                     Suggestion::kubectl(delete.chain(["cluster", name]))
                 ),
                 // The name of an object starts with its kind.
@@ -149,7 +150,8 @@ impl Resource {
             |list: &str| format!("check Palette's {list} for {name:?}, and delete it if it exists");
         match (self.kind, &self.uid) {
             (ResourceKind::Cluster, Some(uid)) => format!(
-                "to delete it and release its machines, use {Delete}, or `abort` during provisioning (in Palette: {})",
+                "to delete it and release its machines, use {}, or `abort` during provisioning (in Palette: {})",
+                Delete.for_object(name),
                 Suggestion::delete_request("/v1/spectroclusters", uid)
             ),
             (ResourceKind::CloudAccount, Some(uid)) => format!(
@@ -158,7 +160,7 @@ impl Resource {
             ),
             (ResourceKind::Gateway, Some(_)) => format!(
                 "delete it with {} once no cluster uses it",
-                Suggestion::Method("delete_gateway")
+                Suggestion::Method("delete_gateway").for_object(name)
             ),
             (ResourceKind::DnsName, Some(id)) => format!(
                 "if it is unused, delete it with `{}`",

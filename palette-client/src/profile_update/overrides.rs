@@ -210,8 +210,8 @@ impl PackUpdate<'_> {
             self.current.name, self.profile.name
         );
         let hint = message![
-            "choose the pack's values in the Palette UI, or send them with ",
-            Suggestion::ClusterCall("update_profiles")
+            "choose the pack's values in the Palette UI, or see ",
+            Suggestion::ClusterCall("update_profiles").for_object("--help")
         ];
         Error::new(ErrorKind::StateConflict, message)
             .with_evidence("result", "nothing was changed")

@@ -128,6 +128,16 @@ const PALETTE: SupportTable = &[
     ("/workers/*/skip_update", SKIP_UPDATE),
     ("/addons", Other("Ignored. Use `addon_profiles` instead.")),
     (
+        "/cloud_account/maas_url",
+        Other("Supported at creation. Changing this field does not change an existing account."),
+    ),
+    (
+        "/namespaces/*/name",
+        Other(
+            "Identifies the namespace. A new name adds a namespace, and the old namespace stays.",
+        ),
+    ),
+    (
         "/addon_profiles/*/packs/*/tag",
         Other("This field must match the version in the add-on profile."),
     ),
@@ -218,6 +228,16 @@ const CLUSTER_API: SupportTable = &[
          /addon_profiles/*/packs/*/tag /addon_profiles/*/packs/*/values /addon_profiles/*/packs/*/patch \
          /addon_profiles/*/packs/*/presets /addon_profiles/*/packs/*/append /addon_profiles/*/variables",
         Other("Not supported. List the add-on's Kubernetes manifests in `addons` instead."),
+    ),
+    (
+        "/namespaces/*/name /namespaces/*/cpu_cores /namespaces/*/memory_mib /namespaces/*/gpu_limit \
+         /role_bindings/*/role /role_bindings/*/role_kind /role_bindings/*/namespace \
+         /role_bindings/*/subjects/*/kind /role_bindings/*/subjects/*/name /role_bindings/*/subjects/*/namespace",
+        Other("Ignored, with a warning. List the Kubernetes manifests in `addons` instead."),
+    ),
+    (
+        "/time_zone /cloud_account/maas_url POOL/annotations",
+        IGNORED,
     ),
     (
         "/cluster_profile/name /cluster_profile/uid /cluster_profile/version /cluster_profile/packs/*/name /cluster_profile/packs/*/tag \

@@ -1530,12 +1530,13 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
+        """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
+        namespace that you omit, with everything in it.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
-            namespaces: The complete list of namespace quotas. An empty list removes all quotas.
+            namespaces: The complete list of namespace quotas. An empty list deletes all of these namespaces.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -1547,6 +1548,18 @@ class ClusterHandle(Handle):
             "namespaces": namespaces,
             "extra": extra,
         }, timeout)
+
+    @checked
+    def delete_namespace(self, name: str, *, timeout: float | timedelta | None = None) -> None:
+        """Deletes a namespace that Palette manages, with everything in it. The other namespaces and their quotas stay.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if Palette manages no namespace with this name.
+        """
+        self._client.invoke("ClusterHandle.delete_namespace", {"uid": self.uid, "name": name}, timeout)
 
     @checked
     def update_namespace_limits(
@@ -3491,12 +3504,13 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created.
+        """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
+        namespace that you omit, with everything in it.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
-            namespaces: The complete list of namespace quotas. An empty list removes all quotas.
+            namespaces: The complete list of namespace quotas. An empty list deletes all of these namespaces.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -3508,6 +3522,18 @@ class AsyncClusterHandle(Handle):
             "namespaces": namespaces,
             "extra": extra,
         }, timeout)
+
+    @checked
+    async def delete_namespace(self, name: str, *, timeout: float | timedelta | None = None) -> None:
+        """Deletes a namespace that Palette manages, with everything in it. The other namespaces and their quotas stay.
+
+        Args:
+            timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `NotFoundError` if Palette manages no namespace with this name.
+        """
+        await self._client.invoke("ClusterHandle.delete_namespace", {"uid": self.uid, "name": name}, timeout)
 
     @checked
     async def update_namespace_limits(

@@ -521,6 +521,9 @@ class GatewayHandle(Handle):
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `StateConflictError` if a MAAS cluster names no gateway, and its cloud account cannot be read.
         """
         return self._client.invoke("GatewayHandle.clusters", {"uid": self.uid}, timeout)
 
@@ -584,7 +587,7 @@ class GatewayHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
-        """Waits until the gateway is running, connected and ready.
+        """Waits until the gateway is running.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
@@ -944,6 +947,9 @@ class AsyncGatewayHandle(Handle):
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
+
+        Raises:
+            `StateConflictError` if a MAAS cluster names no gateway, and its cloud account cannot be read.
         """
         return await self._client.invoke("GatewayHandle.clusters", {"uid": self.uid}, timeout)
 
@@ -1007,7 +1013,7 @@ class AsyncGatewayHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
-        """Waits until the gateway is running, connected and ready.
+        """Waits until the gateway is running.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.

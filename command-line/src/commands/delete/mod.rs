@@ -19,6 +19,7 @@ use crate::help::APPROVAL_OPTIONS;
 use crate::input::deletion_operands::RequestedDeletion;
 use crate::input::documents::FilenameArgs;
 use crate::input::saved_plan::PlanFileArgs;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult};
 use crate::output::format::OutputArgs;
@@ -54,6 +55,8 @@ pub(crate) struct DeleteArguments {
     plan: PlanFileArgs,
     #[command(flatten)]
     filename_args: FilenameArgs,
+    #[command(flatten)]
+    wait: TimeoutArgs,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]

@@ -273,7 +273,7 @@ impl DeleteArguments {
             kind,
             document,
             profile,
-            driver: pools::add_shell_hooks_to_pool_driver(driver, &hooks),
+            driver: pools::add_shell_hooks_to_pool_driver(self.wait.limit(driver), &hooks),
         };
         Ok((resource, snapshot))
     }

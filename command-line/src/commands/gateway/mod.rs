@@ -2,6 +2,7 @@
 
 mod prompts;
 pub(crate) mod resize;
+pub(crate) mod upgrade;
 
 use std::io::IsTerminal;
 use std::path::Path;
@@ -10,13 +11,14 @@ use lifecycle_driver::DeletionPreview;
 use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::document::write;
 use palette_client::Gateway;
-use sdk_transport::{Error, ErrorKind, WaitOptions};
+use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use crate::args::GatewayCommand;
 use crate::commands::init::write_new_file;
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::plan_text::log_plan;
@@ -33,21 +35,22 @@ pub(crate) async fn run(
     match command {
         GatewayCommand::Init { write } => run_init_wizard(invocation, &write).await,
         GatewayCommand::Status { watch } => print_gateway_status(invocation, watch).await,
-        GatewayCommand::Upgrade { name, yes, dry_run } => {
-            upgrade_gateway(invocation, &name, yes, dry_run).await
-        }
+        GatewayCommand::Upgrade(arguments) => upgrade::run(invocation, arguments).await,
         GatewayCommand::Resize(arguments) => resize::run(invocation, arguments).await,
-        GatewayCommand::Delete { name, yes } => delete_gateway(invocation, &name, yes).await,
+        GatewayCommand::Delete { name, yes, wait } => {
+            delete_gateway(invocation, &name, yes, wait).await
+        }
     }
 }
 
-pub(crate) async fn delete_gateway(
+async fn delete_gateway(
     invocation: &Invocation,
     name: &str,
     yes: bool,
+    wait: TimeoutArgs,
 ) -> Result<(), ExitReason> {
     let config = invocation.resolve_api_config()?;
-    let driver = config.palette_driver()?;
+    let driver = wait.limit_palette(config.palette_driver()?);
     let name = &resolve_gateway_name(&config.palette_client()?, name).await?;
     // If the preview fails or is blocked, the deletion itself reports why.
     let preview = driver.preview_delete_gateway(name).await.ok();
@@ -68,7 +71,12 @@ pub(crate) async fn delete_gateway(
         prompt_for_confirmation(&prompt).await?;
     }
     let deleted = run_with_progress(invocation, driver.delete_gateway(name)).await?;
-    invocation.output.print_value(name, &deleted)
+    invocation.output.print_value(name, &deleted)?;
+    if deleted.leftovers.is_empty() {
+        Ok(())
+    } else {
+        Err(ExitReason::Exit(1))
+    }
 }
 
 /// Returns the name of the gateway with this name or UID, or the text itself if there is none.
@@ -168,54 +176,4 @@ fn format_gateway_for_watch_output(gateway: &Gateway) -> WatchLine {
         "connected": status.is_active, "ready": status.is_ready,
     });
     WatchLine::new(name, state, &value)
-}
-
-async fn upgrade_gateway(
-    invocation: &Invocation,
-    name: &str,
-    yes: bool,
-    dry_run: bool,
-) -> Result<(), ExitReason> {
-    let palette = invocation.resolve_api_config()?.palette_client()?.tenant();
-    let gateway = palette.gateways().find(name).await?;
-    let handle = palette.gateway(&gateway.metadata.uid);
-    let updates = match &*gateway.spec.spectro_cluster_uid {
-        "" => Vec::new(),
-        cluster => palette.cluster(cluster).describe_profile_updates().await?,
-    };
-    if updates.is_empty() {
-        log!("Gateway \"{name}\" is up to date.");
-        return Ok(());
-    }
-
-    log!("Available updates for gateway \"{name}\":");
-    if dry_run {
-        return invocation.output.print_lines(updates.into_iter());
-    }
-    for line in &updates {
-        log!("  {line}");
-    }
-
-    if !yes {
-        prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
-            .await?;
-    }
-
-    handle.apply_updates().await?;
-    invocation.set_interrupt_message_callback(|| {
-        Some("Palette continues the upgrade in the background".to_owned())
-    });
-    match handle.wait_running(&WaitOptions::default()).await {
-        Ok(_) => {
-            log!("Gateway \"{name}\" is running.");
-            Ok(())
-        }
-        Err(error) if error.kind() == ErrorKind::Timeout => Err(error
-            .with_hint(format!(
-                "run `{}` to follow the upgrade",
-                command!("gateway", "status", "--watch")
-            ))
-            .into()),
-        Err(error) => Err(error.into()),
-    }
 }

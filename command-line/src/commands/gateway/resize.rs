@@ -7,6 +7,7 @@ use lifecycle_driver::any::{AnyDriver, AnyOutcome, AnyPreview, DocumentKind};
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
 use crate::help::APPROVAL_OPTIONS;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::DocumentResult;
 use crate::output::plan_text::log_plan;
@@ -28,6 +29,8 @@ pub(crate) struct ResizeArguments {
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
     #[command(flatten)]
+    wait: TimeoutArgs,
+    #[command(flatten)]
     pub(crate) log_args: LogArgs,
 }
 
@@ -37,7 +40,8 @@ pub(super) async fn run(
 ) -> Result<(), ExitReason> {
     let config = invocation.resolve_api_config()?;
     let name = &super::resolve_gateway_name(&config.palette_client()?, &arguments.name).await?;
-    let (mut driver, size) = (config.palette_driver()?, arguments.size);
+    let mut driver = arguments.wait.limit_palette(config.palette_driver()?);
+    let size = arguments.size;
 
     let preview = AnyPreview::from(driver.preview_resize_gateway(name, size).await?);
     let mut view = preview.view(shows_all(invocation));

@@ -46,9 +46,9 @@ control_plane:
     # Constraints. A machine must meet all of them.
     # Available: @pools
     resource_pool: @pool
-    # Limit the machines to these availability zones. Default: any zone.
+    # Palette requires at least one zone, and spreads the nodes across the zones. These have free machines.
     # Available: @zones
-    # availability_zones: [@zone]
+    availability_zones: @feasible_zones
     min_cpu: 4
     min_memory_mib: 8192
   # expand_first adds a new node before it removes an old one, so it needs a spare machine.
@@ -60,6 +60,7 @@ workers:
     size: 1
     machines:
       resource_pool: @pool
+      availability_zones: @feasible_zones
       min_cpu: 4
       min_memory_mib: 8192
     rolling_update: expand_first

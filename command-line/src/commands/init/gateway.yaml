@@ -26,9 +26,9 @@ machines:
   # Constraints. A machine must meet all of them.
   # Available: @pools
   resource_pool: @pool
-  # Limit the machines to these availability zones. Default: any zone.
+  # Palette requires at least one zone, and spreads the nodes across the zones. These have free machines.
   # Available: @zones
-  # availability_zones: [@zone]
+  availability_zones: @feasible_zones
   min_cpu: 4
   min_memory_mib: 8192
   min_disk_gb: 65

@@ -2,6 +2,7 @@
 
 mod from_deployed;
 mod palette_values;
+mod placement;
 mod unique_name;
 
 use std::collections::BTreeMap;
@@ -194,6 +195,9 @@ async fn fetch_template_values(
         ),
     ]);
 
+    if kind != DocumentKind::Pools {
+        placement::choose(&maas, kind, &mut values).await?;
+    }
     if kind != DocumentKind::Pools && servers.has_palette_url() {
         values.extend(
             palette_values::fetch_cluster_values(
@@ -216,7 +220,7 @@ fn rank_subnet_as_template_default(subnet: &Subnet) -> (bool, bool, bool) {
 }
 
 /// Example values for placeholders that have no candidates.
-const FALLBACK_VALUES: [(&str, &str); 14] = [
+const FALLBACK_VALUES: [(&str, &str); 15] = [
     ("os_version", "\"22.04\""),
     ("kubernetes_version", "\"1.33.4\""),
     ("network_version", "\"3.30.2\""),
@@ -229,6 +233,7 @@ const FALLBACK_VALUES: [(&str, &str); 14] = [
     ("subnet", "10.10.0.0/24"),
     ("pool", "default"),
     ("zone", "default"),
+    ("feasible_zones", "[default]"),
     ("maas_url", "http://10.11.12.13:5240/MAAS"),
     ("palette_url", "https://api.spectrocloud.com"),
 ];
@@ -280,6 +285,10 @@ fn render_template_line(line: &str, values: &TemplateValues) -> String {
 fn render_template_placeholder(kind: &str, values: &TemplateValues) -> String {
     match (kind, values.get(kind).and_then(|choices| choices.first())) {
         ("keys", Some(key)) => format!("[{}]", quote_yaml(key)),
+        ("feasible_zones", Some(_)) => {
+            let zones: Vec<String> = values[kind].iter().map(|zone| quote_yaml(zone)).collect();
+            format!("[{}]", zones.join(", "))
+        }
         ("keys", None) => "[]".to_owned(),
         (_, Some(value)) => quote_yaml(value),
         (_, None) => {
@@ -318,6 +327,7 @@ mod tests {
         let odd = TemplateValues::from([
             ("pool", vec!["true".to_owned(), "a\n- b".to_owned()]),
             ("zone", vec!["# b: \"c\"".to_owned()]),
+            ("feasible_zones", vec!["a, b".to_owned(), "no".to_owned()]),
             ("keys", vec![key.to_owned()]),
             ("name", vec!["edge-lab".to_owned()]),
         ]);

@@ -3,7 +3,7 @@
 use serde_json::Value;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{cli, cli_for, run};
+use crate::support::{Shell, cli, cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn doctor_reports_the_result_of_each_read_only_api_call() {
@@ -83,4 +83,70 @@ async fn doctor_checks_only_the_configured_api() {
         code == 1 && err.contains("no MAAS or Palette connection is configured"),
         "{err}"
     );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn report_has_the_verdicts_and_nothing_that_identifies_the_site() {
+    let shell = Shell::start().await;
+    shell.succeed("init cluster checkout").await;
+    shell.succeed("apply cluster.yaml --yes").await;
+    let rules = serde_json::json!({"omits_account_name": true});
+    shell
+        .testbed
+        .palette()
+        .set_rules(serde_json::from_value(rules).unwrap());
+
+    // An assumption with a fallback does not change the exit status.
+    let output = shell.succeed("doctor").await;
+    assert!(
+        output.contains(", 1 fail, ") && output.contains("not tested"),
+        "{output}"
+    );
+
+    let body =
+        serde_json::json!({"code": "AccessDenied", "message": "checkout at 10.10.0.7 is private"});
+    let denial = FaultKind::Status {
+        status: 403,
+        retry_after: None,
+        body: Some(body.to_string()),
+    };
+    shell
+        .testbed
+        .faults()
+        .inject(Fault::new("GET", "/v1/spectroclusters/*/variables", denial).times(9));
+    assert!(
+        shell
+            .fail("doctor --report doctor.json")
+            .await
+            .contains("10.10.0.7")
+    );
+
+    let text = shell.read("doctor.json");
+    let report: Value = serde_json::from_str(&text).unwrap();
+    let entry = |call: &str| {
+        report["results"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|entry| entry["call"] == call)
+            .unwrap()
+    };
+    assert_eq!(entry("assumption.cluster_account_name")["result"], "fails");
+    assert_eq!(entry("assumption.node_region")["result"], "holds");
+    assert_eq!(entry("cluster.variables")["server_code"], "AccessDenied");
+
+    let palette = shell.testbed.palette();
+    let cluster = palette.clusters().pop().unwrap();
+    let private = [
+        "checkout",
+        "10.10.",
+        "127.0.0.1",
+        "node0",
+        palette.gateway_name(),
+        &cluster.uid,
+        &palette.api_key(),
+    ];
+    for word in private {
+        assert!(!text.contains(word), "{word} is in {text}");
+    }
 }

@@ -6,6 +6,7 @@ mod completion;
 mod delete;
 mod directories;
 mod doctor;
+mod first_day;
 mod gateway;
 mod init;
 mod login;

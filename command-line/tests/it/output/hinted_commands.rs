@@ -3,14 +3,7 @@
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
-use crate::support::{Shell, run};
-
-/// Returns the arguments of the `palette-maas` command in the last line that has one.
-#[track_caller]
-fn hinted_command(output: &str) -> String {
-    let (_, command) = output.rsplit_once("`palette-maas ").expect(output);
-    command.split('`').next().unwrap().to_owned()
-}
+use crate::support::{Shell, hinted_command, run};
 
 /// Returns the last option that a hint names.
 #[track_caller]

@@ -55,6 +55,13 @@ pub(crate) async fn run(mut command: Command) -> (i32, String, String) {
     parse_output(&ended.await.unwrap())
 }
 
+/// Returns the arguments of the `palette-maas` command in the last line that has one.
+#[track_caller]
+pub(crate) fn hinted_command(output: &str) -> String {
+    let (_, command) = output.rsplit_once("`palette-maas ").expect(output);
+    command.split('`').next().unwrap().to_owned()
+}
+
 /// A fast testbed, and a folder in which command lines run against it. Arguments are separated by single spaces.
 pub(crate) struct Shell {
     pub(crate) testbed: Testbed,

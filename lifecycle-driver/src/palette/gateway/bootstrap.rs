@@ -11,7 +11,7 @@ use crate::kubernetes::ApiServer;
 use crate::kubernetes::manifest::{apply_object, parse_objects, text_at};
 use crate::palette::context::Context;
 use crate::plan::settings::{BOOTSTRAP_CLUSTER, PlannedSettings};
-use crate::problem::none_if_not_found;
+use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::{Check, CheckName};
 
 /// The Secret in the namespace `default` that holds the [`Pairing`].
@@ -144,6 +144,17 @@ impl BootstrapCluster {
                 uid,
                 code: code.into(),
             }))
+    }
+
+    /// Returns the settings that a registered agent has written, which include its gateway's UID.
+    pub(super) async fn read_agent_settings(&self) -> Result<Option<String>, Error> {
+        let path = "/api/v1/namespaces/jet-system/configmaps/overlord-config";
+        let response = self
+            .server
+            .get::<Value>("kubernetes.get_config_map", path)
+            .await;
+        let absent = [ErrorKind::NotFound, ErrorKind::Forbidden];
+        Ok(ignore_error_kinds(&absent, response)?.map(|config| config["data"].to_string()))
     }
 
     /// Stores the pairing, and then applies its manifest. Returns the namespaces of the manifest's objects.

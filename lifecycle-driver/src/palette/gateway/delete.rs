@@ -1,20 +1,26 @@
 //! Gateway deletion, including the release of its machines.
 
-use lifecycle_core::{Limits, can_delete_gateway};
+use std::ops::ControlFlow;
+
+use lifecycle_core::{Code, Limits, Millis, can_delete_gateway};
 use palette_client::{ClusterSummary, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
+use tokio::sync::Mutex;
 
 use crate::deletion::DeletedCluster;
 use crate::palette::context::Context;
 use crate::palette::delete::delete_and_wait;
 use crate::palette::guarded_requests::authorize_deletion;
 use crate::palette::machine_maintenance::check_not_in_maintenance;
-use crate::palette::stored_cluster::fetch_cluster;
+use crate::palette::stored_cluster::{ClusterState, fetch_cluster, is_deletion_started};
 use crate::palette::watch::{ClusterWatch, poll_status_once};
 use crate::problem::{none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::Reporter;
+use crate::reconcile::{Reporter, Wait, poll_until};
 use crate::status::count;
 use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind, SavedPlan};
+
+/// If the gateway's cluster has not begun deleting this long after the reset, Palette is not going to delete it.
+const RESET_EFFECT_MS: Millis = 15 * 60_000;
 
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();
@@ -75,8 +81,8 @@ fn check_gateway_unused(name: &str, clusters: &[ClusterSummary]) -> Result<(), E
         .with_evidence("used by", names.join(", "))
         .with_rule(code.as_str())
         .with_hint(message![
-            "delete the clusters, or move them to another gateway with ",
-            Suggestion::call_on("gateways", "migrate")
+            "delete the clusters, or move them to another gateway: see ",
+            Suggestion::call_on("gateways", "migrate").for_object("--help")
         ]))
 }
 
@@ -115,9 +121,17 @@ async fn run_gateway_deletion(
             "Palette is still releasing the machines of gateway \"{name}\"; repeat {Retry} to finish the deletion"
         ));
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
-        permit.reset_gateway(&handle).await?;
-        let status = delete_and_wait(&mut watch, &resource, None, false, report).await?;
-        (machines, leftovers) = (status.machines, watch.unreleased_machines());
+        permit
+            .reset_gateway(&handle)
+            .await
+            .map_err(|error| explain_refused_reset(error, &uid))?;
+        if Box::pin(wait_until_deletion_begins(&mut watch, name, report)).await? {
+            delete_and_wait(&mut watch, &resource, None, false, report).await?;
+        } else {
+            report.warn(machines_kept_warning(name));
+        }
+        leftovers = watch.unreleased_machines();
+        machines = watch.last.machines;
     }
 
     report
@@ -142,6 +156,49 @@ async fn run_gateway_deletion(
         dns_names,
         objects: Vec::new(),
     })
+}
+
+fn explain_refused_reset(error: Error, uid: &str) -> Error {
+    if !matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::NotFound) {
+        return error;
+    }
+    error.with_hint(message![
+        "to delete the gateway and leave its machines allocated, use ",
+        Suggestion::delete_request("/v1/overlords", uid)
+    ])
+}
+
+/// Returns whether the reset has started the deletion of the gateway's cluster.
+async fn wait_until_deletion_begins(
+    watch: &mut ClusterWatch<'_>,
+    name: &str,
+    report: &Reporter,
+) -> Result<bool, Error> {
+    let context = watch.context;
+    let deadline_ms = context.now_ms() + RESET_EFFECT_MS;
+    let watch = Mutex::new(watch);
+
+    let poll = || async {
+        let status = watch.lock().await.poll(Some(report)).await?;
+        let state = ClusterState::from_status(&status);
+        let has_begun = is_deletion_started(&status)
+            || matches!(state, ClusterState::Deleting | ClusterState::Deleted);
+        if has_begun || status.at_ms >= deadline_ms {
+            return Ok(ControlFlow::Break(has_begun));
+        }
+
+        let minutes = RESET_EFFECT_MS / 60_000;
+        Ok(ControlFlow::Continue(Wait::explained(format!(
+            "{name} (gateway): waiting up to {minutes} minutes for `status.state` of its cluster to be Deleting"
+        ))))
+    };
+    poll_until(&context.clock, &context.watch, report, poll).await
+}
+
+fn machines_kept_warning(name: &str) -> Problem {
+    let message = format!("the reset has not released the machines of gateway \"{name}\"");
+    Problem::new(Code::Orphans, "", message)
+        .hint("release the machines that the result lists as leftovers")
 }
 
 /// Fails if the gateway has a new cluster, whose machines would stay allocated after the deletion.

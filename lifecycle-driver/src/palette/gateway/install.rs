@@ -1,6 +1,7 @@
 //! Gateway installation. Each step checks the current state first, so an interrupted run can resume.
 
 use std::fmt;
+use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
 
 use call_definitions::data;
@@ -21,8 +22,10 @@ use super::{
     installed_gateway_to_cluster_document, to_cluster_document,
 };
 use crate::palette::context::Context;
-use crate::palette::create::wait_for_creation;
+use crate::palette::create::{awaited_gateway, wait_for_creation, wait_until_readable};
 use crate::palette::guarded_requests::{bind_saved_plan_to_cluster, saved_plan_for_create};
+use crate::palette::inventory::list_gateways;
+use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::profiles::requests::published_copy;
 use crate::palette::repave::UpdateOptions;
 use crate::palette::sections::node_pool_spec::gb_to_gib;
@@ -31,8 +34,8 @@ use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{fetch_cluster, find_gateway};
 use crate::palette::update::{authorize_update, update_when_created};
 use crate::plan::text::append_lines;
-use crate::problem::problems_to_error;
-use crate::reconcile::Reporter;
+use crate::problem::{ignore_error_kinds, problems_to_error};
+use crate::reconcile::{Awaited, Reporter, Wait, poll_until};
 use crate::{Change, Created, Operation, Problem, Resource, SavedPlan};
 
 /// The result of installing or updating a gateway.
@@ -90,7 +93,10 @@ async fn check_installation(
     positions: &Positions,
     warn: impl Fn(Problem),
 ) -> Result<(Option<Gateway>, SavedPlan, Option<BootstrapCluster>), Error> {
-    let found = find_gateway(&context.palette, &document.name).await?;
+    let found = match find_gateway(&context.palette, &document.name).await? {
+        None => Box::pin(find_unnamed_gateway(context, &document.name)).await?,
+        found => found,
+    };
     let size = match &found {
         Some(found) => gateway_node_count(context, found).await?,
         None => 0,
@@ -125,6 +131,28 @@ async fn check_installation(
             .check_settings(&bootstrap.planned_settings())?;
     }
     Ok((found, required, bootstrap))
+}
+
+/// Finds a gateway whose installation was interrupted after it got its account, and before it got that account's name.
+async fn find_unnamed_gateway(context: &Context, name: &str) -> Result<Option<Gateway>, Error> {
+    for gateway in list_gateways(&context.palette).await? {
+        let spec = &gateway.spec;
+        if spec.cloud_account_uid.is_empty()
+            || !spec.spectro_cluster_uid.is_empty()
+            || spec.is_self_hosted
+        {
+            continue;
+        }
+        let account = context
+            .palette
+            .cloud_account(&spec.cloud_account_uid)
+            .get()
+            .await;
+        if none_if_unavailable(account)?.is_some_and(|account| account.metadata.name == name) {
+            return Ok(Some(gateway));
+        }
+    }
+    Ok(None)
 }
 
 /// Fails if [`start_gateway_install`] would refuse to start. Makes no writes.
@@ -216,6 +244,14 @@ async fn run_gateway_install(
         }
     }
 
+    // Plans find a gateway by its name, which Palette need not take from the account.
+    if gateway.metadata.name != *name {
+        report
+            .announce_step(format!("{name} (gateway): setting its name"))
+            .await;
+        handle.rename(name).await?;
+    }
+
     let creates_cluster = gateway.spec.spectro_cluster_uid.is_empty();
     if creates_cluster {
         let profile = handle.cluster_profile().await?;
@@ -242,14 +278,17 @@ async fn run_gateway_install(
         gateway = handle.get().await?;
         // Ignore the error if a concurrent installation has just created the cluster.
         if gateway.spec.spectro_cluster_uid.is_empty() {
-            result?;
-        } else {
-            context
-                .palette
-                .cluster(&gateway.spec.spectro_cluster_uid)
-                .store_baselines(&[copy])
-                .await?;
+            ignore_error_kinds(&[ErrorKind::AlreadyExists], result)?;
+            gateway = Box::pin(wait_for_cluster_uid(context, &handle, name, report)).await?;
         }
+
+        let cluster_uid = &gateway.spec.spectro_cluster_uid;
+        wait_until_readable(context, cluster_uid).await;
+        context
+            .palette
+            .cluster(cluster_uid)
+            .store_baselines(&[copy])
+            .await?;
     }
 
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
@@ -275,7 +314,7 @@ async fn run_gateway_install(
     let source = (&cluster, positions).into();
     let updated = update_when_created(&scoped, source, cluster_uid, options, report).await?;
 
-    let gateway = wait_until_gateway_running(context, &gateway.metadata.uid, report).await?;
+    let gateway = Box::pin(wait_until_gateway_running(context, &handle, name, report)).await?;
     Ok(InstalledGateway {
         name: gateway.metadata.name,
         uid: gateway.metadata.uid,
@@ -306,15 +345,46 @@ async fn create_gateway_account(
     }
 }
 
-async fn wait_until_gateway_running(
+async fn wait_for_cluster_uid(
     context: &Context,
-    uid: &str,
+    handle: &GatewayHandle,
+    name: &str,
     report: &Reporter,
 ) -> Result<Gateway, Error> {
-    let wait = sdk_transport::WaitOptions::new()
-        .timeout(report.time_left(&context.watch))
-        .delays(context.watch.poll_interval(), context.watch.poll_interval());
-    context.palette.gateway(uid).wait_running(&wait).await
+    let poll = async || {
+        let gateway = handle.get().await?;
+        if !gateway.spec.spectro_cluster_uid.is_empty() {
+            return Ok(ControlFlow::Break(gateway));
+        }
+        let line = format!("{name} (gateway): waiting for Palette to create its cluster");
+        let hint = "check the gateway in the Palette UI; Palette continues if you stop waiting";
+        let awaited = Awaited::new(
+            "spec.spectroClusterUid",
+            &format!("gateway \"{name}\""),
+            "be set",
+            hint,
+        );
+        Ok(ControlFlow::Continue(Wait::new(line, awaited)))
+    };
+    poll_until(&context.clock, &context.watch, report, poll).await
+}
+
+async fn wait_until_gateway_running(
+    context: &Context,
+    handle: &GatewayHandle,
+    name: &str,
+    report: &Reporter,
+) -> Result<Gateway, Error> {
+    let poll = async || {
+        let gateway = handle.get().await?;
+        if gateway.is_running() {
+            return Ok(ControlFlow::Break(gateway));
+        }
+        let line = format!("{name} (gateway): waiting until it is running");
+        let awaited = awaited_gateway(name, &gateway.status.state);
+        Ok(ControlFlow::Continue(Wait::new(line, awaited)))
+    };
+    poll_until(&context.clock, &context.watch, report, poll).await
 }
 
 fn gateway_config(document: &GatewayDocument, profile: ProfileOptions) -> GatewayConfigOptions {

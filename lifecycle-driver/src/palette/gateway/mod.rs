@@ -6,6 +6,7 @@ pub(super) mod install;
 mod network;
 pub(super) mod preflight;
 mod registration;
+pub(super) mod resize;
 mod vendor_installer;
 pub(super) mod wizard;
 
@@ -39,7 +40,9 @@ pub(crate) const fn is_gateway_cluster(cluster: &ClusterDocument) -> bool {
 }
 
 pub(crate) fn map_problem_path_to_gateway(problem: &mut Problem) {
-    if problem.path == "/control_plane" {
+    if problem.path.starts_with("/cloud_account") {
+        "/maas".clone_into(&mut problem.path);
+    } else if problem.path == "/control_plane" {
         "/machines".clone_into(&mut problem.path);
     } else if let Some(path) = problem.path.strip_prefix("/control_plane") {
         problem.path = path.to_owned();

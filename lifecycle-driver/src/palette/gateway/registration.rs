@@ -12,7 +12,7 @@ use sdk_transport::{Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, mes
 use super::bootstrap::{BootstrapCluster, Pairing};
 use crate::palette::context::Context;
 use crate::palette::stored_cluster::build_warning;
-use crate::reconcile::{Reporter, poll_until, without_timeout};
+use crate::reconcile::{Awaited, Reporter, Wait, poll_until, without_timeout};
 use crate::stored_file::Readers;
 use crate::{EventKind, Problem, stored_file};
 
@@ -195,6 +195,16 @@ impl Registration<'_> {
             None => {}
         }
 
+        let mut own = own.to_vec();
+        if let Some(bootstrap) = self.bootstrap.filter(|_| new.is_empty()) {
+            own.extend(
+                bootstrap
+                    .read_agent_settings()
+                    .await?
+                    .as_deref()
+                    .and_then(parse_gateway_uid),
+            );
+        }
         let mut waiting = gateways_without_cloud_account(all);
         if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
             return Ok(Some(waiting.remove(at)));
@@ -211,41 +221,40 @@ impl Registration<'_> {
         Ok(None)
     }
 
-    /// Returns the progress line, or the error if the time is up.
-    async fn keep_waiting(&self, namespaces: &BTreeSet<String>) -> ControlFlow<Error, String> {
+    /// Returns the reason for waiting, or the error if the time is up.
+    async fn keep_waiting(&self, namespaces: &BTreeSet<String>) -> ControlFlow<Error, Wait> {
         let name = self.name;
         let error = Error::new(
             ErrorKind::Timeout,
             format!("timed out waiting for gateway \"{name}\" to register with Palette"),
         );
-        let (line, error) = match self.bootstrap {
+        let (line, error, advice) = match self.bootstrap {
             Some(bootstrap) => {
                 let pods = bootstrap.describe_pods(namespaces).await;
-                let hint = message![
-                    "check that these pods can pull their images and reach Palette, then repeat ",
-                    Retry
-                ];
                 let error = error
                     .with_evidence("bootstrap cluster", &bootstrap.label)
                     .with_evidence("pods", &pods);
+                let line = format!("{name} (gateway): waiting for its registration; pods: {pods}");
                 (
-                    format!("{name} (gateway): waiting for its registration; pods: {pods}"),
-                    error.with_hint(hint),
+                    line,
+                    error,
+                    "check that these pods can pull their images and reach Palette".to_owned(),
                 )
             }
             None => {
                 let file = shell_words(&[self.file.to_string_lossy()]);
-                let hint = format!(
-                    "run `kubectl apply -f {file}` on a cluster that can reach Palette, then repeat "
-                );
-                (String::new(), error.with_hint(message![hint, Retry]))
+                let advice =
+                    format!("run `kubectl apply -f {file}` on a cluster that can reach Palette");
+                (String::new(), error, advice)
             }
         };
 
-        match self.report.is_timed_out(&self.context.watch) {
-            true => ControlFlow::Break(error),
-            false => ControlFlow::Continue(line),
+        if self.report.is_timed_out(&self.context.watch) {
+            return ControlFlow::Break(error.with_hint(message![advice, ", then repeat ", Retry]));
         }
+        let goal = format!("include the new gateway \"{name}\"");
+        let awaited = Awaited::new("items", "Palette's list of gateways", &goal, advice);
+        ControlFlow::Continue(Wait::new(line, awaited))
     }
 }
 
@@ -278,6 +287,12 @@ fn gateways_without_cloud_account(mut gateways: Vec<Gateway>) -> Vec<Gateway> {
     gateways
 }
 
+fn rename_suggestion(uid: &str, name: &str) -> Suggestion {
+    Suggestion::call_on("gateway", "rename")
+        .for_object(uid)
+        .for_object(name)
+}
+
 fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
     let message = format!(
@@ -286,8 +301,8 @@ fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
     Error::new(ErrorKind::StateConflict, message)
         .with_evidence("unconfigured gateways", uids.join(", "))
         .with_hint(message![
-            format!("rename the correct gateway to \"{name}\" with "),
-            Suggestion::call_on("gateway", "rename"),
+            format!("rename the correct gateway to \"{name}\", as in "),
+            rename_suggestion(uids.first().copied().unwrap_or_default(), name),
             ", then repeat ",
             Retry
         ])
@@ -309,7 +324,7 @@ fn other_unconfigured_gateway_warning(name: &str, gateway: &Gateway) -> Problem 
         format!("ignoring unconfigured gateway {uid}, which registered with a different manifest");
     let hint = message![
         format!("to reuse it, stop this installation and rename that gateway to \"{name}\" with "),
-        Suggestion::call_on("gateway", "rename")
+        rename_suggestion(uid, name)
     ];
     build_warning(Code::NameTaken, "/name", message, hint)
 }

@@ -12,6 +12,7 @@ use super::stored::{RECORD_ANNOTATION, StoredProfile};
 use super::variables::to_request;
 use crate::Operation;
 use crate::palette::context::Context;
+use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::problem::problems_to_error;
 use crate::reconcile::operation::Reporter;
 
@@ -29,7 +30,10 @@ pub(crate) fn start_profile_apply(
         |report| async move {
             let mut plan = Box::pin(plan_profile(&context, &file)).await?;
             let first = plan.preview.clone();
-            first.warnings.into_iter().for_each(|it| report.warn(it));
+            first
+                .warnings
+                .iter()
+                .for_each(|warning| report.warn(warning.clone()));
 
             let mut attempts = 1;
             let uid = loop {
@@ -49,6 +53,10 @@ pub(crate) fn start_profile_apply(
                 (plan, attempts) = (Box::pin(plan_profile(&context, &file)).await?, attempts + 1);
             };
 
+            if first.has_work() {
+                // Without the record, the next run only publishes the version again.
+                Box::pin(record_stored_form(&context, &file)).await.ok();
+            }
             Ok(AppliedProfile {
                 name: first.name,
                 version: first.version,
@@ -126,6 +134,29 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
 
     handle.publish().await?;
     Ok(uid)
+}
+
+/// Records how the version that was just published differs from its request, so that later plans ignore that.
+async fn record_stored_form(context: &Context, file: &ProfileFile) -> Result<(), Error> {
+    let plan = Box::pin(plan_profile(context, file)).await?;
+    let Some((stored, digest)) = plan.stored.zip(plan.drift_digest) else {
+        return Ok(());
+    };
+
+    let mut metadata = stored.profile.metadata;
+    metadata
+        .annotations
+        .insert(STORED_FORMS_ANNOTATION.to_owned(), digest);
+    let options = ClusterProfileMetadataOptions::new()
+        .name(&metadata.name)
+        .version(&plan.document.version)
+        .annotations(metadata.annotations)
+        .extra("metadata/labels", serde_json::json!(metadata.labels));
+    plan.context
+        .palette
+        .cluster_profile(&metadata.uid)
+        .update_metadata(&options)
+        .await
 }
 
 async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile) -> Result<(), Error> {

@@ -16,9 +16,11 @@ use super::validate::{
 };
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::inventory::format_palette_user;
+use crate::palette::optional_routes::not_reported;
 use crate::palette::preflight::failed_palette_login_checks;
 use crate::palette::profiles::versions::parse_version;
 use crate::palette::sections::packs::describe_pack;
+use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{CHANGED, PlannedSettings};
 use crate::problem::{locate_findings, problems_to_input_error};
@@ -32,6 +34,8 @@ pub(crate) struct ProfilePlan {
     pub(super) stored: Option<StoredProfile>,
     pub(super) desired: ProfileContent,
     pub(super) changes_variables: bool,
+    /// A digest of the differences that no edit of the document explains, if all differences are of that kind.
+    pub(super) drift_digest: Option<String>,
     pub(crate) preview: ProfilePreview,
 }
 
@@ -60,11 +64,24 @@ pub(crate) async fn plan_profile(
     if !problems.iter().any(Problem::is_error) {
         diff = ContentDiff::new(&document.name, current, &desired);
     }
+    let mut drift_digest = None;
     if let Some(published) = published {
         let edits = DocumentEdits::new(&document, published, &desired);
         edits.add_masked_edits(&mut diff);
         if published.in_use_problem("edit").is_some() {
             tolerate_drift(&edits, &mut diff, &mut problems);
+        }
+
+        drift_digest = digest_drift(&edits, &diff);
+        let recorded = published
+            .profile
+            .metadata
+            .annotations
+            .get(STORED_FORMS_ANNOTATION);
+        if drift_digest.is_some() && drift_digest.as_ref() == recorded {
+            let message = "Palette has stored this version differently than it was sent";
+            let warning = not_reported(message, "no action is needed");
+            problems.push(with_differences(warning, &std::mem::take(&mut diff)));
         }
     }
 
@@ -82,7 +99,7 @@ pub(crate) async fn plan_profile(
         if !problems.iter().any(Problem::is_error) {
             problems.extend(
                 Box::pin(validate_with_palette(
-                    &context.palette,
+                    &context,
                     &document,
                     &desired,
                     stored.as_ref(),
@@ -133,6 +150,7 @@ pub(crate) async fn plan_profile(
         stored,
         desired,
         changes_variables,
+        drift_digest,
         preview,
     })
 }
@@ -147,25 +165,37 @@ fn tolerate_drift(edits: &DocumentEdits<'_>, diff: &mut ContentDiff, problems: &
         return;
     }
 
-    let drift = std::mem::take(diff);
-    let changes = drift
-        .changes
-        .iter()
-        .map(|it| format!("{}: {}", it.subject, it.detail));
-    let values = drift.pack_values.iter().map(|it| {
-        let [old, new] = [&it.old, &it.new].map(|it| it.as_deref().unwrap_or("(not set)"));
-        format!("{}: {old} → {new}", it.path)
-    });
-
     let message = "this version differs from its document, and needs a new version to change, because clusters use it";
     let warning = Problem::new(Code::PackValues, "/version", message)
-        .with_evidence("differences", Vec::from_iter(changes).join("; "))
-        .with_evidence(
-            "values",
-            crate::plan::text::format_names(&Vec::from_iter(values)),
-        )
         .hint("raise `version` to publish these differences");
-    problems.push(warning);
+    problems.push(with_differences(warning, &std::mem::take(diff)));
+}
+
+/// Returns a line for each changed setting, and one for each changed value. The lines contain no credentials.
+fn describe_differences(diff: &ContentDiff) -> (Vec<String>, Vec<String>) {
+    let changes = diff
+        .changes
+        .iter()
+        .map(|change| format!("{}: {}", change.subject, change.detail));
+    let values = diff.pack_values.iter().map(|change| {
+        let [old, new] =
+            [&change.old, &change.new].map(|value| value.as_deref().unwrap_or("(not set)"));
+        format!("{}: {old} → {new}", change.path)
+    });
+    (changes.collect(), values.collect())
+}
+
+fn with_differences(warning: Problem, diff: &ContentDiff) -> Problem {
+    let (changes, values) = describe_differences(diff);
+    warning
+        .with_evidence("differences", changes.join("; "))
+        .with_evidence("values", crate::plan::text::format_names(&values))
+}
+
+fn digest_drift(edits: &DocumentEdits<'_>, diff: &ContentDiff) -> Option<String> {
+    let is_edited =
+        !edits.is_document_unchanged() || diff.parts.iter().any(|part| edits.is_edited(part));
+    (!is_edited && !diff.changes.is_empty()).then(|| fingerprint(&describe_differences(diff)))
 }
 
 /// Returns the registry's pack for each entry. A tag such as `1.33.x` can move to another pack.
@@ -192,11 +222,8 @@ fn edited_settings(diff: &ContentDiff) -> PlannedSettings {
 }
 
 impl ProfilePlan {
-    /// Returns the version as clusters will find it, if applying the document changes that.
+    /// Returns the version as clusters will find it, but without masks. `None` if the document cannot be applied.
     pub(crate) fn into_planned_profile(self) -> Option<PlannedProfile> {
-        if !self.preview.has_work() {
-            return None;
-        }
         let agreement = self.preview.agreement.as_ref()?;
 
         let mut published = ClusterProfileTemplate::default();

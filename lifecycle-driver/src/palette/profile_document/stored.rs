@@ -16,16 +16,18 @@ use crate::inventory::forecast::Forecast;
 use crate::palette::context::{Context, SELECT_PROJECT_HINT};
 use crate::palette::profiles::versions::list_versions;
 use crate::palette::project::select_project_for_new_cluster;
+use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::plan::text::format_names;
 
 /// The annotation that records what a document asked for.
 pub(super) const RECORD_ANNOTATION: &str = "palette-maas/document";
 /// These annotations describe one version, so a new version does not inherit them.
-const VERSION_ANNOTATIONS: [&str; 4] = [
+const VERSION_ANNOTATIONS: [&str; 5] = [
     "description",
     "isInValid",
     "inValidReason",
     RECORD_ANNOTATION,
+    STORED_FORMS_ANNOTATION,
 ];
 
 /// Everything that a request can set in a profile version.

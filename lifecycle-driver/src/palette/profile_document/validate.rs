@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use lifecycle_core::Code;
 use lifecycle_core::spec::{ProfileDocument, ProfileScope, ProfileType};
 use pack_values::{check_syntax, referenced_variables};
-use palette_client::{Client, MASK, PackLayer, PackType, check_tags, has_masked_value};
+use palette_client::{MASK, PackLayer, PackType, check_tags, has_masked_value};
 
 use super::compare::ContentDiff;
 use super::requests::{create_request, import_request};
 use super::stored::{PackContent, ProfileContent, StoredProfile};
 use super::variables::omits_secret_default;
 use crate::Problem;
+use crate::palette::context::Context;
 use crate::palette::profiles::values::check_variable_references;
 use crate::palette::validation::Validation;
 
@@ -243,7 +244,7 @@ fn check_dns_label(path: &str, name: &str) -> Option<Problem> {
 
 /// Asks Palette to validate a version. `stored` is that version, if it exists.
 pub(super) async fn validate_with_palette(
-    palette: &Client,
+    context: &Context,
     document: &ProfileDocument,
     desired: &ProfileContent,
     stored: Option<&StoredProfile>,
@@ -259,7 +260,7 @@ pub(super) async fn validate_with_palette(
         .iter()
         .filter(|it| it.is_sensitive)
         .map(|it| it.default_value.clone());
-    let validation = Validation::new("the profile", texts, secrets.collect());
+    let validation = Validation::new(context, "the profile", texts, secrets.collect());
     let locate = |name: &str| {
         Some(format!(
             "/packs/{}",
@@ -267,6 +268,7 @@ pub(super) async fn validate_with_palette(
         ))
     };
 
+    let palette = &context.palette;
     let profiles = palette.cluster_profiles();
     let mut problems = validation.problems(
         profiles.validate(&create_request(document, desired)).await,

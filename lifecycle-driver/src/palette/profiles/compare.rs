@@ -562,9 +562,12 @@ impl<'a> ProfileComparison<'a> {
         }
 
         let (label, path) = (self.resolved.label(), &self.resolved.entry.path);
+        let cluster = self
+            .attached()
+            .map_or("", |attached| &attached.cluster_name);
         let hint = message![
             "review and accept the update in the Palette UI, or with ",
-            Suggestion::ClusterCall("apply_profile_updates")
+            Suggestion::ClusterCall("apply_profile_updates").for_object(cluster)
         ];
 
         if self.update.needs_profile_request {

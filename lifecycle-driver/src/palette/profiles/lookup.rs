@@ -10,7 +10,7 @@ use palette_client::{
 };
 use sdk_transport::{Error, ErrorKind, Secret, environment};
 
-use super::patches::expand_patches;
+use super::patches::{expand_patches, without_masks};
 use super::pending_update::find_removed_overrides;
 use super::versions::{ProfileVersion, list_versions, parse_version};
 use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key};
@@ -44,6 +44,7 @@ pub(crate) async fn fetch_attached_profiles(
         let names = variables.iter().flatten().map(|it| &*it.name);
         AttachedProfile {
             cluster_uid: stored.uid.clone(),
+            cluster_name: stored.name.clone(),
             has_pending_update: notices
                 .has_update(copy, source.spec.published.as_ref().unwrap_or(copy)),
             applied: stored.applied_profiles.get(
@@ -180,12 +181,13 @@ async fn resolve(
         profile.spec.published = Some(pending.copy.clone());
     }
 
+    let editable = without_masks(&profile, &context.written_profiles);
     let mut value_problems =
-        expand_patches(palette, &mut entry, &profile, attached.as_ref()).await?;
+        expand_patches(palette, &mut entry, &editable, attached.as_ref()).await?;
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|it| it.is_error() || pending.is_none());
     if !entry.is_addon() {
-        add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &profile);
+        add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &editable);
     }
 
     let definitions = match same {

@@ -89,6 +89,7 @@ impl ProfileEntry {
 #[derive(Clone, Debug)]
 pub(crate) struct AttachedProfile {
     pub(crate) cluster_uid: String,
+    pub(crate) cluster_name: String,
     /// The cluster's copy, which includes the cluster's own pack values and manifests.
     pub(crate) copy: ClusterProfileTemplate,
     /// The profile as it is published now.

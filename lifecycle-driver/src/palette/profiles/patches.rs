@@ -1,13 +1,41 @@
 //! Turns the pack edits in a cluster document into complete pack values, which is all that later steps see.
 
 use lifecycle_core::spec::PackOverride;
-use palette_client::{Client, ClusterProfile, PackType};
+use palette_client::{Client, ClusterProfile, PackType, has_masked_value};
 use sdk_transport::Error;
 
 use super::values::ValuesEntry;
-use super::{AttachedProfile, ProfileEntry};
+use super::{AttachedProfile, ProfileEntry, profile_key};
 use crate::Problem;
-use crate::palette::sections::packs::published_packs;
+use crate::palette::sections::packs::{published_packs, same_pack_values};
+
+/// Takes the masked passwords of a published profile from its document, if that is among `written`.
+pub(super) fn without_masks(
+    profile: &ClusterProfile,
+    written: &[ClusterProfile],
+) -> ClusterProfile {
+    let mut profile = profile.clone();
+    let is_same_version = |other: &&ClusterProfile| {
+        profile_key(other) == profile_key(&profile) && other.spec.version == profile.spec.version
+    };
+    let written = written
+        .iter()
+        .find(is_same_version)
+        .map_or(&[][..], published_packs);
+
+    let packs = profile
+        .spec
+        .published
+        .iter_mut()
+        .flat_map(|published| &mut published.packs);
+    for pack in packs.filter(|pack| has_masked_value(&pack.values)) {
+        let own = written.iter().find(|own| own.name == pack.name);
+        if let Some(own) = own.filter(|own| same_pack_values(&own.values, &pack.values)) {
+            pack.values.clone_from(&own.values);
+        }
+    }
+    profile
+}
 
 /// Replaces the `presets`, `patch` and `append` of each pack with the values that they give on the selected profile.
 pub(super) async fn expand_patches(

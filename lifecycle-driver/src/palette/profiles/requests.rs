@@ -19,7 +19,7 @@ use crate::palette::sections::packs::published_packs;
 use crate::palette::stored_cluster::{ClusterState, cluster_to_status, fetch_cluster};
 use crate::problem::none_if_not_found;
 use crate::reconcile::operation::Reporter;
-use crate::reconcile::{poll_until, without_timeout};
+use crate::reconcile::{Awaited, Wait, poll_until, without_timeout};
 
 /// Palette may take this long after a profile change to request a repave.
 const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
@@ -404,18 +404,20 @@ async fn wait_until_agent_has_profile(
             return Ok(ControlFlow::Break(Ok(())));
         }
 
+        let hint = "check in Palette that the cluster's agent is connected";
+        let cluster = format!("cluster \"{name}\"");
+        let awaited = Awaited::new("status.spcApply.canBeApplied", &cluster, "be true", hint);
         if report.is_timed_out(&context.watch) {
-            let message =
-                format!("timed out waiting for cluster \"{name}\" to download the profile change");
-            let hint = "check in Palette that the cluster's agent is connected, then apply the document again";
-            let error = Error::new(ErrorKind::Timeout, message).with_hint(hint);
-            return Ok(ControlFlow::Break(Err(error)));
+            let message = format!("timed out waiting for {cluster} to download the profile change");
+            let error = Error::new(ErrorKind::Timeout, message)
+                .with_hint(format!("{hint}, then apply the document again"));
+            return Ok(ControlFlow::Break(Err(awaited.add_to_error(error))));
         }
 
-        let message = format!(
+        let line = format!(
             "{name} (cluster): waiting for the Palette agent to download the profile change"
         );
-        Ok(ControlFlow::Continue(message))
+        Ok(ControlFlow::Continue(Wait::new(line, awaited)))
     };
 
     let options = without_timeout(&context.watch);

@@ -1,4 +1,4 @@
-//! Comparison and update of cluster-wide settings: metadata, SSH keys, NTP servers, VM hosts and the network.
+//! Comparison and update of cluster-wide settings: metadata, the time zone, SSH keys, NTP servers, VM hosts and the network.
 
 use std::collections::BTreeSet;
 use std::net::IpAddr;
@@ -11,6 +11,7 @@ use sdk_transport::Error;
 use super::node_pool_spec::keep_order_if_same_items;
 use super::packs::find_pack_by_layer;
 use crate::Problem;
+use crate::palette::cloud_account::is_same_url;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };
@@ -48,6 +49,27 @@ pub(crate) fn read_current_metadata(sources: &DiffSources<'_>, current: &mut Clu
         current.managed_by = ManagedBy::Palette;
     }
     current.tags = current_tags(stored, &current.tags);
+
+    let is_utc = |zone: &str| matches!(zone, "" | "UTC" | "Etc/UTC");
+    let zone = &stored.settings.timezone;
+    if let Some(desired) = &mut current.time_zone
+        && !(is_utc(desired) && is_utc(zone))
+    {
+        desired.clone_from(zone);
+    }
+}
+
+pub(crate) fn compare_time_zone(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
+    let fields = comparison.describe_changes(&["/time_zone"]);
+    changes.add_settings_change(UpdateRequest::TimeZone, fields, ReplacedNodes::Nothing);
+}
+
+pub(crate) async fn send_time_zone_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
+    let Some(zone) = &sender.document.time_zone else {
+        return Ok(());
+    };
+    sender.announce_update("the time zone").await;
+    sender.cluster().set_timezone(zone).await
 }
 
 /// Returns the cluster's tags, or `desired` if they are equivalent.
@@ -159,9 +181,17 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
     let uid = stored.gateway_uid.clone().unwrap_or_default();
     let mut gateways = sources.gateways.iter();
     let gateway = gateways.find(|gateway| gateway.metadata.uid == uid);
+    let desired_url = current
+        .cloud_account
+        .take()
+        .and_then(|account| account.maas_url);
     current.cloud_account = Some(CloudAccount {
-        name: stored.account_name.clone(),
+        name: stored.account.name.clone(),
         gateway: gateway.map_or(uid, |gateway| gateway.metadata.name.clone()),
+        maas_url: desired_url.map(|desired| match &sources.details.account_url {
+            Some(actual) if !is_same_url(actual, &desired) => actual.clone(),
+            _ => desired,
+        }),
     });
 
     let profile_uid = stored.infra_profile().map(|it| &it.uid);

@@ -3,24 +3,30 @@
 //! Each section has functions to `describe` the current state, `compare` it with the document, and `send` the changes.
 
 pub(crate) mod cluster_settings;
+pub(crate) mod collections;
+pub(crate) mod namespaces;
 pub(crate) mod node_pool_spec;
 pub(crate) mod node_pools;
 pub(crate) mod packs;
 pub(crate) mod profile;
+pub(crate) mod role_bindings;
 pub(crate) mod schedules;
 
 use std::collections::BTreeSet;
 
 use lifecycle_core::Code;
-use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, rebuilds};
+use lifecycle_core::spec::{
+    ClusterDocument, ClusterProfile as ProfileReference, Rebuild, rebuilds,
+};
 use palette_client::{Client, ClusterProfile, RepaveReason};
 use sdk_transport::{Error, Suggestion, message};
 
 use self::cluster_settings::{
     check_managed_by_palette, check_tag_keys, compare_metadata, compare_ssh_and_ntp,
-    read_current_metadata, read_current_network, read_current_ssh_and_ntp, send_metadata_update,
-    send_ssh_and_ntp_update,
+    compare_time_zone, read_current_metadata, read_current_network, read_current_ssh_and_ntp,
+    send_metadata_update, send_ssh_and_ntp_update, send_time_zone_update,
 };
+use self::namespaces::{compare_namespaces, send_namespaces};
 use self::node_pool_spec::{NodePoolSpec, pool_from_palette, pools_from_document};
 use self::node_pools::{
     detect_removed_pools, diff_auto_updating_pools, diff_skip_update_pools, read_current_pools,
@@ -31,6 +37,7 @@ use self::profile::{
     add_profile_changes, document_reverts_pending_repave, pending_repave_nodes,
     read_current_os_image,
 };
+use self::role_bindings::{compare_role_bindings, send_role_bindings};
 use self::schedules::{
     compare_schedules, fetch_schedules, schedules_to_document, send_schedule_update,
 };
@@ -42,6 +49,8 @@ use super::gateway::is_gateway_cluster;
 use super::profiles::CLUSTER_PROFILE;
 use super::profiles::requests::{detach_profile, update_profile};
 use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_profile_variables};
+use super::stored_forms::StoredForms;
+use crate::calendar::check_cluster;
 use crate::plan::diff::diff_fields;
 use crate::{Change, Edit, Problem};
 
@@ -49,8 +58,11 @@ use crate::{Change, Edit, Problem};
 ///
 /// A pool must be set to skip updates before the profile changes. Other changes that create nodes follow the profile,
 /// or those nodes would be deployed with the old versions and then replaced again.
-const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 7] = [
+const COMPARISON_ORDER: [fn(&FieldComparison<'_>, &mut ChangeSet); 10] = [
     compare_metadata,
+    compare_time_zone,
+    compare_namespaces,
+    compare_role_bindings,
     compare_schedules,
     diff_skip_update_pools,
     add_profile_changes,
@@ -71,7 +83,7 @@ const GATEWAY_FIELDS: [&str; 7] = [
 ];
 
 /// Describes the cluster in the shape of `desired`: lists keep its order, and fields that it leaves open are omitted.
-/// The cluster profile and the schedules are compared separately.
+/// The profiles, schedules, namespaces and role bindings are compared separately.
 pub(crate) fn current_cluster_as_document(
     sources: &DiffSources<'_>,
     desired: &ClusterDocument,
@@ -99,6 +111,7 @@ pub(crate) async fn fetch_cluster_details(
         schedules,
         variables,
         unreadable,
+        ..ClusterDetails::default()
     })
 }
 
@@ -122,6 +135,9 @@ pub(crate) async fn send_update_request(
             send_schedule_update(sender, request).await
         }
         UpdateRequest::Access => send_ssh_and_ntp_update(sender).await,
+        UpdateRequest::TimeZone => send_time_zone_update(sender).await,
+        UpdateRequest::Namespaces(names) => Box::pin(send_namespaces(sender, names)).await,
+        UpdateRequest::RoleBindings(changes) => Box::pin(send_role_bindings(sender, changes)).await,
         UpdateRequest::Pool(pool) => upsert_pool(sender, pool).await,
         UpdateRequest::Profile | UpdateRequest::Variables => {
             update_profile(sender, CLUSTER_PROFILE).await
@@ -137,7 +153,7 @@ pub(crate) async fn send_update_request(
 /// Computes the changes that make the cluster match `document`. Performs no I/O.
 pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocument) -> ChangeSet {
     let stored = sources.stored;
-    let findings = document.check().into_iter().map(Problem::from);
+    let findings = check_cluster(document).into_iter().map(Problem::from);
     let skipping = |pools: &mut dyn Iterator<Item = NodePoolSpec>| -> BTreeSet<String> {
         let skipping = pools.filter(|pool| pool.skip_update);
         skipping.map(|pool| pool.name.clone()).collect()
@@ -170,12 +186,9 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
 
         match Edit::of(&field.path) {
             Some(Edit::CarriedOut) => {
-                changes.settings.add_field(
-                    &settings_path(document, &field.path),
-                    &field.current,
-                    &field.desired,
-                );
-                supported.push(field);
+                if changes.add_field(stored, settings_path(document, &field.path), &field) {
+                    supported.push(field);
+                }
             }
             Some(Edit::OnlyRead(reason)) => changes.problems.push(field.no_effect_warning(reason)),
             Some(Edit::Refused(_)) | None => changes
@@ -188,7 +201,7 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         sources,
         document,
         fields: supported,
-        rebuilds: rebuilds(&described, document),
+        rebuilds: without_explained_causes(rebuilds(&described, document), &changes.explained),
     };
     for compare in COMPARISON_ORDER {
         compare(&comparison, &mut changes);
@@ -198,6 +211,17 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
         changes.problems.extend(paused_cluster_problem(stored));
     }
     changes
+}
+
+/// A field that Palette stores in its own way replaces no nodes.
+fn without_explained_causes(mut rebuilds: Vec<Rebuild>, explained: &StoredForms) -> Vec<Rebuild> {
+    for Rebuild { pool, because, .. } in &mut rebuilds {
+        because.retain(|field| {
+            !explained.0.contains_key(field.trim_start_matches('/'))
+                && !explained.0.contains_key(&format!("pools/{pool}{field}"))
+        });
+    }
+    rebuilds
 }
 
 /// Converts a JSON pointer to the path of a saved plan, which names each pool.
@@ -226,6 +250,8 @@ pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> 
     let hint = message![
         "resume the cluster by setting `paused` to false with ",
         Suggestion::ClusterCall("set_paused")
+            .for_object(&stored.name)
+            .for_object("--paused=false")
     ];
     stored
         .is_paused
@@ -235,6 +261,7 @@ pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> 
 /// Adjusts `changes` for a repave that is waiting for approval. `desired` is the document's profile.
 pub(crate) fn adjust_for_pending_repave(
     changes: &mut ChangeSet,
+    cluster: &str,
     reasons: &[RepaveReason],
     desired: Option<&ProfileReference>,
     profile: Option<&ClusterProfile>,
@@ -263,6 +290,7 @@ pub(crate) fn adjust_for_pending_repave(
     }
 
     changes.problems.push(profile::pending_repave_warning(
+        cluster,
         reasons,
         &changes.pending_repave,
     ));

@@ -59,6 +59,7 @@ pub(crate) fn pool_from_control_plane(pool: &ControlPlaneDocument) -> NodePoolSp
         document: WorkerPoolDocument {
             rolling_update: pool.rolling_update,
             labels: pool.labels.clone(),
+            annotations: pool.annotations.clone(),
             taints: pool.taints.clone(),
             on_vm_hosts: pool.on_vm_hosts,
             ..WorkerPoolDocument::new(&pool.name, pool.size, pool.machines.clone())
@@ -105,6 +106,9 @@ pub(crate) fn build_skeleton_pool(pool: &NodePool) -> Value {
     let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
     if let Some((min, max)) = autoscaling_bounds(pool) {
         (fields["min_size"], fields["max_size"]) = (min.into(), max.into());
+    }
+    if !pool.additional_annotations.is_empty() {
+        fields["annotations"] = json!({});
     }
     let strategy = pool_from_palette(pool).rolling_update;
     if let Strategy::Custom { .. } = strategy {
@@ -184,6 +188,10 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
             node_repave_interval_s: pool.node_repave_interval.unwrap_or(0),
             skip_update: pool.skip_kubernetes_upgrade == Some(SkipKubernetesUpgrade::Enabled),
             labels: pool.additional_labels.clone(),
+            annotations: desired
+                .annotations
+                .as_ref()
+                .map(|_| pool.additional_annotations.clone()),
             taints: match normalize_taints(&desired.taints) == taints {
                 true => desired.taints.clone(),
                 false => taints,
@@ -312,6 +320,10 @@ impl NodePoolSpec {
             .node_labels(&pool.labels);
         if let Some((min, max)) = pool.min_size.zip(pool.max_size).or(fixed) {
             options = options.min_size(min).max_size(max);
+        }
+
+        if let Some(annotations) = &pool.annotations {
+            options.node_annotations.clone_from(annotations);
         }
 
         options.use_lxd_vm = pool.on_vm_hosts;

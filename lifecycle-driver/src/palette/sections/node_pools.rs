@@ -15,6 +15,8 @@ use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
     UpdateSender,
 };
+use crate::palette::gateway::is_gateway_cluster;
+use crate::palette::gateway::resize::update_gateway_pool;
 use crate::palette::stored_cluster::{StoredCluster, build_warning};
 use crate::plan::diff::diff_fields;
 use crate::plan::pointer::unescape_pointer;
@@ -41,6 +43,7 @@ pub(crate) fn read_current_pools(sources: &DiffSources<'_>, current: &mut Cluste
             on_vm_hosts: found.document.on_vm_hosts,
             rolling_update: found.document.rolling_update,
             labels: found.document.labels,
+            annotations: found.document.annotations,
             taints: found.document.taints,
             allow_workloads: found.allow_workloads,
             ..normalized.control_plane
@@ -284,6 +287,15 @@ pub(crate) async fn upsert_pool(
     // Cluster API counts a node that is being deleted toward the scale-down.
     for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.status).0 {
         none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
+    }
+    if is_gateway_cluster(sender.document) {
+        return Box::pin(update_gateway_pool(
+            sender.context,
+            sender.permit,
+            stored,
+            &options,
+        ))
+        .await;
     }
     sender.permit.update_pool(&handle, &options).await
 }

@@ -57,7 +57,7 @@ pub(crate) fn validate_profile(
     if packs.is_empty() {
         let hint = message![
             "publish the profile in the Palette UI, or with ",
-            Suggestion::call("publish")
+            Suggestion::call("publish").for_object(resolved.uid())
         ];
         return reject("has no published packs", hint);
     }
@@ -167,7 +167,7 @@ pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mu
     }
 
     if sources.stored.has_deferred_profile_change && document.cluster_profile.is_some() {
-        check_deferred_change(changes);
+        check_deferred_change(&document.name, changes);
     }
 }
 
@@ -287,12 +287,12 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
 }
 
 /// Reports a profile change that was saved with "apply later". The next profile request supersedes that change.
-fn check_deferred_change(changes: &mut ChangeSet) {
+fn check_deferred_change(cluster: &str, changes: &mut ChangeSet) {
     let has_step =
         |is_match: fn(&UpdateRequest) -> bool| changes.steps.iter().any(|it| is_match(&it.request));
     let hint = message![
         "apply the change in the Palette UI, or with ",
-        Suggestion::ClusterCall("apply_changes")
+        Suggestion::ClusterCall("apply_changes").for_object(cluster)
     ];
     let problem = |start: &str| {
         let message = format!("{start} a profile change that was downloaded but not applied");
@@ -374,7 +374,11 @@ pub(super) fn changes_only_values(reason: &RepaveReason) -> bool {
 }
 
 /// Names the repave that awaits approval, and says what that means for this run.
-pub(super) fn pending_repave_warning(reasons: &[RepaveReason], repave: &PendingRepave) -> Problem {
+pub(super) fn pending_repave_warning(
+    cluster: &str,
+    reasons: &[RepaveReason],
+    repave: &PendingRepave,
+) -> Problem {
     let packs = reasons.iter().filter_map(|reason| {
         let pack = reason.pack.as_ref()?;
         Some(match (&pack.current, &pack.target) {
@@ -393,7 +397,7 @@ pub(super) fn pending_repave_warning(reasons: &[RepaveReason], repave: &PendingR
         let message = "a repave is pending, so Palette may refuse to revert the cluster profile";
         Problem::warning(ErrorKind::StateConflict.code(), message).hint(message![
             "if Palette refuses, the only way forward is to approve the repave, which replaces nodes: use the Palette UI or ",
-            Suggestion::ClusterCall("approve_repave")
+            Suggestion::ClusterCall("approve_repave").for_object(cluster)
         ])
     } else {
         Problem::warning(

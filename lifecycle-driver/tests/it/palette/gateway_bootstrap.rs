@@ -6,9 +6,10 @@ use std::time::Duration;
 use lifecycle_driver::{DocumentSet, PLAN_CHANGED, SetOptions};
 use serde_json::json;
 use tempfile::TempDir;
-use wiremock::{Mock, MockServer, Request, ResponseTemplate, matchers::any};
+use wiremock::MockServer;
 
 use crate::support::bootstrap_cluster::{BootstrapCluster, write_kubeconfig};
+use crate::support::bootstrap_server::serve_bootstrap_cluster;
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
 use crate::support::request_history::write_summaries;
 use crate::support::simulated_time::watch_options;
@@ -23,31 +24,9 @@ struct Site {
 }
 
 async fn start() -> Site {
-    let (mut lab, folder, server) = (
-        ProfilesFixture::start().await,
-        tempfile::tempdir().unwrap(),
-        MockServer::start().await,
-    );
-    lab.set_rules(json!({"applies_manifests": false}));
-    lab.driver = lab.driver.bootstrap_kubeconfig(write_kubeconfig(
-        folder.path(),
-        &server.uri(),
-        &["kind-lab"],
-    ));
-
-    let cluster = Arc::new(Mutex::new(BootstrapCluster::default()));
-    let (shared, palette) = (cluster.clone(), lab.testbed.palette());
-    let respond = move |request: &Request| {
-        let body = shared
-            .lock()
-            .unwrap()
-            .respond(&palette, request.url.path(), &request.body);
-        ResponseTemplate::new(if body.is_some() { 200 } else { 404 }).set_body_json(body)
-    };
-    Mock::given(any())
-        .respond_with(respond)
-        .mount(&server)
-        .await;
+    let mut lab = ProfilesFixture::start().await;
+    let folder = tempfile::tempdir().unwrap();
+    let (server, cluster) = serve_bootstrap_cluster(&mut lab, folder.path()).await;
 
     let mut gateway = gateway_with(json!({}));
     gateway.machines.min_disk_gb = 0;

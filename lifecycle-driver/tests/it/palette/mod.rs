@@ -2,14 +2,21 @@
 
 mod addon_profiles;
 mod apply;
+mod cloud_accounts;
 mod delete;
 mod deletion_states;
+mod doctor;
 mod field_updates;
+mod first_day;
 mod gateway;
 mod gateway_bootstrap;
+mod gateway_routes;
 mod hints;
 mod lifecycle;
+mod masked_values;
+mod namespaces_and_bindings;
 mod node_pools;
+mod optional_fields;
 mod pack_overrides;
 mod pack_patches;
 mod preflight;
@@ -21,5 +28,6 @@ mod repair;
 mod repave_approval;
 mod reported_behavior;
 mod rolling_restart;
+mod stalls;
 mod timeout;
 mod vendor_quirks;

@@ -9,8 +9,10 @@ use testbed::Testbed;
 use crate::support::stored_data::read_data_stored_by;
 use crate::support::workers_fixture::WorkersFixture;
 
+/// Reads `COMMIT/NAME`, or `NAME` of commit 795c9fb8.
 pub(super) fn read<T: DeserializeOwned>(name: &str) -> T {
-    read_data_stored_by("795c9fb8", name)
+    let (commit, name) = name.split_once('/').unwrap_or(("795c9fb8", name));
+    read_data_stored_by(commit, name)
 }
 
 /// Reads the value at a JSON pointer.
@@ -24,7 +26,11 @@ pub(super) async fn load_workers(name: &str) -> WorkersFixture {
 
 /// Reads a saved plan, and replaces the simulator's port in its URLs.
 pub(super) fn read_plan(name: &str, testbed: &Testbed) -> SavedPlan {
-    edit_plan(read_field(name, "/plan/agreement"), |plan| {
+    move_plan(read_field(name, "/plan/agreement"), testbed)
+}
+
+pub(super) fn move_plan(plan: SavedPlan, testbed: &Testbed) -> SavedPlan {
+    edit_plan(plan, |plan| {
         let place = &mut plan.place;
         let url = url::Url::parse(&place.maas).unwrap();
         let recorded_origin = url.origin().ascii_serialization();

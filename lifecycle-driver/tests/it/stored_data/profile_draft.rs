@@ -1,4 +1,4 @@
-//! The draft that `apply` left when it could not publish a profile document with a `patch`.
+//! The drafts that `apply` made from profile documents with `patch`, `append` and `presets`.
 
 use lifecycle_driver::ProfileFile;
 
@@ -43,4 +43,25 @@ async fn patch_still_produces_the_stored_values() {
     let (file, uid) = load_draft(&lab).await;
     lab.palette.cluster_profile(&uid).publish().await.unwrap();
     assert_up_to_date(&lab, &file).await;
+}
+
+#[tokio::test]
+async fn presets_and_append_still_produce_the_stored_values() {
+    const EDITED: &str = "1ba6fa57/profile-edits";
+    let lab = ProfilesFixture::start().await;
+    let created = call(
+        &lab.palette,
+        "POST",
+        "/v1/clusterprofiles",
+        read_field(EDITED, "/create_request"),
+    )
+    .await;
+    lab.palette
+        .cluster_profile(created["uid"].as_str().unwrap())
+        .publish()
+        .await
+        .unwrap();
+
+    let text: String = read_field(EDITED, "/document");
+    assert_up_to_date(&lab, &ProfileFile::parse(&text, "profile.yaml").unwrap()).await;
 }

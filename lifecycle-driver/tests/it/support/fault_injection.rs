@@ -65,3 +65,15 @@ impl Drop for DeployFailureGuard {
         }
     }
 }
+
+/// Answers every matching request as Palette does for a missing permission.
+pub(crate) fn forbid(method: &str, path: &str) -> Fault {
+    let body =
+        serde_json::json!({"code": "AccessDenied", "message": "the user lacks the permission"});
+    let response = testbed::FaultKind::Status {
+        status: 403,
+        retry_after: None,
+        body: Some(body.to_string()),
+    };
+    Fault::new(method, path, response).times(1000)
+}

@@ -51,6 +51,17 @@ pub(crate) fn full_document() -> Value {
     document
 }
 
+/// A value for `namespaces` that sets every field.
+pub(crate) fn example_namespaces() -> Value {
+    json!([{"name": "shop", "cpu_cores": 2.5, "memory_mib": 4096, "gpu_limit": 1}])
+}
+
+/// A value for `role_bindings` that sets every field.
+pub(crate) fn example_role_bindings() -> Value {
+    let subject = json!({"kind": "ServiceAccount", "name": "deployer", "namespace": "shop"});
+    json!([{"role": "release", "role_kind": "Role", "namespace": "shop", "subjects": [subject]}])
+}
+
 /// A new value for `field`, and the other changes that it requires. Pointers of pool fields are relative to the pool.
 fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'static str, Value)> {
     let schedule = || json!("30 4 * * *");
@@ -93,6 +104,7 @@ fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'sta
             "in_memory" => ("in_memory", json!(true)),
             "on_vm_hosts" => ("on_vm_hosts", json!(true)),
             "labels" => ("labels", json!({"lab.test/tier": "gold"})),
+            "annotations" => ("annotations", json!({"lab.test/owner": "shop"})),
             "taints/*/key" => ("taints/0/key", json!("lab.test/cheap")),
             "taints/*/value" => ("taints/0/value", json!("no")),
             "taints/*/effect" => ("taints/0/effect", json!("NoSchedule")),
@@ -155,6 +167,15 @@ fn sample_change(document: &Value, field: &str, profile_uid: &str) -> Vec<(&'sta
         }
         "/cloud_account/name" => vec![("/cloud_account/name", json!("another"))],
         "/cloud_account/gateway" => vec![("/cloud_account/gateway", json!("another"))],
+        "/cloud_account/maas_url" => vec![(
+            "/cloud_account/maas_url",
+            json!("http://maas.lab.test:5240/MAAS"),
+        )],
+        "/time_zone" => vec![("/time_zone", json!("Europe/Berlin"))],
+        _ if field.starts_with("/namespaces") => vec![("/namespaces", example_namespaces())],
+        _ if field.starts_with("/role_bindings") => {
+            vec![("/role_bindings", example_role_bindings())]
+        }
         "/update_order" => vec![
             ("/update_order", json!(["workers"])),
             ("/cluster_profile/version", json!("1.1.0")),

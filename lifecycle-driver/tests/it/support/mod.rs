@@ -1,6 +1,7 @@
 //! Fixtures, fake API servers and helpers that the tests share.
 
 pub(crate) mod bootstrap_cluster;
+pub(crate) mod bootstrap_server;
 pub(crate) mod case_runners;
 pub(crate) mod event_collection;
 pub(crate) mod fake_kubernetes;

@@ -85,6 +85,11 @@ fn machine_fields(parent: &str) -> Vec<Field> {
 
 fn pool_fields(pool: &str) -> Vec<Field> {
     let fields = [
+        (
+            "annotations",
+            2,
+            json!([{"lab.test/owner": "shop"}, {}, null]),
+        ),
         ("drain_deadline_s", 1, json!([60])),
         ("erase", 1, json!(["quick"])),
         ("labels", 2, json!([{"lab.test/tier": "gold"}, null])),
@@ -118,6 +123,35 @@ fn patching_fields(parent: &str) -> Vec<Field> {
         ("schedule", 1, json!(["0 3 * * 0", null])),
     ];
     below(&format!("{parent}/machine_management"), fields)
+}
+
+fn access_fields() -> Vec<Field> {
+    let fields = [
+        ("namespaces/*/cpu_cores", 2, json!([2, 0.5, 0, null])),
+        ("namespaces/*/gpu_limit", 1, json!([1, 2, null])),
+        ("namespaces/*/memory_mib", 1, json!([4096, 0, null])),
+        ("namespaces/*/name", 3, json!(["shop", "web"])),
+        ("role_bindings/*/namespace", 1, json!(["shop", "web"])),
+        ("role_bindings/*/role", 4, json!(["view", "edit", null])),
+        ("role_bindings/*/role_kind", 1, json!(["Role", null])),
+        (
+            "role_bindings/*/subjects/*/kind",
+            1,
+            json!(["User", "Group"]),
+        ),
+        (
+            "role_bindings/*/subjects/*/name",
+            1,
+            json!(["sales", "support"]),
+        ),
+        (
+            "role_bindings/*/subjects/1/namespace",
+            1,
+            json!(["shop", "web"]),
+        ),
+        ("role_bindings/*/subjects/*/namespace", 1, json!([null])),
+    ];
+    below("", fields)
 }
 
 /// The fields that a running cluster can change, or that Palette ignores.
@@ -242,6 +276,7 @@ pub(super) fn cluster_fields() -> Vec<Field> {
         ("ntp_servers", 5, json!([["ntp.lab.test"], null])),
         ("ssh_keys", 8, json!([[KEY], null])),
         ("tags", 3, json!([["team:shop"], null])),
+        ("time_zone", 2, json!(["Europe/Berlin", "Asia/Tokyo", null])),
         ("update_order", 2, json!([[WORKERS], null])),
         ("workers/*/max_parallel", 1, json!([2, null])),
         ("workers/*/max_size", 2, json!([3, null])),
@@ -272,6 +307,7 @@ pub(super) fn cluster_fields() -> Vec<Field> {
     ];
     [
         below("", fields),
+        access_fields(),
         pool_fields("/control_plane"),
         pool_fields("/workers/*"),
         patching_fields("/features"),
@@ -289,6 +325,11 @@ pub(super) fn fixed_cluster_fields() -> Vec<Field> {
             json!([["apiVersion: v1\nkind: ConfigMap\nmetadata: {name: cni}\n"]]),
         ),
         ("cloud_account/gateway", 1, json!(["missing"])),
+        (
+            "cloud_account/maas_url",
+            1,
+            json!(["http://maas.lab.test:5240/MAAS"]),
+        ),
         ("cloud_account/name", 1, json!(["second-account"])),
         ("cluster_profile/name", 1, json!(["missing"])),
         ("cluster_profile/packs/*/tag", 1, json!(["3.29.0"])),
@@ -366,6 +407,7 @@ pub(super) fn edited(subject: Subject, document: &Value, edit: &Edit) -> Option<
             json["workers"].as_array_mut().unwrap().truncate(1);
         }
         (["addon_profiles", _, "name"], Value::Null) => json["addon_profiles"] = json!([]),
+        (["role_bindings", _, "role"], Value::Null) => json["role_bindings"] = json!([]),
         (["features", "backup_policy", "location"], Value::Null) => {
             set(&mut json, &path[..2], &Value::Null);
         }
@@ -406,6 +448,14 @@ fn add_required_fields(json: &mut Value, path: &[&str]) {
             }
             (_, "packs") => {
                 json!({name: [{"name": "cni-calico", "patch": {}}, {"name": "kubernetes", "patch": {}}]})
+            }
+            ([], "namespaces") => json!({name: [{"name": "shop"}]}),
+            (_, "role_bindings") => {
+                let subjects = json!([
+                    {"kind": "Group", "name": "sales"},
+                    {"kind": "ServiceAccount", "name": "deployer", "namespace": "shop"},
+                ]);
+                json!({name: [{"role": "view", "namespace": "shop", "subjects": subjects}]})
             }
             (_, "proxy") => {
                 json!({name: {"http_proxy": PROXY, "https_proxy": PROXY, "no_proxy": ["lab.test", "10.0.0.0/8"]}})

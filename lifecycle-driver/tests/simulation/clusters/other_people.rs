@@ -2,6 +2,10 @@
 
 use http::Method;
 use maas_client::{CreateTag, UpdateTagNodes};
+use palette_client::{
+    BindingType, ClusterHandle, NamespaceLimits, NamespaceOptions, NamespacesOptions, Rbac,
+    RbacOptions, RbacsOptions, RoleBindingOptions, RoleKind, SubjectOptions, SubjectType,
+};
 use serde_json::json;
 use testbed::maas::MachineSummary;
 use testbed::palette::ClusterSummary;
@@ -13,7 +17,7 @@ use crate::differences::entries;
 use crate::history::name_of;
 use crate::region_state::{MAINTENANCE, OWN_TEXT};
 
-/// The annotation and the add-on profile that other people add.
+/// The name of the annotation, namespace and group that other people add, and of their add-on profile.
 pub(super) const OWN_KEY: &str = "cost-centre";
 pub(super) const OWN_PROFILE: &str = "monitoring";
 pub(super) const OTHER_USER: &str = "user1";
@@ -209,7 +213,38 @@ async fn customize(lab: &Lab, summary: &ClusterSummary) -> Option<()> {
             .insert(OWN_KEY.to_owned(), "7".to_owned());
         pool.update(&options).await.ok();
     }
+    add_namespace_and_binding(&cluster).await;
     Some(())
+}
+
+async fn add_namespace_and_binding(cluster: &ClusterHandle) -> Option<()> {
+    let stored = cluster.namespace_limits().await.ok()?;
+    let others = stored
+        .iter()
+        .filter(|namespace| namespace.metadata.name != OWN_KEY);
+    let own = NamespaceOptions::default().name(OWN_KEY).cpu_cores(7.0);
+    let namespaces = others.map(NamespaceLimits::to_options).chain([own]);
+    let options = NamespacesOptions::default().namespaces(namespaces);
+    cluster.replace_namespace_limits(&options).await.ok()?;
+
+    let stored = cluster.rbacs().await.ok()?;
+    let others = stored.iter().filter(|set| set.metadata.name != OWN_KEY);
+    let sets = others.map(Rbac::to_options).chain([group_binding(OWN_KEY)]);
+    cluster
+        .replace_rbacs(&RbacsOptions::default().rbacs(sets))
+        .await
+        .ok()
+}
+
+fn group_binding(group: &str) -> RbacOptions {
+    let binding = RoleBindingOptions::default()
+        .kind(BindingType::ClusterRoleBinding)
+        .role_kind(RoleKind::ClusterRole)
+        .role_name("view")
+        .subjects([SubjectOptions::default()
+            .kind(SubjectType::Group)
+            .name(group)]);
+    RbacOptions::default().name(group).bindings([binding])
 }
 
 async fn customize_add_on(lab: &Lab, cluster: &ClusterSummary) -> Option<()> {

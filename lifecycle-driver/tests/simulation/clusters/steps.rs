@@ -165,7 +165,8 @@ impl Apply {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum OtherAction {
-    /// Gives the cluster an annotation and an add-on profile, and its pools some settings. No document has them.
+    /// Gives the cluster an annotation, an add-on profile, a namespace and a role binding, and its pools some settings.
+    /// No document has them.
     Customize,
     /// Overrides a value and a variable of the add-on that the document lists, and attaches a manifest to its pack.
     CustomizeAddOn,
@@ -202,16 +203,32 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         "repave_stalls_deletion",
         "repushes_packs",
         "repaves_only_for_node_values",
+        "delays_gateway_cluster",
+        "hides_new_clusters",
+        "lists_deleted_machines",
+        "omits_account_name",
+        "omits_cluster_health",
+        "omits_gateway_annotation",
+        "omits_gateway_ready",
+        "omits_repave_status",
+        "search_lags",
     ];
     let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
     rules.extend([
-        ("validation_status".to_owned(), 1, json!([403, 404])),
+        ("validation_status".to_owned(), 1, json!([403, 404, 500])),
+        ("events_status".to_owned(), 1, json!([403, 500])),
+        ("gateway_reads".to_owned(), 1, json!(["project", "tenant"])),
+        (
+            "gateway_resize".to_owned(),
+            1,
+            json!(["cloud_config", "node_pool"]),
+        ),
         // The driver then applies the manifest to a bootstrap cluster.
         ("applies_manifests".to_owned(), 3, json!([false])),
         ("annotations".to_owned(), 2, json!(["merge", "drop"])),
         ("gateways_have_proxy_values".to_owned(), 1, json!([false])),
     ]);
-    let rules = proptest::collection::vec(Edit::of(rules), 0..6);
+    let rules = proptest::collection::vec(Edit::of(rules), 0..10);
     let twin = proptest::option::weighted(
         0.2,
         proptest::sample::select(&[TwinScope::Tenant, TwinScope::OtherProject]),

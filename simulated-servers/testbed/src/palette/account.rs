@@ -312,7 +312,11 @@ pub(crate) fn list_maas_resources(
     let account = find_account_in_scope(state, call, uid)?.clone();
     state.ensure_gateway_running(account.gateway())?;
 
-    let (origin, nonce) = (std::sync::Arc::clone(&state.origin), state.uids.next());
+    // A read must not change the UIDs of later objects.
+    let (origin, nonce) = (
+        std::sync::Arc::clone(&state.origin),
+        state.references.next(),
+    );
     let maas = RegionClient::new(region, &origin, &account.endpoint, &account.api_key, nonce);
     let resource = match what {
         "azs" => "zones/",

@@ -1,5 +1,6 @@
 //! Clusters: their desired state, their actual state and their API representation.
 
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
@@ -12,6 +13,7 @@ use super::job::Job;
 use super::pool::Pool;
 use super::profile::Profile;
 use super::repave::Repave;
+use super::rules::ADDED_LABEL;
 use super::state::{State, format_time, string_field};
 use super::trouble::{ActiveTrouble, Trouble};
 
@@ -95,6 +97,10 @@ pub(crate) struct Cluster {
     pub(crate) deleted_ms: Option<i64>,
     /// Machines that a force delete left behind.
     pub(crate) orphans: Vec<String>,
+    /// Whether the next request for the cluster gets status 404.
+    pub(crate) is_hidden: Cell<bool>,
+    /// The machines that lists have shown, by pool and UID. Recorded only if deleted machines stay in lists.
+    pub(crate) listed_machines: RefCell<BTreeMap<String, BTreeMap<String, Value>>>,
 }
 
 /// A status condition, such as a provisioning step.
@@ -267,9 +273,14 @@ impl Cluster {
             self.modified_ms,
         );
         metadata["labels"] = Value::Object(self.labels.clone());
+        if state.rules.adds_labels {
+            metadata["labels"][ADDED_LABEL.0] = ADDED_LABEL.1.into();
+        }
         if let Some(annotations) = metadata["annotations"].as_object_mut() {
             annotations.extend(self.annotations.clone());
-            if let Some(gateway) = &self.gateway_uid {
+            if let Some(gateway) = &self.gateway_uid
+                && !state.rules.omits_gateway_annotation
+            {
                 annotations.insert("overlordUid".to_owned(), gateway.clone().into());
             }
             annotations.insert(

@@ -70,7 +70,7 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
     let mut results: Vec<Value> = array_items(&call.body["spec"]["machinepoolconfig"])
         .iter()
         .filter_map(|pool| {
-            let api_error = Pool::from_request_json(pool, "").err()?;
+            let api_error = Pool::from_request_json(pool, "", state.rules).err()?;
             Some(validation_result_json(
                 string_field(&pool["poolConfig"], "name"),
                 &api_error,
@@ -89,6 +89,12 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
             .iter()
             .map(|(name, error)| validation_result_json(name, error)),
     );
+
+    if state.rules.validation_rejects_clusters {
+        let message = "the packs need more CPUs than the pools' minimum";
+        let error = ApiError::new(400, "MachinePoolWithMinCpuRequired", message);
+        results.push(validation_result_json("", &error));
+    }
 
     let profiles = validate_profiles(state, &spec["profiles"]);
     let is_valid_value = |profile: &Value| array_items(&profile["packs"]["results"]).is_empty();
@@ -142,6 +148,7 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let mut cluster = cluster_from_request(state, call)?;
     let message = format!("cluster '{}' was created", cluster.name);
     cluster.record_event(state.now_ms, "Normal", "ClusterCreated", message);
+    cluster.is_hidden.set(state.rules.hides_new_clusters);
     let uid = cluster.uid.clone();
     state.clusters.push(cluster);
     Ok(Reply::created(&uid))
@@ -192,10 +199,10 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
 
     let mut pools = Vec::new();
     for (at, pool) in array_items(&spec["machinepoolconfig"]).iter().enumerate() {
-        pools.push(Pool::from_request_json(
-            pool,
-            &format!("spec.machinepoolconfig[{at}]."),
-        )?);
+        let pool =
+            Pool::from_request_json(pool, &format!("spec.machinepoolconfig[{at}]."), state.rules)?;
+        pool.check_zones(state.rules)?;
+        pools.push(pool);
     }
     pool::validate_cluster_pools(state, "", &pools)?;
 
@@ -259,9 +266,11 @@ fn resolve_profiles(state: &State, spec: &Value) -> Result<Vec<Profile>, ApiErro
 
 /// Handles `GET /v1/spectroclusters/{uid}`.
 pub(crate) fn get_cluster(state: &State, call: &Call) -> HandlerResult {
-    Ok(Reply::ok(
-        state.cluster(call.path_param("uid"))?.to_json(state),
-    ))
+    let cluster = state.cluster(call.path_param("uid"))?;
+    if cluster.is_hidden.take() {
+        return Err(ApiError::not_found("spectrocluster", &cluster.uid));
+    }
+    Ok(Reply::ok(cluster.to_json(state)))
 }
 
 /// Handles `GET /v1/spectroclusters/{uid}/status`.
@@ -419,7 +428,9 @@ pub(crate) fn get_overview(state: &State, call: &Call) -> HandlerResult {
         "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
         "spcApply": cluster.profile_apply_status_json(state),
     });
-    if let Some(health) = cluster.health_json(state) {
+    if let Some(health) = cluster.health_json(state)
+        && !state.rules.omits_cluster_health
+    {
         status["health"] = health;
     }
     if let Some(aborted_ms) = cluster.abort_requested_ms {
@@ -448,7 +459,9 @@ pub(crate) fn get_cost_rate(state: &State, call: &Call) -> HandlerResult {
     let pools: Vec<Value> = match call.path_param("uid") {
         "" => array_items(&call.body["machinepoolconfig"])
             .iter()
-            .map(|wanted| Pool::from_request_json(wanted, "").map(|it| pool(&it.name, it.size)))
+            .map(|wanted| {
+                Pool::from_request_json(wanted, "", state.rules).map(|it| pool(&it.name, it.size))
+            })
             .collect::<Result<_, _>>()?,
         uid => {
             let pools = state.cluster(uid)?.pools.iter();

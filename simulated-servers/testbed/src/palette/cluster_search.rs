@@ -21,17 +21,29 @@ const FILTER_PROPERTIES: [(&str, &str); 8] = [
     ("cloudAccountUid", "string"),
 ];
 
+/// See [`Rules::search_lags`](super::Rules::search_lags).
+const SEARCH_LAG_MS: i64 = 600_000;
+
+/// Returns the state that searches show.
+fn searched_state(state: &State, cluster: &Cluster) -> &'static str {
+    let is_recent = |deleted_ms| state.now_ms < deleted_ms + SEARCH_LAG_MS;
+    if state.rules.search_lags && cluster.deleted_ms.is_some_and(is_recent) {
+        return "Deleting";
+    }
+    cluster.state()
+}
+
 fn filter_property_value(state: &State, cluster: &Cluster, name: &str) -> Value {
     match name {
         "environment" => json!(cluster.cloud_type()),
-        "clusterState" => json!(cluster.state()),
+        "clusterState" => json!(searched_state(state, cluster)),
         "healthState" => json!(
             cluster
                 .health_json(state)
                 .map_or_else(String::new, |health| string_field(&health, "state")
                     .to_owned())
         ),
-        "isDeleted" => json!(cluster.is_deleted()),
+        "isDeleted" => json!(searched_state(state, cluster) == "Deleted"),
         "projectUid" => json!(cluster.project),
         "cloudAccountUid" => json!(cluster.account_uid),
         "tags" => labels_to_tags(&Value::Object(cluster.labels.clone())),
@@ -152,7 +164,7 @@ fn matching_clusters<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Cluste
         .filter(|cluster| !cluster.is_gateway && state.is_cluster_in_scope(call, cluster));
     for cluster in clusters {
         let property = |name: &str| filter_property_value(state, cluster, name);
-        if (filters_on_deleted || !cluster.is_deleted())
+        if (filters_on_deleted || searched_state(state, cluster) != "Deleted")
             && matches_filter(filter, &FILTER_PROPERTIES, &property)?
         {
             found.push(cluster);
@@ -198,7 +210,7 @@ fn cluster_summary_json(state: &State, cluster: &Cluster) -> Value {
         .collect();
 
     let mut status = json!({
-        "state": cluster.state(), "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
+        "state": searched_state(state, cluster), "notifications": {"isAvailable": !state.republished_profiles(cluster).is_empty(), "isTemplateVariableResolutionPending": false},
     });
     if let Some(health) = cluster.health_json(state) {
         status["health"] = health;

@@ -44,8 +44,14 @@ pub(crate) fn set_resources(
     let known = cluster.resources.remove(list).unwrap_or_default();
     let resources = wanted.iter().map(|resource| {
         let name = string_field(&resource["metadata"], "name");
-        let known = known.iter().find(|it| it["metadata"]["name"] == name);
-        let uid = known.map(|it| it["metadata"]["uid"].clone());
+        let is_same = |known: &&Value| {
+            let metadata = &known["metadata"];
+            metadata["uid"] == resource["metadata"]["uid"] || metadata["name"] == name
+        };
+        let uid = known
+            .iter()
+            .find(is_same)
+            .map(|known| known["metadata"]["uid"].clone());
         let uid = uid.unwrap_or_else(|| state.uids.next().into());
         let mut resource = resource.clone();
         resource["metadata"]["uid"] = uid;

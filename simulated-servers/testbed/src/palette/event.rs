@@ -93,6 +93,24 @@ pub(crate) fn list_object_events(state: &State, call: &Call) -> HandlerResult {
             call.path_param("objectUid"),
         ));
     }
+    match state.rules.events_status {
+        200 => {}
+        403 => {
+            return Err(ApiError::new(
+                403,
+                "AccessDenied",
+                "The role does not allow reading events",
+            ));
+        }
+        status => {
+            return Err(ApiError::new(
+                status,
+                "InternalServerError",
+                "The events cannot be read",
+            ));
+        }
+    }
+
     let cluster = state.cluster(call.path_param("objectUid"))?;
     call.page_reply(
         cluster

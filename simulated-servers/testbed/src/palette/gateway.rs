@@ -65,6 +65,8 @@ const POOL_NAME: &str = "control-plane";
 const BUILTIN_HOSTNAME: &str = "static-deployed-admin";
 /// Time from applying the manifest until the gateway registers.
 const REGISTRATION_MS: i64 = 30_000;
+/// See [`Rules::delays_gateway_cluster`].
+const CLUSTER_UID_DELAY_MS: i64 = 120_000;
 
 /// Adds the built-in gateway, with its account and single-node cluster.
 pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
@@ -156,7 +158,7 @@ fn build_gateway_cluster(
         return Err(ApiError::invalid("clusterConfig.domain: must not be empty"));
     }
 
-    let pool = Pool::from_request_json(&gateway_pool_json(config, size), "")?;
+    let pool = Pool::from_request_json(&gateway_pool_json(config, size), "", state.rules)?;
     let wanted = &config["clusterProfiles"][0];
     let mut profile = state.gateway_profile()?.clone();
     if !wanted.is_null() {
@@ -336,15 +338,26 @@ impl State {
             .map(|pool| super::ip_pool::ip_pool_json(self, pool))
             .collect();
 
+        let is_cluster_hidden = self.rules.delays_gateway_cluster
+            && self
+                .cluster(&gateway.cluster_uid)
+                .is_ok_and(|cluster| self.now_ms < cluster.created_ms + CLUSTER_UID_DELAY_MS);
+        let cluster_uid = if is_cluster_hidden {
+            ""
+        } else {
+            &gateway.cluster_uid
+        };
+        let is_ready = is_running && !self.rules.omits_gateway_ready;
+
         json!({
             "kind": "overlord", "metadata": metadata,
             "spec": {
                 "cloudAccountUid": gateway.account_uid, "ipAddress": "", "ipPools": pools, "isSelfHosted": false, "isSystem": false,
-                "spectroClusterUid": gateway.cluster_uid, "tenantUid": self.tenant.uid,
+                "spectroClusterUid": cluster_uid, "tenantUid": self.tenant.uid,
             },
             "status": {
                 "health": {"agentVersion": super::VERSION, "conditions": [], "lastHeartBeatTimestamp": self.formatted_now(), "state": health},
-                "isActive": is_running, "isReady": is_running, "kubectlCommands": [],
+                "isActive": is_running, "isReady": is_ready, "kubectlCommands": [],
                 "notifications": {"isAvailable": has_update, "isTemplateVariableResolutionPending": false},
                 "state": word,
             },
@@ -406,6 +419,11 @@ pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult
     let code = call.query_param("pairingCode").unwrap_or_default();
     let (origin, now_ms) = (state.origin.clone(), state.now_ms);
     let is_applied = state.rules.applies_manifests;
+    let mut template = include_str!("gateway-manifest.yaml").to_owned();
+    if state.rules.omits_manifest_uid {
+        template = template.replace("  overlordUid: @uid\n", "");
+    }
+
     let mut gateways = state.gateways.iter_mut();
     let gateway = gateways
         .find(|gateway| !code.is_empty() && gateway.pairing_code == code)
@@ -413,7 +431,7 @@ pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult
     if is_applied {
         gateway.registers_ms = gateway.registers_ms.min(now_ms + REGISTRATION_MS);
     }
-    let manifest = include_str!("gateway-manifest.yaml")
+    let manifest = template
         .replace("@origin", &origin)
         .replace("@uid", &gateway.uid)
         .replace("@code", code);
@@ -473,9 +491,12 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
             return Err(ApiError::new(409, "OverlordAlreadyExists", message));
         }
         account_uid = account::create_default(state, &gateway.uid, &name);
+        let keeps_name = state.rules.keeps_gateway_name;
         let gateway = state.gateway_mut(&gateway.uid)?;
         gateway.account_uid.clone_from(&account_uid);
-        gateway.name = name;
+        if !keeps_name {
+            gateway.name = name;
+        }
     }
 
     let is_shared = call.body["shareWithProjects"] == true;
@@ -615,13 +636,14 @@ fn delete_unused_account(state: &mut State, uid: &str) {
 pub(crate) fn reset(state: &mut State, call: &Call) -> HandlerResult {
     let gateway = state.gateway(call.path_param("uid"))?.clone();
     ensure_unused(state, &gateway)?;
-    let now_ms = state.now_ms;
-    if let Ok(cluster) = state.cluster_mut(&gateway.cluster_uid) {
-        cluster.is_dormant = false;
-        cluster.request_deletion(now_ms);
+    if !state.rules.reset_keeps_cluster {
+        let now_ms = state.now_ms;
+        if let Ok(cluster) = state.cluster_mut(&gateway.cluster_uid) {
+            cluster.is_dormant = false;
+            cluster.request_deletion(now_ms);
+        }
+        state.gateway_mut(&gateway.uid)?.cluster_uid.clear();
     }
-    let gateway = state.gateway_mut(&gateway.uid)?;
-    gateway.cluster_uid.clear();
     Ok(Reply::ok(
         json!({"msg": format!("private gateway '{}' is reset", gateway.name)}),
     ))

@@ -82,7 +82,11 @@ impl Node {
                 "maintenanceStatus": self.maintenance_json(state.now_ms),
             },
         });
-        if !state.rules.omits_node_ready {
+        if state.rules.omits_node_health {
+            machine["status"]
+                .as_object_mut()
+                .map(|status| status.remove("health"));
+        } else if !state.rules.omits_node_ready {
             machine["status"]["ready"] = self.is_ready().into();
         }
         machine
@@ -103,8 +107,26 @@ fn nodes_in_pool<'s>(state: &'s State, call: &Call) -> Result<Vec<&'s Node>, Api
 
 /// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines`.
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
-    let nodes = nodes_in_pool(state, call)?.into_iter();
-    call.list_reply(state, nodes.map(|node| node.to_json(state)).collect())
+    let nodes = nodes_in_pool(state, call)?;
+    let mut machines: Vec<Value> = nodes.iter().map(|node| node.to_json(state)).collect();
+    if !state.rules.lists_deleted_machines {
+        return call.list_reply(state, machines);
+    }
+
+    let cluster = state.cluster_of_config(call.path_param("configUid"))?;
+    let mut pools = cluster.listed_machines.borrow_mut();
+    let listed = pools
+        .entry(call.path_param("machinePoolName").to_owned())
+        .or_default();
+    let uids = nodes.iter().map(|node| node.uid.clone());
+    listed.extend(uids.zip(machines.iter().cloned()));
+    for (uid, machine) in listed {
+        if nodes.iter().all(|node| node.uid != *uid) {
+            machine["status"] = json!({"instanceState": "Deleted"});
+            machines.push(machine.clone());
+        }
+    }
+    call.list_reply(state, machines)
 }
 
 /// Handles `GET /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}/machines/{machineUid}`.

@@ -101,7 +101,7 @@ use self::cluster::Cluster;
 pub use self::gateway::GatewayState;
 use self::reply::ApiError;
 pub use self::route::PublishedOperation;
-pub use self::rules::{AnnotationUpdates, GatewayResize, Rules};
+pub use self::rules::{AnnotationUpdates, DiskSize, GatewayReads, GatewayResize, Rules};
 pub use self::schedule::next_run;
 use self::state::State;
 pub(crate) use self::trouble::InjectedTrouble;

@@ -9,7 +9,7 @@ use super::state::array_items;
 
 const MONITORING_MIN_CPUS: u64 = 8;
 
-/// Fails if the validation routes are forbidden or missing.
+/// Fails if the validation routes are forbidden, missing or failing.
 pub(super) fn ensure_validation_route(rules: Rules) -> Result<(), ApiError> {
     match rules.validation_status {
         200 => Ok(()),
@@ -17,6 +17,11 @@ pub(super) fn ensure_validation_route(rules: Rules) -> Result<(), ApiError> {
             403,
             "AccessDenied",
             "The role does not allow validation",
+        )),
+        500 => Err(ApiError::new(
+            500,
+            "OperationFailed",
+            "The validation failed",
         )),
         status => Err(ApiError::new(
             status,

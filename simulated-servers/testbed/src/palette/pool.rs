@@ -12,7 +12,7 @@ use super::health_check::HealthCheck;
 use super::node::Node;
 use super::profile::Profile;
 use super::reply::{ApiError, HandlerResult, Reply};
-use super::rules::GatewayResize;
+use super::rules::{ADDED_LABEL, DiskSize, GatewayResize, Rules};
 use super::state::{State, array_items, digest, string_field};
 
 /// A machine pool as the client sent it: `v1MachinePoolConfigEntity` and `v1MaasMachinePoolCloudConfigEntity`.
@@ -29,7 +29,11 @@ pub(crate) struct Pool {
 
 impl Pool {
     /// Parses a pool from a request. `place` is the field path for errors.
-    pub(crate) fn from_request_json(body: &Value, place: &str) -> Result<Self, ApiError> {
+    pub(crate) fn from_request_json(
+        body: &Value,
+        place: &str,
+        rules: Rules,
+    ) -> Result<Self, ApiError> {
         let (config, cloud) = (&body["poolConfig"], &body["cloudConfig"]);
         let wrong = |message: String| {
             ApiError::new(400, "InvalidMachinePoolConfig", format!("{place}{message}"))
@@ -71,7 +75,7 @@ impl Pool {
             ));
         }
 
-        let pool = Self {
+        let mut pool = Self {
             name: name.to_owned(),
             size,
             is_control_plane,
@@ -109,7 +113,40 @@ impl Pool {
             ));
         }
 
+        pool.apply_storage_rules(rules);
         Ok(pool)
+    }
+
+    fn apply_storage_rules(&mut self, rules: Rules) {
+        if let Some(instance) = self
+            .cloud
+            .get_mut("instanceType")
+            .and_then(Value::as_object_mut)
+        {
+            match rules.disk_size {
+                DiskSize::Keep => {}
+                DiskSize::Drop => drop(instance.remove("minDiskSizeInGB")),
+                DiskSize::Default => {
+                    instance.entry("minDiskSizeInGB").or_insert(60.into());
+                }
+            }
+        }
+        if rules.adds_labels {
+            self.config["additionalLabels"][ADDED_LABEL.0] = ADDED_LABEL.1.into();
+        }
+    }
+
+    /// Rejects a new pool of MAAS machines without zones, if the rules require them.
+    pub(crate) fn check_zones(&self, rules: Rules) -> Result<(), ApiError> {
+        let has_zones = !array_items(&self.cloud["azs"]).is_empty();
+        if has_zones || !rules.requires_zones || !self.edge_hosts().is_empty() {
+            return Ok(());
+        }
+        let message = format!(
+            "cloudConfig.azs: machine pool '{}' needs an availability zone",
+            self.name
+        );
+        Err(ApiError::new(400, "InvalidMachinePoolConfig", message))
     }
 
     fn strategy(&self) -> Result<Strategy, String> {
@@ -397,15 +434,18 @@ pub(crate) fn validate_cluster_pools(
 /// `GET /v1/cloudconfigs/maas/{configUid}` and its `edge-native` equivalent
 pub(crate) fn get_cloud_config(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.path_param("configUid"))?;
-    let account = state
-        .account(&cluster.account_uid)
-        .map_or("", |account| account.name.as_str());
+    let mut account_ref = json!({"kind": "maas", "uid": cluster.account_uid});
+    if !state.rules.omits_account_name {
+        let account = state.account(&cluster.account_uid);
+        account_ref["name"] = account.map_or("", |account| account.name.as_str()).into();
+    }
+
     let name = format!("{}-cloudconfig", cluster.name);
     let config = json!({
         "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": cluster.cloud_type(),
         "metadata": state.resource_metadata_json(cluster.project.as_deref(), &name, &cluster.config_uid, cluster.created_ms, cluster.modified_ms),
         "spec": {
-            "cloudAccountRef": {"kind": "maas", "name": account, "uid": cluster.account_uid}, "clusterConfig": cluster.cloud_config,
+            "cloudAccountRef": account_ref, "clusterConfig": cluster.cloud_config,
             "machinePoolConfig": cluster.pools.iter().map(|pool| pool.to_json(state)).collect::<Vec<_>>(),
         },
         "status": {"conditions": [], "isAddonLayer": false, "useCapiImage": false},
@@ -427,7 +467,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
         return Err(ApiError::not_found("machinepool", name));
     };
 
-    let mut fresh = Pool::from_request_json(&call.body, "")?;
+    let mut fresh = Pool::from_request_json(&call.body, "", rules)?;
     let old = &cluster.pools[at];
     fresh.held = if fresh.skips_upgrades() {
         old.held.clone()
@@ -489,7 +529,9 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     cluster.ensure_updatable()?;
     let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
-    pools.push(Pool::from_request_json(&call.body, "")?);
+    let pool = Pool::from_request_json(&call.body, "", state.rules)?;
+    pool.check_zones(state.rules)?;
+    pools.push(pool);
     validate_cluster_pools(state, &cluster_uid, &pools)?;
     let uid = state.uids.next();
     let cluster = state.cluster_mut(&cluster_uid)?;

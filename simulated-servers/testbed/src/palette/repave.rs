@@ -222,7 +222,7 @@ impl Cluster {
 pub(crate) fn get_status(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.path_param("uid"))?;
     let repave = &cluster.repave;
-    let Some(name) = repave.state else {
+    let Some(name) = repave.state.filter(|_| !state.rules.omits_repave_status) else {
         return Err(ApiError::not_found("repave", &cluster.uid));
     };
     let status = json!({"message": "", "state": name, "repaveTransitionTime": format_time(repave.changed_ms)});

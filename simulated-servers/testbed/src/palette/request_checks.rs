@@ -9,6 +9,7 @@ use super::call::Call;
 use super::meaning;
 use super::reply::{ApiError, Reply};
 use super::route;
+use super::rules::GatewayReads;
 use super::spec::{self, Operation, RouteMatch, Spec};
 use super::state::State;
 use super::trouble::InjectedTrouble;
@@ -233,8 +234,14 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
     }
 
     let permission = super::user::required_permission(call);
+    let reads_gateways = permission == "privateGateway.get";
+    if reads_gateways {
+        check_gateway_read_scope(state.rules.gateway_reads, call)?;
+    }
+
     // Cloning a profile leaves the original unchanged.
     let is_read = call.operation.method == "GET"
+        || reads_gateways
         || call
             .operation
             .template
@@ -264,6 +271,20 @@ fn check_scope(state: &State, call: &Call) -> Result<(), ApiError> {
         }
     }
     Ok(())
+}
+
+fn check_gateway_read_scope(rule: GatewayReads, call: &Call) -> Result<(), ApiError> {
+    // The installer reads this profile as a tenant administrator.
+    if call.url.ends_with("/clusterprofile") {
+        return Ok(());
+    }
+    match (rule, &call.project) {
+        (GatewayReads::Project, None) | (GatewayReads::Tenant, Some(_)) => {
+            let message = "Operation 'privateGateway.get' is forbidden in this scope";
+            Err(ApiError::new(403, "OperationForbidden", message))
+        }
+        _ => Ok(()),
+    }
 }
 
 impl Reply {

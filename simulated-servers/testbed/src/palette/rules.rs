@@ -61,9 +61,78 @@ pub struct Rules {
     pub repushes_packs: bool,
     /// Report in the validation routes that `k8s-dashboard` requires `nginx`, and `prometheus-operator` 8 worker CPUs.
     pub has_pack_constraints: bool,
-    /// The HTTP status of the validation routes for profiles and new clusters: 200, 403 or 404.
+    /// The HTTP status of the validation routes for profiles and new clusters: 200, 403, 404 or 500.
     pub validation_status: u16,
+    /// Selects the scope in which Palette lets a request read gateways.
+    pub gateway_reads: GatewayReads,
+    /// Reject a new MAAS node pool without availability zones.
+    pub requires_zones: bool,
+    /// Report too few CPUs in the validation of every new cluster, although its creation succeeds.
+    pub validation_rejects_clusters: bool,
+    /// Omit the name from a cloud configuration's reference to its account.
+    pub omits_account_name: bool,
+    /// Omit the annotation `overlordUid` from clusters.
+    pub omits_gateway_annotation: bool,
+    /// Leave a gateway's cluster running after a reset.
+    pub reset_keeps_cluster: bool,
+    /// Omit the gateway's UID from its manifest.
+    pub omits_manifest_uid: bool,
+    /// The HTTP status of the route for a cluster's events: 200, 403 or 500.
+    pub events_status: u16,
+    /// Selects what happens to a node pool's minimum disk size.
+    pub disk_size: DiskSize,
+    /// Add a label to every cluster and node pool.
+    pub adds_labels: bool,
+    /// Omit both `status.ready` and `status.health` from a cluster's machines.
+    pub omits_node_health: bool,
+    /// Omit `status.health` from a cluster's overview.
+    pub omits_cluster_health: bool,
+    /// Keep a deleted machine in its node pool's list, in the state `Deleted`.
+    pub lists_deleted_machines: bool,
+    /// Report `isReady: false` for a running gateway.
+    pub omits_gateway_ready: bool,
+    /// Respond with 404 to the first request for a new cluster.
+    pub hides_new_clusters: bool,
+    /// Report the UID of a gateway's cluster two minutes after its creation.
+    pub delays_gateway_cluster: bool,
+    /// List a deleted cluster in searches for ten more minutes, in the state `Deleting`.
+    pub search_lags: bool,
+    /// Respond with 404 to every request for the repave status.
+    pub omits_repave_status: bool,
+    /// Keep a gateway's generated name when it gets its cloud account.
+    pub keeps_gateway_name: bool,
 }
+
+/// Selects the scope in which a request may read gateways. The user also needs the permission in that scope.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum GatewayReads {
+    /// A request may name a project.
+    #[default]
+    Any,
+    /// A request must name a project.
+    Project,
+    /// A request must not name a project.
+    Tenant,
+}
+
+/// Selects what happens to the `minDiskSizeInGB` of a node pool.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum DiskSize {
+    /// It is stored as it was sent.
+    #[default]
+    Keep,
+    /// It is never stored.
+    Drop,
+    /// It is 60 if the request has none.
+    Default,
+}
+
+/// The label that [`Rules::adds_labels`] adds.
+pub(super) const ADDED_LABEL: (&str, &str) = ("managed-by", "palette");
 
 /// Selects what happens to the annotations in a request for a cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -139,6 +208,25 @@ impl Default for Rules {
             repushes_packs: false,
             has_pack_constraints: false,
             validation_status: 200,
+            gateway_reads: GatewayReads::Any,
+            requires_zones: false,
+            validation_rejects_clusters: false,
+            omits_account_name: false,
+            omits_gateway_annotation: false,
+            reset_keeps_cluster: false,
+            omits_manifest_uid: false,
+            events_status: 200,
+            disk_size: DiskSize::Keep,
+            adds_labels: false,
+            omits_node_health: false,
+            omits_cluster_health: false,
+            lists_deleted_machines: false,
+            omits_gateway_ready: false,
+            hides_new_clusters: false,
+            delays_gateway_cluster: false,
+            search_lags: false,
+            omits_repave_status: false,
+            keeps_gateway_name: false,
         }
     }
 }

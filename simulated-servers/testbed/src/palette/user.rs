@@ -170,6 +170,8 @@ const UNASSIGNED_ROLES: [(&str, &str, &[&str], &[&str]); 26] = [
         &["get", "list"],
     ),
 ];
+/// Gateways belong to the tenant, but the project roles for clusters may read them.
+const GATEWAY_READS: [&str; 2] = ["privateGateway.get", "privateGateway.list"];
 const EDIT_VERBS: [&str; 3] = ["get", "list", "update"];
 const MANAGE_VERBS: [&str; 4] = ["delete", "get", "list", "update"];
 
@@ -182,6 +184,9 @@ fn permissions_for_scope(scope: &str, verbs: &[&str]) -> Vec<String> {
         .iter()
         .flat_map(|(_, resource)| verbs.iter().map(move |verb| format!("{resource}.{verb}")))
         .collect();
+    if scope == "project" {
+        all.extend(GATEWAY_READS.map(str::to_owned));
+    }
     all.sort_unstable();
     all.dedup();
     all
@@ -193,7 +198,8 @@ pub(crate) fn add_builtins(state: &mut State) {
         let mut permissions = permissions_for_scope(scope, verbs);
         let is_its = |permission: &String| {
             let resource = permission.split('.').next().unwrap_or_default();
-            resources.is_empty() || resources.contains(&resource)
+            let is_for_clusters = resource == "privateGateway" && resources == ["cluster"];
+            resources.is_empty() || resources.contains(&resource) || is_for_clusters
         };
         permissions.retain(is_its);
         let spec = json!({"scope": scope, "type": "system", "permissions": permissions});
@@ -396,9 +402,13 @@ pub(crate) fn required_permission(call: &Call) -> String {
         "POST" if call.operation.documents_status(200) || template.contains("/validate") => "get",
         _ => "update",
     };
-    // Every user can read projects, and the gateways that their accounts need.
-    if verb == "get" && ["projects", "overlords"].contains(&first) {
+    // Every user can read projects.
+    if verb == "get" && first == "projects" {
         return String::new();
+    }
+    // A pairing code registers a gateway.
+    if template.ends_with("/pairing/code") || template.ends_with("/overlords/maas/manifest") {
+        return "privateGateway.create".to_owned();
     }
     let found = RESOURCES.iter().find(|(path, _)| *path == first);
     found.map_or_else(String::new, |(_, resource)| format!("{resource}.{verb}"))

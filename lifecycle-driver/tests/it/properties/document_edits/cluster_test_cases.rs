@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::test_case;
 use super::test_case::{Edit, Expected, apply_patch, field_patch, new_edit, set_field};
+use crate::support::field_edits::{example_namespaces, example_role_bindings};
 use crate::support::profiles_fixture::example_addon;
 use crate::support::sample_documents::EXAMPLE;
 
@@ -44,6 +45,7 @@ const KEY: &str =
 pub(crate) fn all_edits() -> Vec<Edit> {
     let mut all = top_level_edits();
     all.extend(profile_edits());
+    all.extend(access_edits());
     all.extend(feature_edits());
     all.extend(control_plane_edits());
     all.extend(worker_edits());
@@ -194,6 +196,12 @@ fn top_level_edits() -> Vec<Edit> {
         ),
         set_field("/cloud_account/name", "changed", json!("another")),
         set_field("/cloud_account/gateway", "changed", json!("another")),
+        set_field(
+            "/cloud_account/maas_url",
+            "changed",
+            json!("http://maas.lab.test:5240/MAAS"),
+        ),
+        set_field("/time_zone", "set", json!("Europe/Berlin")),
         set_field("/domain", "changed", json!("maas")),
         set_field("/image", "changed", json!("ubuntu/noble")),
         set_field("/kubernetes_version", "newer", json!("1.33.4")),
@@ -222,6 +230,39 @@ fn top_level_edits() -> Vec<Edit> {
             at_once,
         )
         .created_with(canary_pool_patch()),
+    ]
+}
+
+fn access_edits() -> Vec<Edit> {
+    let existing =
+        || json!({"/namespaces": example_namespaces(), "/role_bindings": example_role_bindings()});
+    let change = |field, value| set_field(field, "changed", value).created_with(existing());
+    let group = json!({"/role_bindings/0/subjects/0": {"kind": "Group", "name": "shop"}});
+    vec![
+        new_edit(
+            "/namespaces/*/name",
+            "added",
+            json!({"/namespaces": example_namespaces()}),
+        ),
+        change("/namespaces/*/cpu_cores", json!(0)),
+        change("/namespaces/*/memory_mib", json!(8192)),
+        change("/namespaces/*/gpu_limit", json!(-1)),
+        new_edit(
+            "/role_bindings/*/role",
+            "added",
+            json!({"/role_bindings": example_role_bindings()}),
+        ),
+        new_edit(
+            "/role_bindings/*/role",
+            "emptied",
+            json!({"/role_bindings": []}),
+        )
+        .created_with(existing()),
+        change("/role_bindings/*/role_kind", json!("ClusterRole")),
+        change("/role_bindings/*/namespace", json!("default")),
+        new_edit("/role_bindings/*/subjects/*/kind", "changed", group).created_with(existing()),
+        change("/role_bindings/*/subjects/*/name", json!("robot")),
+        change("/role_bindings/*/subjects/*/namespace", json!("default")),
     ]
 }
 
@@ -303,6 +344,7 @@ fn common_pool_edits(pool: &str) -> Vec<Edit> {
         set_field("erase", "changed", json!("quick")),
         set_field("labels", "changed", json!({"lab.test/tier": "gold"})),
         set_field("labels", "emptied", json!({})),
+        set_field("annotations", "set", json!({"lab.test/owner": "shop"})),
         set_field(
             "labels",
             "with one without a value",

@@ -2,6 +2,7 @@
 //!
 //! Palette replaces nodes itself, so the checker judges a request by what Palette stores before and after it.
 
+mod access;
 mod approvals;
 mod blockers;
 mod limits;
@@ -135,7 +136,12 @@ impl Checker {
 
     pub(super) fn read_palette(&self) -> PaletteState {
         PaletteState {
-            clusters: self.palette.clusters(),
+            clusters: self
+                .palette
+                .clusters()
+                .into_iter()
+                .map(access::with_keyed_resources)
+                .collect(),
             resources: self.palette.stored_resources(),
         }
     }
@@ -149,6 +155,7 @@ impl Checker {
             .clusters()
             .into_iter()
             .find(|it| self.is_ours(it, subject))
+            .map(access::with_keyed_resources)
     }
 
     /// Whether someone else has just changed a setting at or below this path.

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::access::{add_grants, add_namespaces};
 use super::results::control_plane_name;
 use crate::clusters::documents::{ADD_ON, INFRA_PROFILE, Subject};
 use crate::differences::{Difference, differences, entries, items};
@@ -69,7 +70,7 @@ impl Setting {
 }
 
 #[derive(Default)]
-struct Settings(Vec<Setting>);
+pub(super) struct Settings(Vec<Setting>);
 
 impl Settings {
     fn add(&mut self, path: &str, field: &'static str, value: Option<Value>) {
@@ -77,7 +78,7 @@ impl Settings {
         self.0.push(Setting { path, field, value });
     }
 
-    fn set(&mut self, path: &str, field: &'static str, value: &Value) {
+    pub(super) fn set(&mut self, path: &str, field: &'static str, value: &Value) {
         self.add(path, field, Some(value.clone()));
     }
 }
@@ -110,6 +111,11 @@ pub(super) fn wanted_settings(subject: Subject, document: &Value, stored: &Value
             add_schedules(&mut wanted, &document["features"]);
             add_pools(&mut wanted, document, stored);
             add_profiles(&mut wanted, document);
+            add_namespaces(&mut wanted, document);
+            add_grants(&mut wanted, document, stored);
+            if let Some(zone) = document.get("time_zone") {
+                wanted.set("config/timezone", "time_zone", zone);
+            }
         }
     }
     wanted.0
@@ -220,6 +226,13 @@ fn add_pool(wanted: &mut Settings, path: &str, pool: &Value, stored: &Value) {
         &pool["labels"],
     );
     wanted.set(&format!("{path}/config/taints"), "taints", &pool["taints"]);
+    if let Some(annotations) = pool.get("annotations") {
+        wanted.set(
+            &format!("{path}/config/additionalAnnotations"),
+            "annotations",
+            annotations,
+        );
+    }
 
     let strategy = match &pool["rolling_update"] {
         Value::Object(custom) => {

@@ -1,0 +1,44 @@
+//! Reads a cluster's namespaces and role bindings. Palette replaces each collection whole, so a read must be complete.
+
+use palette_client::{Client, NamespaceLimits, Rbac, Reference};
+use sdk_transport::{Error, List};
+
+use crate::palette::stored_cluster::{StoredCluster, is_palette_not_found_error};
+
+/// Palette may respond with 404 for an empty collection, which is believed only if the cluster refers to no item.
+fn complete<T>(response: Result<List<T>, Error>, has_references: bool) -> Result<Vec<T>, Error> {
+    match response {
+        Err(error) if is_palette_not_found_error(&error) && !has_references => Ok(Vec::new()),
+        response => response?.complete(),
+    }
+}
+
+pub(crate) async fn fetch_namespaces(
+    palette: &Client,
+    stored: &StoredCluster,
+) -> Result<Vec<NamespaceLimits>, Error> {
+    let resources = stored.settings.resources.as_ref();
+    let has_references = resources.is_some_and(|resources| !resources.namespaces.is_empty());
+    complete(
+        palette.cluster(&stored.uid).namespace_limits().await,
+        has_references,
+    )
+}
+
+pub(crate) async fn fetch_role_bindings(
+    palette: &Client,
+    stored: &StoredCluster,
+) -> Result<Vec<Rbac>, Error> {
+    let resources = stored.settings.resources.as_ref();
+    let has_references = !stored.settings.rbacs.is_empty()
+        || resources.is_some_and(|resources| !resources.rbacs.is_empty());
+    complete(palette.cluster(&stored.uid).rbacs().await, has_references)
+}
+
+/// Returns whether an item with this related object belongs to something other than the cluster, such as a workspace.
+pub(super) fn has_other_owner(related: Option<&Reference>, stored: &StoredCluster) -> bool {
+    related.is_some_and(|owner| {
+        let is_other_kind = !matches!(&*owner.kind, "" | "spectrocluster");
+        is_other_kind || (!owner.uid.is_empty() && owner.uid != stored.uid)
+    })
+}

@@ -1,0 +1,145 @@
+//! The state in which the creation or update of a cluster is complete. Performs no I/O.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{ClusterSpec, Millis, Timings};
+
+use super::awaited::Expectation;
+use super::diff::ClusterDiff;
+use super::watch::{are_old_machines_released, is_ready_and_staying};
+use crate::reconcile::Awaited;
+use crate::status::{ObservedNode, Status, count};
+
+/// If Palette may have nothing to do, the cluster counts as settled once its nodes are unchanged for this long.
+const SETTLE_TIME_MS: Millis = 10 * 60_000;
+
+#[derive(Default)]
+pub(super) struct UpdateGoal {
+    sizes: BTreeMap<String, u32>,
+    /// The minimum and maximum size of each autoscaled pool.
+    pub(super) autoscaled: BTreeMap<String, (u32, u32)>,
+    /// The UIDs of the nodes that must be replaced.
+    outdated: BTreeSet<String>,
+    /// The UIDs of the nodes that Palette may find to be up to date.
+    possibly_outdated: BTreeSet<String>,
+    /// The UID and readiness of each node, unchanged since `since_ms`.
+    last_nodes: Vec<(String, bool)>,
+    pub(super) since_ms: Millis,
+    replaced: BTreeSet<String>,
+    pub(super) removed_pools: Vec<String>,
+}
+
+impl UpdateGoal {
+    pub(super) fn new(before: &Status) -> Self {
+        Self {
+            since_ms: before.at_ms,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn set_pool_sizes(&mut self, target: &ClusterSpec) {
+        let sizes = target.pools().map(|pool| (pool.id.clone(), pool.size));
+        self.sizes = sizes.collect();
+    }
+
+    pub(super) fn set_expected_changes(&mut self, diff: &ClusterDiff) {
+        self.set_pool_sizes(&diff.target);
+        self.autoscaled.clone_from(&diff.autoscaled);
+        for node in &diff.status.nodes {
+            if diff.changes.certainly_replaces_pool(&node.pool) {
+                self.outdated.insert(node.uid.clone());
+            } else if diff.changes.may_replace_pool(&node.pool) {
+                self.possibly_outdated.insert(node.uid.clone());
+            }
+        }
+        let pools = diff.target.pools().map(|pool| &pool.id);
+        let replaced = pools.filter(|pool| diff.changes.may_replace_pool(pool));
+        self.replaced.extend(replaced.cloned());
+    }
+
+    /// Waits for a repave that another client has caused. Once it is approved, no diff shows it.
+    pub(super) fn expect_pending_repave(&mut self, diff: &ClusterDiff) {
+        for node in diff
+            .status
+            .nodes
+            .iter()
+            .filter(|it| diff.changes.is_in_pending_repave(&it.pool))
+        {
+            self.possibly_outdated.insert(node.uid.clone());
+            self.replaced.insert(node.pool.clone());
+        }
+    }
+
+    /// An interrupted operation may have left any of the nodes outdated.
+    pub(super) fn mark_nodes_possibly_outdated(&mut self, status: &Status) {
+        let nodes = status.nodes.iter().map(|node| node.uid.clone());
+        self.possibly_outdated.extend(nodes);
+    }
+
+    /// Palette has not stored a change that was to replace nodes, so it may keep them.
+    pub(super) fn doubt_outdated_nodes(&mut self) {
+        self.possibly_outdated.append(&mut self.outdated);
+    }
+
+    fn bounds(&self, pool: &str, size: u32) -> (u32, u32) {
+        self.autoscaled.get(pool).copied().unwrap_or((size, size))
+    }
+
+    pub(super) fn awaited(&self, cluster: &str, status: &Status) -> Awaited {
+        let sizes = self.sizes.iter();
+        let is_outdated = |node: &&ObservedNode| {
+            self.outdated.contains(&node.uid) || self.removed_pools.contains(&node.pool)
+        };
+        let expectation = Expectation {
+            cluster,
+            sizes: sizes
+                .map(|(pool, size)| (&**pool, self.bounds(pool, *size)))
+                .collect(),
+            outdated: status.nodes.iter().find(is_outdated),
+        };
+        expectation.find_awaited(status)
+    }
+
+    pub(super) fn track_node_changes(&mut self, status: &Status) {
+        let nodes = status.nodes.iter();
+        let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
+        if last_nodes != self.last_nodes || status.repave_pending {
+            (self.last_nodes, self.since_ms) = (last_nodes, status.at_ms);
+        }
+    }
+
+    /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
+    /// for disk erasure, which can take a day.
+    pub(super) fn is_reached(&self, status: &Status) -> bool {
+        let complete = self.sizes.iter().all(|(pool, size)| {
+            let (min, max) = self.bounds(pool, *size);
+            (min..=max).contains(&count(status.pool(pool)))
+                && status
+                    .pool(pool)
+                    .all(|node| is_ready_and_staying(node) && !self.outdated.contains(&node.uid))
+        });
+        let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
+        let mut possibly_outdated = status.nodes.iter().map(|node| &node.uid);
+        let settled = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
+            || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
+        status.is_running_and_healthy()
+            && !status.repave_pending
+            && complete
+            && !status.nodes.iter().any(is_in_removed_pool)
+            && are_old_machines_released(status)
+            && settled
+    }
+
+    pub(super) fn progress(&self, status: &Status, timings: &Timings) -> (u8, u32, u32) {
+        let replaced = self.replaced.iter();
+        let total = replaced.filter_map(|pool| self.sizes.get(pool)).sum();
+        if total == 0 {
+            return status.creation_progress(&self.sizes, timings);
+        }
+        status.progress(total, timings, |node| {
+            self.replaced.contains(&node.pool)
+                && !self.outdated.contains(&node.uid)
+                && !self.possibly_outdated.contains(&node.uid)
+        })
+    }
+}

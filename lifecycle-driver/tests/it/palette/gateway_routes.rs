@@ -1,0 +1,89 @@
+//! Gateway changes whose effect in Palette is unknown: the route of a resize, and what a reset does.
+
+use lifecycle_driver::EventKind;
+use serde_json::{Value, json};
+
+use crate::support::event_collection::run_with_events;
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
+
+async fn install(rules: Value, fields: Value) -> ProfilesFixture {
+    let lab = ProfilesFixture::start().await;
+    lab.set_rules(rules);
+    let folder = tempfile::tempdir().unwrap();
+    let manifest = folder.path().join("manifest.yaml");
+    lab.driver
+        .install_gateway(&gateway_with(fields), &Default::default(), manifest)
+        .await
+        .unwrap();
+    lab
+}
+
+fn settings(lab: &ProfilesFixture) -> Value {
+    let mut clusters = lab.testbed.palette().clusters().into_iter();
+    clusters
+        .find(|cluster| cluster.name == "north")
+        .unwrap()
+        .settings
+}
+
+#[tokio::test]
+async fn resize_through_the_cloud_configuration_changes_only_the_size() {
+    let proxy = "http://proxy.lab.test:3128";
+    let fields = json!({
+        "network": {"pod_cidr": "10.200.0.0/16"}, "ntp_servers": ["ntp.lab.test"],
+        "proxy": {"http_proxy": proxy, "https_proxy": proxy, "no_proxy": ["lab.test", "10.0.0.0/8"]},
+        "machine_management": {"schedule": "0 3 * * 0"},
+    });
+    let lab = install(json!({"gateway_resize": "cloud_config"}), fields).await;
+    let before = settings(&lab);
+    let first_node = lab
+        .driver
+        .gateway_status("north")
+        .await
+        .unwrap()
+        .nodes
+        .remove(0);
+
+    let nodes = lab
+        .driver
+        .resize_gateway("north", 3)
+        .await
+        .unwrap()
+        .look
+        .nodes;
+    assert_eq!(nodes.len(), 3);
+    assert!(
+        nodes.iter().any(|node| node.uid == first_node.uid),
+        "{nodes:?}"
+    );
+    let after = settings(&lab);
+    for part in ["profiles", "cloud", "config"] {
+        assert_eq!(after[part], before[part], "{part}");
+    }
+}
+
+#[tokio::test]
+async fn deletion_finishes_15_minutes_after_a_reset_without_effect() {
+    let lab = install(json!({"reset_keeps_cluster": true}), json!({})).await;
+    let (deleted, events) = run_with_events(lab.driver.delete_gateway("north")).await;
+    let deleted = deleted.unwrap();
+
+    assert!((900..1200).contains(&deleted.duration_s), "{deleted}");
+    assert_eq!(deleted.leftovers.len(), 1, "{deleted}");
+    let warning = events
+        .iter()
+        .find(|event| matches!(event, EventKind::Warning { .. }));
+    assert_contains(
+        warning.unwrap(),
+        &["the reset has not released the machines"],
+    );
+    assert!(lab.palette.gateways().find("north").await.is_err());
+}
+
+#[tokio::test]
+async fn deletion_that_has_begun_is_awaited_beyond_15_minutes() {
+    let lab = install(json!({"erases_disks": true}), json!({})).await;
+    let deleted = lab.driver.delete_gateway("north").await.unwrap();
+    assert!(deleted.duration_s > 900, "{deleted}");
+    assert_eq!(deleted.leftovers, []);
+}
