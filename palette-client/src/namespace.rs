@@ -33,6 +33,14 @@ impl NamespaceLimits {
             options.cpu_cores = Some(resources.cpu_cores).filter(|cores| *cores > 0.0);
             options.memory_mib = Some(resources.memory_mib).filter(|mib| *mib > 0.0);
             options.gpu_limit = resources.gpu.as_ref().map(|gpu| gpu.limit);
+            if let Some(gpu) = resources
+                .gpu
+                .as_ref()
+                .filter(|gpu| !gpu.provider.is_empty())
+            {
+                options =
+                    options.extra("spec/resourceAllocation/gpuConfig/provider", &*gpu.provider);
+            }
         }
 
         let kept = kept_fields(&self.metadata, self.spec.related_object.as_ref());

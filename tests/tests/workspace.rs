@@ -213,7 +213,7 @@ fn each_feature_reexports_its_optional_crate() {
 /// The only parts of the driver that may import a back end other than their own.
 const CROSS_BACK_END_MODULES: &[&str] = &[
     // Checks the assumptions that the Palette back end makes.
-    "doctor.rs",
+    "doctor",
     "any",
     "set",
     "cluster_api/worker_machines.rs",

@@ -57,7 +57,7 @@ pub(crate) struct ApplyArguments {
     /// Approve replacing cluster or gateway nodes; `--yes` alone does not approve this
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
-    /// Start even if Palette's validation fails, or the plan is blocked, for example by too few machines. Safety checks still apply
+    /// Start even if Palette's validation fails, or a rolling update has no spare machine and must wait. Safety checks still apply
     #[arg(long = "ignore-blockers", alias = "despite-blockers", help_heading = CLUSTER_OPTIONS)]
     despite_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]

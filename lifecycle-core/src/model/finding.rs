@@ -116,6 +116,7 @@ codes! {
     NoZones "W_NO_ZONES" "A new node pool has no `availability_zones`, which Palette 4.7.13 and later require."
     NoProgress "W_NO_PROGRESS" "An operation has waited for 15 minutes without progress. The warning names the awaited field."
     NotReported "W_NOT_REPORTED" "Palette omits an optional field, refuses a route that only informs, or stores a setting differently."
+    BindingKept "W_BINDING_KEPT" "Palette has a role binding that no document has added. `apply` never revokes such a binding."
     NamespaceKept "W_NAMESPACE_KEPT" "Palette has a namespace that the document does not list. `apply` never deletes a namespace."
     NotMentioned "E_NOT_MENTIONED" "A pool that has machines is missing from the document."
 }

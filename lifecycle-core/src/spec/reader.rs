@@ -177,6 +177,11 @@ impl<'n> Fields<'n, '_> {
         self.non_null_value(name).is_some()
     }
 
+    /// Returns whether the key is present without a value.
+    pub(crate) fn is_null(&self, name: &str) -> bool {
+        self.find_entry(name).is_some() && !self.has_field(name)
+    }
+
     /// Returns whether the field's value is the string `word`.
     pub(crate) fn has_value(&self, name: &str, word: &str) -> bool {
         matches!(self.non_null_value(name), Some(Value::String(text)) if text == word)
@@ -406,7 +411,7 @@ pub(crate) fn field_name_from_path(path: &str) -> String {
         [.., list, index] if index.bytes().all(|b| b.is_ascii_digit()) => {
             format!("`{list}[{index}]`")
         }
-        [.., name] => format!("`{name}`"),
+        [.., name] => format!("`{}`", name.replace("~1", "/").replace("~0", "~")),
     }
 }
 

@@ -1,7 +1,7 @@
 //! The Kubernetes role bindings that Palette creates in a cluster.
 
 use super::namespace::{invalid_namespace_name, is_namespace_name};
-use super::reader::{New, Read, Reader};
+use super::reader::{Fields, New, Read, Reader};
 use super::tree::Node;
 use crate::prelude::*;
 use crate::{Code, Finding};
@@ -9,6 +9,7 @@ use crate::{Code, Finding};
 /// Grants a Kubernetes role to users, groups or service accounts.
 #[data(Eq, New, Read)]
 #[serde(deny_unknown_fields)]
+#[read(check = reject_empty_namespace)]
 pub struct RoleBindingDocument {
     /// Name of the role, such as `view`, `edit` or `cluster-admin`. The role must exist in the cluster.
     pub role: String,
@@ -19,6 +20,14 @@ pub struct RoleBindingDocument {
     pub namespace: Option<String>,
     /// Users, groups and service accounts that get the role.
     pub subjects: Vec<BindingSubject>,
+}
+
+/// An unset template variable must not widen a grant to the whole cluster.
+fn reject_empty_namespace(fields: &mut Fields<'_, '_>) {
+    if fields.is_null("namespace") {
+        let hint = "name a namespace, or remove the key to grant the role in all namespaces";
+        fields.report(Code::Invalid, "has a `namespace` without a value", hint);
+    }
 }
 
 /// Kind of the role in a role binding.

@@ -1,14 +1,15 @@
-//! Decides whether a cluster can use its document's cloud account, and tests the account's MAAS API key.
+//! Decides whether a cluster can use its document's cloud account.
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::{CloudAccount as AccountDocument, ClusterDocument};
 use palette_client::{CloudAccount, Gateway, MaasCredentials, Reference};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, ErrorKind};
 
-use super::context::{Context, normalize_maas_endpoint};
+use super::account_key::{check_account_key, untested_key_warning};
+use super::context::{Context, is_same_url};
 use super::inventory::PaletteInventory;
 use super::machine_claims::list_local_nodes;
-use super::optional_routes::{is_route_unavailable, not_reported};
+use super::optional_routes::is_route_unavailable;
 use super::stored_cluster::build_warning;
 use super::validation::overridable;
 use crate::Problem;
@@ -170,10 +171,6 @@ pub(super) async fn find_mismatch(
     differs("MAAS URL", actual, &hint)
 }
 
-pub(super) fn is_same_url(one: &str, other: &str) -> bool {
-    normalize_maas_endpoint(one) == normalize_maas_endpoint(other)
-}
-
 /// Returns whether the account has the URL of the MAAS that runs the gateway, and the gateway's machines are in the
 /// driver's region. Anything that cannot be read counts as no.
 async fn is_gateways_region(context: &Context, account: &CloudAccount, gateway: &Gateway) -> bool {
@@ -192,51 +189,4 @@ async fn is_gateways_region(context: &Context, account: &CloudAccount, gateway: 
         .await
         .is_ok()
         && context.local_clusters.contains(cluster_uid)
-}
-
-/// Reads from MAAS through the account, as Palette's console does. Returns an error if MAAS rejects the account's key.
-pub(super) async fn check_account_key(context: &Context, account: &Reference) -> Option<Problem> {
-    let Reference { uid, name, .. } = account;
-    let handle = context.palette.cloud_account(uid);
-    let error = handle.zones().await.err()?;
-
-    let name = if name.is_empty() { uid } else { name };
-    if !is_about_credentials(&error) {
-        // Other checks report a gateway that is down, and many roles cannot read accounts.
-        let is_broken = matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::ServerError);
-        return is_broken.then(|| untested_key_warning(name, &error));
-    }
-
-    let message = format!("MAAS rejects the API key of cloud account \"{name}\"");
-    let problem = Problem::new(Code::Invalid, NAME_PATH, message);
-    let command = Suggestion::call_on("cloud_account", "replace_key")
-        .for_object(uid)
-        .for_object("env:MAAS_API_KEY");
-    let hint = message!["store a valid MAAS API key in the account with ", command];
-    Some(problem.with_evidence("cause", error.message()).hint(hint))
-}
-
-/// Palette passes on the response of MAAS, under a general code.
-fn is_about_credentials(error: &Error) -> bool {
-    let message = error.message().to_lowercase();
-    let words = [
-        "401",
-        "api key",
-        "apikey",
-        "authoriz",
-        "oauth",
-        "token",
-        "credential",
-    ];
-    matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::ServerError)
-        && words.iter().any(|word| message.contains(word))
-}
-
-fn untested_key_warning(account: &str, error: &Error) -> Problem {
-    let message = format!("Palette did not test the MAAS API key of cloud account \"{account}\"");
-    not_reported(
-        message,
-        "if Palette allocates no machines, check the account's URL and key",
-    )
-    .with_evidence("cause", error.message())
 }

@@ -193,6 +193,10 @@ pub(super) fn normalize_maas_endpoint(endpoint: &str) -> String {
     root.trim_end_matches('/').to_ascii_lowercase()
 }
 
+pub(super) fn is_same_url(one: &str, other: &str) -> bool {
+    normalize_maas_endpoint(one) == normalize_maas_endpoint(other)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -3,6 +3,8 @@
 //! `driver` delegates to the operations (`create`, `update`, `delete`, `preview`, `describe` and `gateway`). An update
 //! is planned in `plan`, compared and sent in `sections`, and run by `reconciler`, which polls through `watch`.
 
+mod account_key;
+mod added_bindings;
 mod awaited;
 mod cloud_account;
 mod cluster_or_gateway;

@@ -11,7 +11,7 @@ use lifecycle_core::{
 use palette_client::{Gateway, RepaveReason};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
-use super::cloud_account::check_account_key;
+use super::account_key::check_account_key;
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};

@@ -21,7 +21,7 @@ use super::stored_cluster::{
     ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
 };
 use super::stored_forms::{ReadBack, StoredForms, Verdict};
-use super::update_goal::UpdateGoal;
+use super::update_goal::{UpdateGoal, is_adding_nodes};
 use super::watch::ClusterWatch;
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
@@ -115,6 +115,7 @@ impl<'a> UpdateReconciler<'a> {
         let mut goal = UpdateGoal::new(status);
         goal.set_pool_sizes(&diff.target);
         goal.autoscaled.clone_from(&diff.autoscaled);
+        goal.follows_unfinished_replacement = is_adding_nodes(status);
         if diff.changes.steps.is_empty() {
             // An earlier change may still be in progress.
             goal.set_expected_changes(diff);

@@ -9,8 +9,8 @@ use palette_client::NodePool;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::Mutex;
 
+use super::account_key::check_account_key;
 use super::awaited::Expectation;
-use super::cloud_account::check_account_key;
 use super::context::Context;
 use super::gateway::resize::update_gateway_pool;
 use super::inventory::list_gateways;

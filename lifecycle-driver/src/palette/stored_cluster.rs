@@ -12,12 +12,12 @@ use palette_client::{
 use sdk_transport::{Error, ErrorKind, Message};
 use serde_json::Value;
 
+use super::added_bindings::AddedBindings;
 use super::context::Context;
 use super::optional_routes::{none_if_unavailable, not_reported};
 use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
-use super::sections::role_bindings::AddedBindings;
 use super::stored_forms::StoredForms;
 use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 
@@ -137,8 +137,17 @@ pub(crate) struct StoredCluster {
     pub(crate) has_deferred_profile_change: bool,
 }
 
+/// The user may have the missing permission in a project, where it does not count.
+fn explain_tenant_denial(context: &Context, error: Error) -> Error {
+    if error.kind() != ErrorKind::Forbidden || context.palette.project_name_or_uid().is_some() {
+        return error;
+    }
+    error.with_hint("this gateway or cluster belongs to the tenant: use the API key of a user with a tenant role")
+}
+
 pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<StoredCluster, Error> {
-    let cluster = context.palette.cluster(uid).get().await?;
+    let cluster = context.palette.cluster(uid).get().await;
+    let cluster = cluster.map_err(|error| explain_tenant_denial(context, error))?;
     let config_uid = cluster.cloud_config_uid().unwrap_or_default().to_owned();
     if config_uid.is_empty() {
         return Err(Error::new(ErrorKind::StateConflict, NO_CLOUD_CONFIG)

@@ -22,6 +22,8 @@ pub(super) struct UpdateGoal {
     outdated: BTreeSet<String>,
     /// The UIDs of the nodes that Palette may find to be up to date.
     possibly_outdated: BTreeSet<String>,
+    /// Whether an earlier replacement is unfinished. A change may then restore the settings that its nodes still have.
+    pub(super) follows_unfinished_replacement: bool,
     /// The UID and readiness of each node, unchanged since `since_ms`.
     last_nodes: Vec<(String, bool)>,
     pub(super) since_ms: Millis,
@@ -46,7 +48,8 @@ impl UpdateGoal {
         self.set_pool_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
         for node in &diff.status.nodes {
-            if diff.changes.certainly_replaces_pool(&node.pool) {
+            let is_certain = diff.changes.certainly_replaces_pool(&node.pool);
+            if is_certain && !self.follows_unfinished_replacement {
                 self.outdated.insert(node.uid.clone());
             } else if diff.changes.may_replace_pool(&node.pool) {
                 self.possibly_outdated.insert(node.uid.clone());
@@ -88,7 +91,9 @@ impl UpdateGoal {
     pub(super) fn awaited(&self, cluster: &str, status: &Status) -> Awaited {
         let sizes = self.sizes.iter();
         let is_outdated = |node: &&ObservedNode| {
-            self.outdated.contains(&node.uid) || self.removed_pools.contains(&node.pool)
+            self.outdated.contains(&node.uid)
+                || self.removed_pools.contains(&node.pool)
+                || (is_adding_nodes(status) && self.possibly_outdated.contains(&node.uid))
         };
         let expectation = Expectation {
             cluster,
@@ -120,7 +125,8 @@ impl UpdateGoal {
         });
         let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
         let mut possibly_outdated = status.nodes.iter().map(|node| &node.uid);
-        let settled = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS
+        let is_quiet = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS;
+        let settled = (is_quiet && !is_adding_nodes(status))
             || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
         status.is_running_and_healthy()
             && !status.repave_pending
@@ -142,4 +148,12 @@ impl UpdateGoal {
                 && !self.possibly_outdated.contains(&node.uid)
         })
     }
+}
+
+/// Returns whether Palette still wants a new node. It may list no node until it has found a machine.
+pub(super) fn is_adding_nodes(status: &Status) -> bool {
+    let mut conditions = status.conditions.iter();
+    conditions.any(|condition| {
+        condition.name.ends_with("NodeAdditionDone") && condition.status == "False"
+    })
 }

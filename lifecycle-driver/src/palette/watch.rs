@@ -9,7 +9,7 @@ use maas_client::{MachineFilter, NodeStatus};
 use palette_client::{ClusterHandle, ClusterOverview, Machine, MachineState, NodePoolHandle};
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message};
 
-use super::cloud_account::check_account_key;
+use super::account_key::check_account_key;
 use super::context::Context;
 use super::event_feed::EventFeed;
 use super::optional_routes::none_if_unavailable;

@@ -360,6 +360,8 @@ pub(crate) fn palette_client(
     let builder = palette_client::Client::builder(testbed.palette_url())
         .api_key(testbed.palette_api_key())
         .project(testbed.palette().project_name())
+        // The limiter follows real time, which would make runs differ.
+        .no_rate_limits()
         .clock(client_clock(testbed.clock()));
     builder.shared_transport(transport).build().unwrap()
 }

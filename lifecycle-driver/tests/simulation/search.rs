@@ -308,8 +308,9 @@ pub(crate) fn assert_deterministic<S: Scenario>() {
         let second = run::<S>(&History::parse(&generator.history::<S>(seed).to_string()));
 
         assert!(first.log.len() > history.steps.len());
-        for (first, second) in first.log.iter().zip(&second.log) {
-            assert_eq!(first, second, "seed {seed}");
+        for (index, (line, repeated)) in first.log.iter().zip(&second.log).enumerate() {
+            let before = &first.log[index.saturating_sub(20)..index];
+            assert_eq!(line, repeated, "seed {seed}, after {before:#?}");
         }
         assert_eq!(first.log.len(), second.log.len(), "seed {seed}");
     }

@@ -327,14 +327,17 @@ async fn project_name_is_resolved_once_and_omitted_from_tenant_requests() {
         .expect(2)
         .mount(&server)
         .await;
-    Mock::given(path("/v1/overlords/6650d1cb0e5a3e2f4b7f0c01"))
+    Mock::given(path("/v1/overlords/6650d1cb0e5a3e2f4b7f0c01/reset"))
         .respond_with(ResponseTemplate::new(200).set_body_json(json!({})))
         .mount(&server)
         .await;
     let lab = client_for_server(&server).project("lab");
     lab.cluster("6650d1cb0e5a3e2f4b7f0c01").get().await.unwrap();
     lab.cluster("6650d1cb0e5a3e2f4b7f0c01").get().await.unwrap();
-    lab.gateway("6650d1cb0e5a3e2f4b7f0c01").get().await.unwrap();
+    lab.gateway("6650d1cb0e5a3e2f4b7f0c01")
+        .reset()
+        .await
+        .unwrap();
     for request in server.received_requests().await.unwrap() {
         let has_project_header = request.headers.contains_key("projectuid");
         assert_eq!(

@@ -89,6 +89,12 @@ pub(crate) async fn run(
     let (mut values, existing) = known;
     let name = choose_unused_name(arguments.kind, given, name, &existing)?;
     values.insert("name", vec![name]);
+    values.extend(
+        invocation
+            .resolve_api_config()
+            .iter()
+            .flat_map(configured_urls),
+    );
     let text = render_template(template, &values);
     validate_document_name(&text)?;
 
@@ -139,6 +145,20 @@ pub(crate) fn write_new_file(
     })
 }
 
+/// These need no request, so that a failed query leaves no example URL for later commands to contact.
+fn configured_urls(servers: &ApiConfig) -> TemplateValues {
+    let mut values = TemplateValues::new();
+    if let Ok(maas) = servers.maas_client() {
+        let url = maas.base_url().as_str().trim_end_matches("/api/2.0/");
+        values.insert("maas_url", vec![url.to_owned()]);
+    }
+    if let Ok(palette) = servers.palette_client() {
+        let url = palette.base_url().as_str().trim_end_matches('/');
+        values.insert("palette_url", vec![url.to_owned()]);
+    }
+    values
+}
+
 async fn fetch_template_values(
     servers: &ApiConfig,
     kind: DocumentKind,
@@ -183,15 +203,6 @@ async fn fetch_template_values(
         (
             "keys",
             keys.into_iter().map(|key| key.key).take(1).collect(),
-        ),
-        (
-            "maas_url",
-            vec![
-                maas.base_url()
-                    .as_str()
-                    .trim_end_matches("/api/2.0/")
-                    .to_owned(),
-            ],
         ),
     ]);
 

@@ -59,16 +59,22 @@ pub(super) async fn fetch_cluster_values(
             .filter(is_for_region)
             .find(|it| it.gateway_uid() == Some(&gateway.metadata.uid))
     };
-    gateways.sort_by_key(|it| {
+    // A gateway may reach this region by another URL. `check` verifies that.
+    let own_account_of = |gateway: &Gateway| {
+        let mut accounts = accounts.iter();
+        accounts.find(|account| account.metadata.uid == gateway.spec.cloud_account_uid)
+    };
+    gateways.sort_by_key(|gateway| {
         (
-            !it.is_running() && !it.is_upgrading(),
-            account_of(it).is_none(),
+            !gateway.is_running() && !gateway.is_upgrading(),
+            account_of(gateway).is_none(),
+            own_account_of(gateway).is_none(),
         )
     });
 
     let existing = gateways
         .first()
-        .and_then(account_of)
+        .and_then(|gateway| account_of(gateway).or_else(|| own_account_of(gateway)))
         .map(|it| it.metadata.name.clone());
     let mut new_names =
         std::iter::once("maas".to_owned()).chain((2..).map(|number| format!("maas-{number}")));
@@ -81,10 +87,6 @@ pub(super) async fn fetch_cluster_values(
         (
             "gateway",
             gateways.into_iter().map(|it| it.metadata.name).collect(),
-        ),
-        (
-            "palette_url",
-            vec![palette.base_url().as_str().trim_end_matches('/').to_owned()],
         ),
     ]))
 }

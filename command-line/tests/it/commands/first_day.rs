@@ -161,3 +161,24 @@ async fn hints_about_namespaces_profile_updates_and_keys_run_as_printed() {
             .contains("pending update")
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn init_keeps_the_configured_urls_if_a_query_fails() {
+    let shell = Shell::start().await;
+    shell
+        .testbed
+        .faults()
+        .inject(Fault::new("GET", "/v1/overlords", FaultKind::Garbage).times(9));
+    assert!(
+        shell
+            .succeed("init gateway north")
+            .await
+            .contains("example values")
+    );
+    let text = shell.read("gateway.yaml");
+    assert_eq!(
+        text.matches(&shell.testbed.palette_url()).count(),
+        2,
+        "{text}"
+    );
+}

@@ -44,7 +44,8 @@ async fn documents_of_all_kinds_are_applied_and_deleted_together() {
     let gateway = std::fs::read_to_string(&file).unwrap();
     let gateway = gateway
         .replace("10.245", "10.244")
-        .replace("resource_pool: default", "resource_pool: pool-b");
+        .replace("resource_pool: default", "resource_pool: pool-b")
+        .replace("  availability_zones:", "  # availability_zones:");
     std::fs::write(file, gateway.replace("min_disk_gb: 65", "min_disk_gb: 60")).unwrap();
     let several = format!(
         "{}---\n# nothing\n---\n{}",

@@ -708,7 +708,12 @@ fn matches_template(text: &str, template: &str) -> bool {
 }
 
 /// Codes that the driver reports: document errors with a position, and requests that MAAS would reject.
-const DRIVER_CODES: [Code; 15] = [
+const DRIVER_CODES: [Code; 20] = [
+    Code::BindingKept,
+    Code::NoZones,
+    Code::NoProgress,
+    Code::NotReported,
+    Code::NamespaceKept,
     Code::EmptyValue,
     Code::NotMentioned,
     Code::LocalVolumes,

@@ -341,6 +341,10 @@ async fn create_gateway_account(
                 false => Ok(uid),
             }
         }
+        Err(error) if error.kind() == ErrorKind::BadRequest && error.hint().is_none() => Err(error.with_hint(message![
+            "set `maas.url` to the URL at which the gateway reaches MAAS, check `maas.api_key`, and repeat ",
+            Retry
+        ])),
         created => created,
     }
 }

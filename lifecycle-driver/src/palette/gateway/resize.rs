@@ -59,6 +59,7 @@ fn is_refusal(error: &Error) -> bool {
     is_refused && error.status().is_some()
 }
 
+/// Only the refused route could have given the pool labels, annotations or taints, so any that it has are Palette's own.
 fn find_setting_that_would_be_lost(
     stored: &StoredCluster,
     pool: &NodePoolOptions,
@@ -66,9 +67,6 @@ fn find_setting_that_would_be_lost(
     let has_passwords = stored.packs().any(|pack| has_masked_value(&pack.values));
     let settings = [
         ("machine tags", !pool.tags.is_empty()),
-        ("taints", !pool.taints.is_empty()),
-        ("node labels", !pool.node_labels.is_empty()),
-        ("node annotations", !pool.node_annotations.is_empty()),
         ("masked passwords", has_passwords),
     ];
     let mut settings = settings.into_iter();

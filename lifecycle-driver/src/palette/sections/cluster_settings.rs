@@ -11,7 +11,7 @@ use sdk_transport::Error;
 use super::node_pool_spec::keep_order_if_same_items;
 use super::packs::find_pack_by_layer;
 use crate::Problem;
-use crate::palette::cloud_account::is_same_url;
+use crate::palette::context::is_same_url;
 use crate::palette::diff::{
     ChangeSet, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };

@@ -9,6 +9,9 @@ use crate::palette::stored_cluster::{StoredCluster, is_palette_not_found_error};
 fn complete<T>(response: Result<List<T>, Error>, has_references: bool) -> Result<Vec<T>, Error> {
     match response {
         Err(error) if is_palette_not_found_error(&error) && !has_references => Ok(Vec::new()),
+        Err(error) if is_palette_not_found_error(&error) => Err(error
+            .with_evidence("cause", "the cluster refers to items that Palette does not list, so an update could delete them")
+            .with_hint("try again, or remove `namespaces` and `role_bindings` from the document")),
         response => response?.complete(),
     }
 }

@@ -4,6 +4,7 @@
 
 pub(crate) mod cluster_settings;
 pub(crate) mod collections;
+pub(crate) mod grant;
 pub(crate) mod namespaces;
 pub(crate) mod node_pool_spec;
 pub(crate) mod node_pools;

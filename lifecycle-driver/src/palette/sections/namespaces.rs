@@ -80,7 +80,14 @@ fn with_limits(mut options: NamespaceOptions, desired: &NamespaceDocument) -> Na
     if let Some(mib) = desired.memory_mib {
         options.memory_mib = (mib > 0).then(|| mib.into());
     }
+    if desired.gpu_limit.is_some() && options.gpu_limit.is_none() {
+        options = options.extra("spec/resourceAllocation/gpuConfig/provider", "nvidia");
+    }
     options.gpu_limit = desired.gpu_limit.or(options.gpu_limit);
+    if options.cpu_cores.is_none() && options.memory_mib.is_none() && options.gpu_limit.is_none() {
+        // The Terraform provider always sends this object, and expects to read it back.
+        options = options.extra("spec/resourceAllocation", json!({}));
+    }
     options
 }
 

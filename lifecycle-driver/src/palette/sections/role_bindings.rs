@@ -4,132 +4,23 @@
 //! document has granted, which a cluster annotation records.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt;
 
-use lifecycle_core::spec::{
-    BindingSubject, BindingSubjectKind, BoundRoleKind, ClusterDocument, RoleBindingDocument,
-    fingerprint,
-};
-use palette_client::{
-    BindingType, ClusterHandle, ClusterOptions, Rbac, RbacOptions, RbacsOptions,
-    RoleBindingOptions, RoleKind, SubjectOptions, SubjectType,
-};
+use lifecycle_core::Code;
+use lifecycle_core::spec::{ClusterDocument, RoleBindingDocument};
+use palette_client::{ClusterOptions, Rbac, RbacOptions, RbacsOptions};
 use sdk_transport::Error;
-use serde::{Deserialize, Serialize};
 
 use super::collections::{fetch_role_bindings, has_other_owner};
+use super::grant::{CLUSTER_WIDE_SET, Grant, GrantChanges, NAMESPACED_SET};
+use crate::Problem;
+use crate::palette::added_bindings::{AddedBindings, BINDINGS_ANNOTATION};
 use crate::palette::diff::{
     ChangeSet, FieldComparison, ReplacedNodes, UpdateRequest, UpdateSender,
 };
 use crate::palette::stored_cluster::StoredCluster;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{ADDED, REMOVED};
-
-const BINDINGS_ANNOTATION: &str = "palette-maas/role-bindings";
-/// The names of the sets that hold a document's bindings. The Terraform provider also sends one set for each type.
-const CLUSTER_WIDE_SET: &str = "palette-maas-cluster-role-bindings";
-const NAMESPACED_SET: &str = "palette-maas-role-bindings";
-
-/// One role for one subject.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Grant {
-    /// `None` for all namespaces.
-    namespace: Option<String>,
-    role_kind: BoundRoleKind,
-    role: String,
-    subject: BindingSubject,
-}
-
-impl Grant {
-    /// Returns `None` for a kind that this version does not know. Such a binding is never changed.
-    fn of(binding: &RoleBindingOptions, subject: &SubjectOptions) -> Option<Self> {
-        let kind = match subject.kind.as_ref()? {
-            SubjectType::User => BindingSubjectKind::User,
-            SubjectType::Group => BindingSubjectKind::Group,
-            SubjectType::ServiceAccount => BindingSubjectKind::ServiceAccount,
-            _ => return None,
-        };
-        let mut named = BindingSubject::new(kind, subject.name.clone()?);
-        if kind == BindingSubjectKind::ServiceAccount {
-            named.namespace.clone_from(&subject.namespace);
-        }
-
-        Some(Self {
-            namespace: match binding.kind.as_ref()? {
-                BindingType::ClusterRoleBinding => None,
-                _ => Some(binding.namespace.clone()?),
-            },
-            role_kind: match binding.role_kind.as_ref()? {
-                RoleKind::ClusterRole => BoundRoleKind::ClusterRole,
-                RoleKind::Role => BoundRoleKind::Role,
-                _ => return None,
-            },
-            role: binding.role_name.clone()?,
-            subject: named,
-        })
-    }
-
-    /// Identifies the grant in the annotation, so it must not change between releases.
-    fn id(&self) -> String {
-        let Self {
-            namespace,
-            role_kind,
-            role,
-            subject,
-        } = self;
-        fingerprint(&(
-            namespace,
-            role_kind,
-            role,
-            subject.kind,
-            &subject.name,
-            &subject.namespace,
-        ))
-    }
-
-    fn to_options(&self) -> RoleBindingOptions {
-        let mut subject = SubjectOptions::default()
-            .kind(SubjectType::from(&*format!("{:?}", self.subject.kind)))
-            .name(&self.subject.name);
-        subject.namespace.clone_from(&self.subject.namespace);
-
-        let mut binding = RoleBindingOptions::default()
-            .role_kind(RoleKind::from(&*format!("{:?}", self.role_kind)))
-            .role_name(&self.role)
-            .subjects([subject]);
-        binding.namespace.clone_from(&self.namespace);
-        binding.kind(match self.namespace {
-            Some(_) => BindingType::RoleBinding,
-            None => BindingType::ClusterRoleBinding,
-        })
-    }
-
-    const fn set_name(&self) -> &'static str {
-        match self.namespace {
-            Some(_) => NAMESPACED_SET,
-            None => CLUSTER_WIDE_SET,
-        }
-    }
-}
-
-/// Such as `ClusterRole view for Group shop in namespace web`.
-impl fmt::Display for Grant {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let BindingSubject {
-            kind,
-            name,
-            namespace,
-        } = &self.subject;
-        write!(f, "{:?} {} for {kind:?} ", self.role_kind, self.role)?;
-        if let Some(namespace) = namespace {
-            write!(f, "{namespace}/")?;
-        }
-        match &self.namespace {
-            Some(namespace) => write!(f, "{name} in namespace {namespace}"),
-            None => write!(f, "{name} in all namespaces"),
-        }
-    }
-}
+use crate::plan::text::format_names;
 
 fn grants_of_document(bindings: &[RoleBindingDocument]) -> BTreeSet<Grant> {
     let grants = bindings.iter().flat_map(|binding| {
@@ -143,29 +34,8 @@ fn grants_of_document(bindings: &[RoleBindingDocument]) -> BTreeSet<Grant> {
     grants.collect()
 }
 
-/// The annotation's value: the IDs of the grants that documents have added.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct AddedBindings(BTreeSet<String>);
-
-impl AddedBindings {
-    pub(crate) fn from_annotations(annotations: &BTreeMap<String, String>) -> Option<Self> {
-        serde_json::from_str(annotations.get(BINDINGS_ANNOTATION)?).ok()
-    }
-
-    fn of<'a>(grants: impl IntoIterator<Item = &'a Grant>) -> Self {
-        Self(grants.into_iter().map(Grant::id).collect())
-    }
-
-    fn to_json(&self) -> String {
-        serde_json::to_string(self).unwrap_or_default()
-    }
-
-    /// An empty record is written too, because a missing one means that Palette has dropped it.
-    async fn store(&self, cluster: &ClusterHandle) -> Result<(), Error> {
-        cluster
-            .set_own_annotation(BINDINGS_ANNOTATION, Some(&self.to_json()))
-            .await
-    }
+fn record_of<'a>(grants: impl IntoIterator<Item = &'a Grant>) -> AddedBindings {
+    AddedBindings(grants.into_iter().map(Grant::id).collect())
 }
 
 /// One of Palette's sets of bindings.
@@ -227,11 +97,15 @@ impl Bindings {
             return self.grants(BindingSet::is_documents);
         };
         // Another client may have regrouped the bindings.
-        let has_named_sets = self.0.iter().any(BindingSet::is_documents);
-        let mut grants =
-            self.grants(|set| set.is_documents() || !(has_named_sets || set.is_foreign));
+        let mut grants = self.grants(|set| !set.is_foreign);
         grants.retain(|grant| record.0.contains(&grant.id()));
         grants
+    }
+
+    fn count_copies(&self, grant: &Grant) -> usize {
+        let sets = self.0.iter().filter(|set| !set.is_foreign);
+        sets.filter(|set| set.grants().any(|own| own == *grant))
+            .count()
     }
 
     fn grant(&mut self, grant: &Grant) {
@@ -304,16 +178,10 @@ pub(crate) fn add_role_bindings_to_request(
     let mut bindings = Bindings::default();
     grants.iter().for_each(|grant| bindings.grant(grant));
     options.rbacs = bindings.into_options();
-    let record = AddedBindings::of(&grants).to_json();
+    let record = record_of(&grants).to_json();
     options
         .annotations
         .insert(BINDINGS_ANNOTATION.to_owned(), record);
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct GrantChanges {
-    granted: BTreeSet<Grant>,
-    revoked: BTreeSet<Grant>,
 }
 
 pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
@@ -326,6 +194,8 @@ pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &
     let desired = grants_of_document(desired);
     let granted = &desired - &bindings.grants(|_| true);
     let revoked = &bindings.added_by_documents(stored.added_bindings.as_ref()) - &desired;
+    let kept = &(&bindings.grants(|set| !set.is_foreign) - &desired) - &revoked;
+    changes.problems.extend(kept_grants_warning(&kept));
 
     let mut lines = Vec::new();
     for (grants, sign, change) in [(&revoked, '−', REMOVED), (&granted, '+', ADDED)] {
@@ -337,6 +207,16 @@ pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &
     }
     let request = UpdateRequest::RoleBindings(GrantChanges { granted, revoked });
     changes.add_settings_change(request, lines, ReplacedNodes::Nothing);
+}
+
+fn kept_grants_warning(kept: &BTreeSet<Grant>) -> Option<Problem> {
+    let names: Vec<String> = kept.iter().map(Grant::to_string).collect();
+    let message =
+        "the cluster has role bindings that no document has added, and `apply` keeps them";
+    let warning = Problem::new(Code::BindingKept, "/role_bindings", message)
+        .with_evidence("kept", format_names(&names))
+        .hint("list them in `role_bindings`, or revoke them in the Palette UI");
+    (!kept.is_empty()).then_some(warning)
 }
 
 pub(crate) async fn send_role_bindings(
@@ -353,15 +233,19 @@ pub(crate) async fn send_role_bindings(
 
     // The record comes first, so that an interrupted run leaves no grant that a later run cannot revoke.
     let before = AddedBindings::from_annotations(&cluster.get().await?.metadata.annotations);
-    let added = &read().await?.added_by_documents(before.as_ref()) | &changes.granted;
-    let during = AddedBindings::of(&added);
+    let current = read().await?;
+    let added = &current.added_by_documents(before.as_ref()) | &changes.granted;
+    // A repeated run must not take another user's identical binding for the one that this run has removed.
+    let is_shared =
+        |grant: &&Grant| changes.revoked.contains(grant) && current.count_copies(grant) > 1;
+    let during = record_of(added.iter().filter(|grant| !is_shared(grant)));
     if before.as_ref() != Some(&during) {
         during.store(&cluster).await?;
     }
 
     // The request replaces all bindings, so they are read directly before it.
     let mut bindings = read().await?;
-    for grant in &changes.revoked & &bindings.added_by_documents(Some(&during)) {
+    for grant in &changes.revoked & &added {
         bindings.revoke(&grant);
     }
     for grant in &changes.granted - &bindings.grants(|_| true) {
@@ -373,7 +257,7 @@ pub(crate) async fn send_role_bindings(
         .replace_role_bindings(&cluster, &options)
         .await?;
 
-    let after = AddedBindings::of(added.difference(&changes.revoked));
+    let after = record_of(added.difference(&changes.revoked));
     if after != during {
         after.store(&cluster).await?;
     }

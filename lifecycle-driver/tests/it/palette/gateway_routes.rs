@@ -34,7 +34,11 @@ async fn resize_through_the_cloud_configuration_changes_only_the_size() {
         "proxy": {"http_proxy": proxy, "https_proxy": proxy, "no_proxy": ["lab.test", "10.0.0.0/8"]},
         "machine_management": {"schedule": "0 3 * * 0"},
     });
-    let lab = install(json!({"gateway_resize": "cloud_config"}), fields).await;
+    let lab = install(
+        json!({"gateway_resize": "cloud_config", "adds_labels": true}),
+        fields,
+    )
+    .await;
     let before = settings(&lab);
     let first_node = lab
         .driver

@@ -1,6 +1,6 @@
 //! `namespaces` and `role_bindings`, whose routes replace a whole collection that other people share.
 
-use lifecycle_driver::{ApplyOptions, PLAN_CHANGED};
+use lifecycle_driver::{ApplyOptions, ClusterFile, PLAN_CHANGED};
 use serde_json::{Value, json};
 
 use crate::support::field_edits::{example_namespaces, example_role_bindings};
@@ -72,7 +72,7 @@ async fn namespace_is_kept_until_the_hinted_call_deletes_it() {
         &lab,
         "namespaces",
         "audit",
-        json!({"resourceAllocation": {"cpuCores": 7}}),
+        json!({"resourceAllocation": {"cpuCores": 7.5}}),
     )
     .await;
 
@@ -117,6 +117,7 @@ async fn only_the_bindings_that_a_document_added_are_removed() {
         lab.fields["role_bindings"] = json!([]);
         lab.apply().await.unwrap();
         assert_eq!(subjects(&lab).await, ["auditors"], "{annotations}");
+        assert_contains(lab.plan().await, &["W_BINDING_KEPT", "Group auditors"]);
         lab.assert_up_to_date().await;
     }
 }
@@ -171,4 +172,35 @@ async fn saved_plan_does_not_cover_a_grant_that_was_revoked_since() {
         .apply(&lab.document(), &ApplyOptions::new());
     assert_eq!(run.await.unwrap_err().code(), PLAN_CHANGED);
     assert_eq!(subjects(&lab).await, [""; 0]);
+}
+
+#[tokio::test]
+async fn grant_is_revoked_after_another_client_has_regrouped_or_copied_it() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["role_bindings"] = viewers(&["sales"]);
+    lab.apply().await.unwrap();
+    let unnamed = ["sales", "auditors"].map(|group| json!({"spec": stored_binding(group)}));
+    lab.call("PUT", "/config/rbacs", json!({"rbacs": unnamed}))
+        .await;
+
+    for groups in [&["sales", "support"][..], &["support"]] {
+        lab.fields["role_bindings"] = viewers(groups);
+        lab.apply().await.unwrap();
+    }
+    assert_eq!(subjects(&lab).await, ["auditors", "support"]);
+
+    add(&lab, "rbacs", "copy", stored_binding("support")).await;
+    lab.fields["role_bindings"] = json!([]);
+    lab.apply().await.unwrap();
+    lab.assert_up_to_date().await;
+    assert_eq!(subjects(&lab).await, ["auditors", "support"]);
+}
+
+#[tokio::test]
+async fn binding_with_an_empty_namespace_is_not_granted_everywhere() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["role_bindings"] = viewers(&["sales"]);
+    lab.fields["role_bindings"][0]["namespace"] = Value::Null;
+    let error = ClusterFile::parse(&lab.fields.to_string(), "cluster.yaml").unwrap_err();
+    assert_contains(error, &["has a `namespace` without a value"]);
 }

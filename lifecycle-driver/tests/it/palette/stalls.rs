@@ -97,3 +97,24 @@ async fn gateway_installation_names_the_missing_registration() {
     )
     .await;
 }
+
+#[tokio::test]
+async fn stalled_replacement_stays_unfinished_until_it_is_reverted() {
+    let mut lab = ProfilesFixture::start().await;
+    let nodes = lab.apply().await.unwrap().look.nodes;
+    let original = lab.document();
+    let options = ApplyOptions::new()
+        .approve_repave(true)
+        .despite_blockers(true);
+    lab.fields["workers"][0]["machines"]["min_cpu"] = json!(400);
+    for _ in 0..2 {
+        assert_stalls(
+            impatient(&lab).apply(&lab.document(), &options),
+            &["outdated node"],
+        )
+        .await;
+    }
+
+    let reverted = impatient(&lab).apply(&original, &options).await.unwrap();
+    assert_eq!(reverted.look.nodes, nodes);
+}

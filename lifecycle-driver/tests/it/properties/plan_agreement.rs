@@ -119,8 +119,9 @@ impl Comparisons {
         }
         let offline = plan_offline(before, &json!(after), None).await?;
         let planned = outcome(&online.plan, &online.blockers);
-        // Only Palette knows a profile's packs and variables.
-        if !field.contains("_profile") || field.ends_with("profile/version") {
+        // Only Palette knows a profile's packs and variables, and the URL of a cloud account.
+        let needs_palette = field.contains("_profile") || field.ends_with("/maas_url");
+        if !needs_palette || field.ends_with("profile/version") {
             self.add(
                 field,
                 "offline",

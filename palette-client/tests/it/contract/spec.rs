@@ -368,7 +368,9 @@ impl Spec {
         if !sent.body.is_empty() && !declared.starts_with(expected) {
             violations.push(format!("the body is declared as {declared:?}"));
         }
-        let tenant = Prefix::any_matches(&self.hardening.tenant, contract.template);
+        let operation = format!("{} {}", contract.method, contract.template);
+        let tenant = Prefix::any_matches(&self.hardening.tenant, contract.template)
+            && !GATEWAY_READS.contains(&&*operation);
         match (sent.headers.get("projectuid"), tenant) {
             (Some(_), true) => {
                 violations.push("a resource of the tenant carries a project".to_owned());
@@ -383,6 +385,13 @@ impl Spec {
         }
     }
 }
+
+/// The Terraform provider sends the project with these operations, because a project role may read gateways.
+const GATEWAY_READS: [&str; 3] = [
+    "GET /v1/overlords",
+    "GET /v1/overlords/{uid}",
+    "POST /v1/overlords/maas/{uid}/account/validate",
+];
 
 /// The method, path template and body schema that an operation's requests must match.
 pub(crate) struct RequestContract {

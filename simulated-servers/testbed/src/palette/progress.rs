@@ -135,7 +135,9 @@ impl State {
                     .count();
 
                 if cluster.terminating_since_ms().is_none() {
-                    let is_done = adding == 0 && u32::try_from(joined).unwrap_or(0) >= wanted;
+                    let is_short = shortages.iter().any(|(of, _)| *of == is_control_plane);
+                    let is_done =
+                        adding == 0 && !is_short && u32::try_from(joined).unwrap_or(0) >= wanted;
                     let reason = if is_done { "NodesAdded" } else { "AddingNodes" };
                     let mut message = format!("{joined} of {wanted} {what} nodes are ready");
                     for (_, why) in shortages.iter().filter(|(of, _)| *of == is_control_plane) {
