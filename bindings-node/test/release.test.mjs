@@ -1,7 +1,7 @@
 // Compatibility with release 0.1.0 (tests/fixtures/release-0.1.0) and the later API records (tests/fixtures/api-*).
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync } from 'node:fs';
+import { appendFileSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
@@ -41,6 +41,9 @@ for (const [index, record] of records.entries()) {
         appendFileSync(join(recorded, file), readFileSync(join(part, file)));
       }
     }
+    // Merged options can gain a `Secret`, whose private fields make two copies of the class incompatible.
+    const secret = join(dirname(require.resolve('palette-maas')), 'secret.js');
+    if (index < records.length - 1) writeFileSync(join(recorded, 'secret.d.ts'), `export * from ${JSON.stringify(secret)};\n`);
 
     const entries = Object.entries(require(join(source, 'tests/fixtures', record, 'node/entry-points.json')));
     assertCompatible(entries.map(([name, file]) => [name, join(recorded, file)]), { compareResults: true });

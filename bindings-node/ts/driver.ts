@@ -42,7 +42,7 @@ export type { AffectedResource, Endpoints, ObservedCondition, ObservedMachine, U
 export type { Agreement, Look, NodeSeen, RepairedServers } from './lifecycle-types.js';
 /** The types of the fields in a document. */
 export type {
-  AddonProfile, ProfileScope, SecretVariable,
+  AddonProfile, BindingSubject, NamespaceDocument, ProfileScope, RoleBindingDocument, SecretVariable,
   BackupPolicy, CloudAccount, ClusterProfile, ControlPlaneDocument, Features, ImageRegistry, MaasAccess, MachineRequirements, NetworkDocument, ObservedNode, OsPatching, PackOverride,
   PaletteAccess, Proxy, Scan, ScanPolicy, SecretSource, Strategy, Taint, WorkerPoolDocument,
 } from './lifecycle-types.js';

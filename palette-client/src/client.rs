@@ -124,6 +124,17 @@ impl Client {
         }
     }
 
+    /// Returns the client's project, or else the one that [`Client::tenant`] has left.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn former_project(&self) -> Option<Self> {
+        let project = self.tenant().former_project?;
+        Some(Self {
+            scope: Scope::Project(project),
+            ..self.clone()
+        })
+    }
+
     /// Returns a client that is scoped to the tenant instead of a project.
     #[must_use]
     pub fn tenant(&self) -> Self {

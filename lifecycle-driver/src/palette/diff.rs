@@ -17,7 +17,7 @@ use super::sections::grant::GrantChanges;
 use super::sections::node_pool_spec::NodePoolSpec;
 use super::sections::packs::same_normalized_values;
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
-use super::stored_forms::StoredForms;
+use super::stored_forms::{StoredForm, StoredForms};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::loss_limit::PoolSize;
@@ -182,7 +182,9 @@ impl ChangeSet {
         setting: String,
         field: &FieldDiff,
     ) -> bool {
-        let Some(form) = stored.stored_forms.find(&setting, field) else {
+        let form = stored.stored_forms.find(&setting, field).cloned();
+        let form = form.or_else(|| StoredForm::from_labels(&stored.record_labels, &setting, field));
+        let Some(form) = form else {
             self.settings
                 .add_field(&setting, &field.current, &field.desired);
             self.fields.insert(setting, field.clone());
@@ -193,7 +195,7 @@ impl ChangeSet {
             self.problems
                 .push(form.warning(&setting).with_path(&field.path));
         }
-        self.explained.0.insert(setting, form.clone());
+        self.explained.0.insert(setting, form);
         false
     }
 

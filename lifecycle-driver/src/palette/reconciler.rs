@@ -17,10 +17,11 @@ use super::repave::{
 };
 use super::sections::node_pools::delete_removed_pools;
 use super::sections::send_update_request;
+use super::stored_cluster::StoredCluster;
 use super::stored_cluster::{
     ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
 };
-use super::stored_forms::{ReadBack, StoredForms, Verdict};
+use super::stored_forms::{ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict};
 use super::update_goal::{UpdateGoal, is_adding_nodes};
 use super::watch::ClusterWatch;
 use crate::plan::diff::concurrent_change_error;
@@ -339,6 +340,17 @@ impl<'a> UpdateReconciler<'a> {
         verdict
     }
 
+    fn has_obsolete_forms(&self, stored: &StoredCluster, current: &StoredForms) -> bool {
+        let labels = stored.record_labels.keys();
+        let labels = labels
+            .filter(|key| key.starts_with(STORED_FORM_LABEL_PREFIX))
+            .count();
+        if labels == 0 || self.context.stored_forms.is_set() {
+            return *current != stored.stored_forms;
+        }
+        labels > current.0.len()
+    }
+
     async fn record_forms(&self, all: StoredForms, new: &StoredForms, report: &Reporter) {
         for (setting, form) in &new.0 {
             report.warn(form.warning(setting));
@@ -596,7 +608,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 return Ok(Next::Execute(step));
             }
             // A form that explains nothing any more could hide a later change.
-            _ if drifted.is_empty() && forms != final_diff.stored.stored_forms => {
+            _ if drifted.is_empty() && self.has_obsolete_forms(&final_diff.stored, &forms) => {
                 return Ok(Next::Execute(UpdateStep::RecordForms(
                     forms,
                     StoredForms::default(),

@@ -21,6 +21,7 @@ use super::stored_cluster::{
     ClusterState, StoredCluster, describe_unmet_conditions, fetch_cluster,
 };
 use super::update::build_apply_result;
+use super::validation::overridable;
 use super::watch::{
     ClusterWatch, are_old_machines_released, is_ready_and_staying, poll_status_once,
 };
@@ -183,11 +184,13 @@ impl Resize {
                 .extend(paused_cluster_problem(&self.stored));
             self.add_engine_plan(&mut preview).await?;
 
-            // This only warns, because `scale` has no option to ignore a blocker.
             let key = Box::pin(check_account_key(&self.context, &self.stored.account)).await;
-            preview
-                .warnings
-                .extend(key.map(|problem| problem.with_path("").into_warning()));
+            match key.map(|problem| problem.with_path("")) {
+                Some(problem) if problem.is_error() => {
+                    preview.blockers.push(overridable(&self.context, problem));
+                }
+                warning => preview.warnings.extend(warning),
+            }
         }
 
         if self.size < current {

@@ -18,7 +18,7 @@ use super::optional_routes::{none_if_unavailable, not_reported};
 use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
-use super::stored_forms::StoredForms;
+use super::stored_forms::{STORED_FORM_LABEL_PREFIX, StoredForms};
 use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
@@ -117,8 +117,8 @@ pub(crate) struct StoredCluster {
     pub(crate) approved: Option<String>,
     /// The user's tags.
     pub(crate) labels: BTreeMap<String, String>,
-    /// The labels with [`SECRET_LABEL_PREFIX`].
-    pub(crate) secret_labels: BTreeMap<String, String>,
+    /// The labels with [`SECRET_LABEL_PREFIX`] or [`STORED_FORM_LABEL_PREFIX`].
+    pub(crate) record_labels: BTreeMap<String, String>,
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
     pub(crate) profiles: Vec<ClusterProfileTemplate>,
@@ -172,11 +172,9 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let status = cluster.status.unwrap_or_default();
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
-    let (secret_labels, labels) = metadata
-        .labels
-        .clone()
-        .into_iter()
-        .partition(|(key, _)| key.starts_with(SECRET_LABEL_PREFIX));
+    let (record_labels, labels) = metadata.labels.clone().into_iter().partition(|(key, _)| {
+        key.starts_with(SECRET_LABEL_PREFIX) || key.starts_with(STORED_FORM_LABEL_PREFIX)
+    });
 
     Ok(StoredCluster {
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
@@ -204,7 +202,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         uid: metadata.uid,
         name: metadata.name,
         labels,
-        secret_labels,
+        record_labels,
         is_paused: lifecycle.is_some_and(|lifecycle| lifecycle.is_paused),
         settings: cluster.spec.cluster_config,
         profiles: cluster.spec.profiles,

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
+use lifecycle_core::spec::fingerprint;
 use palette_client::ClusterHandle;
 use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
@@ -17,6 +18,9 @@ use crate::plan::diff::FieldDiff;
 use crate::plan::pointer::unescape_pointer;
 
 pub(crate) const STORED_FORMS_ANNOTATION: &str = "palette-maas/stored-as";
+
+/// If Palette drops the annotation, one label with this prefix stands for each form.
+pub(crate) const STORED_FORM_LABEL_PREFIX: &str = "palette-maas-stored-";
 
 /// Plans rely on these fields to predict which nodes stay, so a Palette that drops them must fail the run.
 const INDISPENSABLE_FIELDS: [&str; 2] = ["/skip_update", "/on_vm_hosts"];
@@ -78,6 +82,22 @@ impl StoredForm {
                 .all(|item| dropped.contains(item))
     }
 
+    fn label(&self, setting: &str) -> String {
+        format!(
+            "{STORED_FORM_LABEL_PREFIX}{}",
+            fingerprint(&(setting, self))
+        )
+    }
+
+    /// Returns the form that a label records for exactly this difference.
+    pub(crate) fn from_labels(
+        labels: &BTreeMap<String, String>,
+        setting: &str,
+        field: &FieldDiff,
+    ) -> Option<Self> {
+        Self::of(field).filter(|form| labels.contains_key(&form.label(setting)))
+    }
+
     /// Returns whether a part of what the document asks for has no effect.
     pub(crate) fn is_dropped(&self) -> bool {
         let is_added = is_unset(&self.sent)
@@ -123,7 +143,24 @@ impl StoredForms {
             .filter(|_| !self.0.is_empty());
         cluster
             .set_own_annotation(STORED_FORMS_ANNOTATION, text.as_deref())
-            .await
+            .await?;
+
+        let mut metadata = cluster.get().await?.metadata;
+        let before = metadata.labels.clone();
+        metadata
+            .labels
+            .retain(|key, _| !key.starts_with(STORED_FORM_LABEL_PREFIX));
+        if !metadata.annotations.contains_key(STORED_FORMS_ANNOTATION) {
+            let labels = self
+                .0
+                .iter()
+                .map(|(setting, form)| (form.label(setting), "1".to_owned()));
+            metadata.labels.extend(labels);
+        }
+        if metadata.labels != before {
+            cluster.set_tags(&metadata.tags()).await?;
+        }
+        Ok(())
     }
 }
 
@@ -138,6 +175,10 @@ impl FoundForms {
 
     pub(crate) fn set(&self, forms: StoredForms) {
         *self.lock() = Some(forms);
+    }
+
+    pub(crate) fn is_set(&self) -> bool {
+        self.lock().is_some()
     }
 
     pub(crate) fn get_or_read(&self, annotations: &BTreeMap<String, String>) -> StoredForms {

@@ -41,25 +41,32 @@ pub(super) async fn run(
         "" => Vec::new(),
         cluster => palette.cluster(cluster).describe_profile_updates().await?,
     };
-    if updates.is_empty() {
+    if !updates.is_empty() {
+        log!("Available updates for gateway \"{name}\":");
+        if arguments.dry_run {
+            return invocation.output.print_lines(updates.into_iter());
+        }
+        for line in &updates {
+            log!("  {line}");
+        }
+
+        if !arguments.yes {
+            prompt_for_confirmation(
+                "Upgrade the gateway? Palette may replace the gateway's nodes.",
+            )
+            .await?;
+        }
+        handle.apply_updates().await?;
+    } else if gateway.is_upgrading() {
+        log!("Gateway \"{name}\" is being upgraded.");
+        if arguments.dry_run {
+            return Ok(());
+        }
+    } else {
         log!("Gateway \"{name}\" is up to date.");
         return Ok(());
     }
 
-    log!("Available updates for gateway \"{name}\":");
-    if arguments.dry_run {
-        return invocation.output.print_lines(updates.into_iter());
-    }
-    for line in &updates {
-        log!("  {line}");
-    }
-
-    if !arguments.yes {
-        prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
-            .await?;
-    }
-
-    handle.apply_updates().await?;
     invocation.set_interrupt_message_callback(|| {
         Some("Palette continues the upgrade in the background".to_owned())
     });

@@ -100,6 +100,8 @@ async fn timeout_ends_the_wait_of_each_command() {
         "scale edge 2",
         "delete edge",
         "gateway upgrade maas-gateway",
+        // The upgrade is still running.
+        "gateway upgrade maas-gateway",
         "gateway resize north 3",
         "gateway delete north",
     ] {

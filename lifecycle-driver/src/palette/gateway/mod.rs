@@ -3,6 +3,7 @@
 mod bootstrap;
 pub(super) mod delete;
 pub(super) mod install;
+mod installed_account;
 mod network;
 pub(super) mod preflight;
 mod registration;

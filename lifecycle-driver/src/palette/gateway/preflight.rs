@@ -13,6 +13,7 @@ use tokio::net::lookup_host;
 use url::Url;
 
 use super::bootstrap::{BootstrapCluster, check_bootstrap_cluster};
+use super::installed_account::{check_installed_account, check_installed_key};
 use super::network::{check_installed_proxy, check_proxy};
 use super::{
     MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials,
@@ -69,7 +70,10 @@ pub(crate) async fn preflight_gateway(
 
     match &mut maas {
         Ok(inventory) => {
-            checks.push(check_maas_api_key(context, gateway, inventory, existing));
+            checks.push(match existing.filter(|existing| existing.has_account) {
+                Some(_) => Box::pin(check_stored_key(&scoped, gateway)).await,
+                None => check_maas_api_key(context, gateway, inventory),
+            });
             if let Some(size @ 1..) = existing.map(|it| it.size) {
                 cluster.control_plane.size = gateway.size.saturating_sub(size);
                 // The existing nodes and the API endpoint already have their addresses.
@@ -183,16 +187,28 @@ pub(crate) async fn gateway_node_count(context: &Context, gateway: &Gateway) -> 
     Ok(pools.iter().map(|pool| pool.size).sum())
 }
 
+async fn check_stored_key(context: &Context, document: &GatewayDocument) -> Check {
+    let mut problems = Vec::new();
+    if let Ok(Some(gateway)) = find_gateway(&context.palette, &document.name).await
+        && gateway.is_running()
+    {
+        let uid = &gateway.spec.cloud_account_uid;
+        problems.extend(check_installed_key(context, &document.name, uid).await);
+        problems.extend(check_installed_account(context, document, uid).await);
+    }
+    Check::new(
+        CheckName::MaasKey,
+        "already stored in the gateway's cloud account",
+        problems,
+    )
+}
+
 fn check_maas_api_key(
     context: &Context,
     gateway: &GatewayDocument,
     inventory: &MaasInventory,
-    existing: Option<ExistingGateway>,
 ) -> Check {
     const NAME: CheckName = CheckName::MaasKey;
-    if existing.is_some_and(|existing| existing.has_account) {
-        return Check::passed(NAME, "already stored in the gateway's cloud account");
-    }
     let key = gateway_maas_credentials(context, gateway)
         .and_then(|credentials| credentials.api_key.expose().parse::<maas_client::ApiKey>());
     if let Err(error) = key {
@@ -413,6 +429,17 @@ pub(crate) async fn preview_gateway(
         preview
             .warnings
             .extend(check_installed_proxy(gateway, &stored).map(|it| it.with_position(positions)));
+        let ignored = Box::pin(check_installed_account(
+            &scoped,
+            gateway,
+            &stored.account.uid,
+        ))
+        .await;
+        preview.warnings.extend(
+            ignored
+                .into_iter()
+                .map(|warning| warning.with_position(positions)),
+        );
         let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
         problems.for_each(map_problem_path_to_gateway);
     }

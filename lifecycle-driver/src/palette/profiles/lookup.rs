@@ -50,7 +50,7 @@ pub(crate) async fn fetch_attached_profiles(
             applied: stored.applied_profiles.get(
                 &profile_key(&source),
                 names,
-                &stored.secret_labels,
+                &stored.record_labels,
             ),
             variables,
             copy: copy.clone(),

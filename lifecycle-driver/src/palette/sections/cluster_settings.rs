@@ -107,7 +107,7 @@ pub(crate) async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<()
     let stored = &sender.diff.stored;
     if current_tags(stored, &document.tags) != document.tags {
         let records = stored
-            .secret_labels
+            .record_labels
             .iter()
             .map(|(key, version)| format!("{key}:{version}"));
         cluster

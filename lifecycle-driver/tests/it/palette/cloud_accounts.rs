@@ -6,6 +6,7 @@ use serde_json::json;
 
 use crate::support::fault_injection::{forbid, inject_fault};
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
+use crate::support::request_history::write_summaries;
 use crate::support::simulated_time::{advancing_clock, maas_client, palette_driver, watch_options};
 use crate::support::virtual_network::{direct_transport, palette_builder};
 
@@ -91,6 +92,8 @@ async fn revoked_key_is_named_until_it_is_replaced() {
     assert!(!check.ok, "{check}");
     assert_contains(check, &named);
     lab.assert_refused(named[0]).await;
+    assert_contains(lab.driver.scale("shop", None, 2).await.unwrap_err(), &named);
+    assert_eq!(write_summaries(&lab.testbed), [""; 0]);
 
     let options = ApplyOptions::new().despite_blockers(true);
     let driver = lab

@@ -1,5 +1,6 @@
 //! Gateway changes whose effect in Palette is unknown: the route of a resize, and what a reset does.
 
+use lifecycle_core::spec::GatewayDocument;
 use lifecycle_driver::EventKind;
 use serde_json::{Value, json};
 
@@ -90,4 +91,44 @@ async fn deletion_that_has_begun_is_awaited_beyond_15_minutes() {
     let deleted = lab.driver.delete_gateway("north").await.unwrap();
     assert!(deleted.duration_s > 900, "{deleted}");
     assert_eq!(deleted.leftovers, []);
+}
+
+#[tokio::test]
+async fn edit_of_the_maas_section_gets_a_warning() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.driver = lab.driver.maas_api_key(lab.testbed.maas_api_key());
+    let maas = json!({"url": lab.testbed.maas_url(), "api_key": {"env": "MAAS_API_KEY"}, "share_with_projects": true});
+    let folder = tempfile::tempdir().unwrap();
+    let installed = gateway_with(json!({"maas": maas}));
+    let manifest = folder.path().join("manifest.yaml");
+    lab.driver
+        .install_gateway(&installed, &Default::default(), manifest)
+        .await
+        .unwrap();
+
+    let warned_fields = async |gateway: &GatewayDocument| {
+        let warnings = lab
+            .driver
+            .preview(gateway)
+            .await
+            .unwrap()
+            .warnings
+            .into_iter();
+        let paths = warnings.map(|warning| warning.path);
+        paths
+            .filter(|path| path.starts_with("/maas/"))
+            .collect::<Vec<_>>()
+    };
+    assert_eq!(warned_fields(&installed).await, [""; 0]);
+
+    let maas = json!({"url": lab.testbed.palette_url() + "/other/MAAS", "api_key": maas["api_key"], "preferred_subnets": ["10.10.0.0/24"]});
+    let fields = warned_fields(&gateway_with(json!({"maas": maas}))).await;
+    assert_eq!(
+        fields,
+        [
+            "/maas/url",
+            "/maas/preferred_subnets",
+            "/maas/share_with_projects"
+        ]
+    );
 }

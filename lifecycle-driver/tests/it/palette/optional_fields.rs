@@ -40,8 +40,14 @@ async fn account_name_comes_from_the_account_or_is_not_compared() {
 
 #[tokio::test]
 async fn dropped_disk_size_is_sent_once_and_later_edits_still_show() {
+    for annotations in ["replace", "drop"] {
+        Box::pin(check_dropped_disk_size(annotations)).await;
+    }
+}
+
+async fn check_dropped_disk_size(annotations: &str) {
     let mut lab = ProfilesFixture::start().await;
-    lab.set_rules(json!({"disk_size": "drop"}));
+    lab.set_rules(json!({"disk_size": "drop", "annotations": annotations}));
     lab.fields["workers"][0]["machines"]["min_disk_gb"] = json!(65);
     let (created, events) =
         run_with_events(lab.driver.apply(&lab.document(), &ApplyOptions::new())).await;
@@ -51,10 +57,17 @@ async fn dropped_disk_size_is_sent_once_and_later_edits_still_show() {
 
     lab.assert_up_to_date().await;
     lab.fields["workers"][0]["size"] = json!(2);
+    lab.fields["tags"] = json!(["team:shop"]);
     let scaled = lab.apply().await.unwrap().look.nodes;
     for node in created.unwrap().look.nodes {
         assert!(scaled.iter().any(|kept| kept.uid == node.uid), "{node:?}");
     }
+
+    lab.assert_up_to_date().await;
+    assert_eq!(
+        lab.driver.describe("shop").await.unwrap().tags,
+        ["team:shop"]
+    );
 
     lab.fields["workers"][0]["machines"]["min_disk_gb"] = json!(100);
     assert_contains(lab.plan().await, &["min_disk_gb"]);
