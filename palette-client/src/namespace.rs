@@ -143,7 +143,7 @@ impl ClusterHandle {
         self.replace_namespace_limits(&options).await
     }
 
-    /// Updates the resource quota of one namespace.
+    /// Replaces the resource quota of one namespace. An omitted limit is removed.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
     #[put(

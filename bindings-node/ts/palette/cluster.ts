@@ -789,7 +789,7 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Updates the resource quota of one namespace.
+   * Replaces the resource quota of one namespace. An omitted limit is removed.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
    *

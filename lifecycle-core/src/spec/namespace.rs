@@ -105,6 +105,25 @@ pub(super) fn invalid_namespace_name(path: String) -> Finding {
         .hint("use 1 to 63 lowercase letters, digits and dashes, with no dash at either end")
 }
 
+/// Finds the most common mistake in a regular expression. Palette decides about the rest of the syntax.
+fn has_balanced_brackets(pattern: &str) -> bool {
+    let mut open_groups = 0_usize;
+    let mut is_in_class = false;
+    let mut characters = pattern.chars();
+    while let Some(character) = characters.next() {
+        match character {
+            '\\' => _ = characters.next(),
+            '[' | ']' => is_in_class = character == '[',
+            _ if is_in_class => {}
+            '(' => open_groups += 1,
+            ')' if open_groups == 0 => return false,
+            ')' => open_groups -= 1,
+            _ => {}
+        }
+    }
+    open_groups == 0 && !is_in_class
+}
+
 pub(super) fn check_namespaces(namespaces: &[NamespaceDocument]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut names = BTreeSet::new();
@@ -112,6 +131,13 @@ pub(super) fn check_namespaces(namespaces: &[NamespaceDocument]) -> Vec<Finding>
         let path = |field: &str| format!("/namespaces/{index}/{field}");
         if !namespace.is_pattern() && !is_namespace_name(&namespace.name) {
             findings.push(invalid_namespace_name(path("name")));
+        } else if !has_balanced_brackets(&namespace.name) {
+            let finding = Finding::new(
+                Code::Invalid,
+                path("name"),
+                "this regular expression has an unmatched bracket",
+            );
+            findings.push(finding.hint("close the bracket, or escape it with a backslash"));
         } else if !names.insert(&namespace.name) {
             let message = format!("namespace {:?} is listed twice", namespace.name);
             let finding = Finding::new(Code::DuplicateField, path("name"), message);

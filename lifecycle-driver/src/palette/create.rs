@@ -22,8 +22,11 @@ use super::profiles::compare::ProfileComparison;
 use super::profiles::requests::{confirm_records, published_copy};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
+use super::sections::namespaces::describe_new_namespace;
 use super::sections::profile::addon_change;
+use super::sections::role_bindings::describe_new_grants;
 use super::stored_cluster::{find_cluster, find_gateway, is_palette_not_found_error};
+use crate::Change;
 use crate::inventory::cluster_moves::predict_moves;
 use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
@@ -119,6 +122,7 @@ impl CreationPlan {
         let addons = profiles.filter(|it| it.entry.is_addon());
         let changes = addons
             .map(|it| addon_change(it, ProfileComparison::new(it)))
+            .chain(access_change(document))
             .collect();
 
         let problems = self.preflight.problems().cloned();
@@ -143,6 +147,20 @@ impl CreationPlan {
             ..ClusterPreview::empty(&document.name)
         })
     }
+}
+
+/// Lists the namespaces and roles of a new cluster, because they give people access.
+fn access_change(document: &ClusterDocument) -> Option<Change> {
+    let namespaces = document
+        .namespaces
+        .iter()
+        .flatten()
+        .map(describe_new_namespace);
+    let fields: Vec<String> = namespaces.chain(describe_new_grants(document)).collect();
+    (!fields.is_empty()).then_some(Change::Settings {
+        fields,
+        replaces_nodes: false,
+    })
 }
 
 fn authorize_creation(

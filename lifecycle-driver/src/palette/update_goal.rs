@@ -66,7 +66,7 @@ impl UpdateGoal {
             .status
             .nodes
             .iter()
-            .filter(|it| diff.changes.is_in_pending_repave(&it.pool))
+            .filter(|node| diff.changes.is_in_pending_repave(&node.pool))
         {
             self.possibly_outdated.insert(node.uid.clone());
             self.replaced.insert(node.pool.clone());

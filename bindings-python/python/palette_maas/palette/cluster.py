@@ -1574,7 +1574,7 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the resource quota of one namespace.
+        """Replaces the resource quota of one namespace. An omitted limit is removed.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
@@ -3548,7 +3548,7 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the resource quota of one namespace.
+        """Replaces the resource quota of one namespace. An omitted limit is removed.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 

@@ -1,5 +1,6 @@
 //! Gateway deletion, including the release of its machines.
 
+use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
 use lifecycle_core::{Code, Limits, Millis, can_delete_gateway};
@@ -11,6 +12,7 @@ use crate::deletion::DeletedCluster;
 use crate::palette::context::Context;
 use crate::palette::delete::delete_and_wait;
 use crate::palette::guarded_requests::authorize_deletion;
+use crate::palette::inventory::list_cloud_accounts;
 use crate::palette::machine_maintenance::check_not_in_maintenance;
 use crate::palette::stored_cluster::{ClusterState, fetch_cluster, is_deletion_started};
 use crate::palette::watch::{ClusterWatch, poll_status_once};
@@ -142,6 +144,7 @@ async fn run_gateway_deletion(
     }
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);
+    Box::pin(warn_about_remaining_accounts(context, &uid, report)).await;
 
     let dns_names = match &*hosts {
         [] => Vec::new(),
@@ -192,7 +195,42 @@ async fn wait_until_deletion_begins(
             "{name} (gateway): waiting up to {minutes} minutes for `status.state` of its cluster to be Deleting"
         ))))
     };
-    poll_until(&context.clock, &context.watch, report, poll).await
+    let has_begun = poll_until(&context.clock, &context.watch, report, poll).await;
+    has_begun.map_err(|error| match error.kind() {
+        ErrorKind::Timeout => error.with_hint(message![
+            "repeat ",
+            Retry,
+            " with a timeout of at least 20 minutes, because each run waits 15 minutes for the reset"
+        ]),
+        _ => error,
+    })
+}
+
+/// Such an account still holds a MAAS API key, but no cluster can use it.
+async fn warn_about_remaining_accounts(context: &Context, gateway_uid: &str, report: &Reporter) {
+    let scopes = context
+        .palette
+        .former_project()
+        .into_iter()
+        .chain([context.palette.clone()]);
+    let mut names = BTreeMap::new();
+    for palette in scopes {
+        let accounts = list_cloud_accounts(&palette).await.into_iter().flatten();
+        let remaining = accounts.filter(|account| account.gateway_uid() == Some(gateway_uid));
+        names.extend(remaining.map(|account| (account.metadata.uid, account.metadata.name)));
+    }
+
+    for (uid, name) in names {
+        let message =
+            format!("cloud account \"{name}\" remains, and refers to the deleted gateway");
+        let delete = Suggestion::call_on("cloud_account", "delete").for_object(&uid);
+        let hint = message!["delete it in the Palette UI, or with ", delete];
+        report.warn(
+            Problem::new(Code::Orphans, "", message)
+                .hint(hint)
+                .into_warning(),
+        );
+    }
 }
 
 fn machines_kept_warning(name: &str) -> Problem {

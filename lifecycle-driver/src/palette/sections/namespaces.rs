@@ -146,7 +146,10 @@ fn setting_path(namespace: &NamespaceDocument) -> String {
 /// Returns the line for the plan.
 fn add_namespace(namespace: &NamespaceDocument, changes: &mut ChangeSet) -> String {
     changes.settings.set(setting_path(namespace), ADDED);
+    describe_new_namespace(namespace)
+}
 
+pub(crate) fn describe_new_namespace(namespace: &NamespaceDocument) -> String {
     let unlimited = json!(NamespaceDocument::new(&namespace.name));
     let mut line = format!("namespaces +{}", namespace.name);
     for field in diff_fields(&unlimited, &json!(namespace)) {

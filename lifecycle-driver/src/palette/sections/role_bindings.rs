@@ -1,7 +1,7 @@
 //! Comparison and update of role bindings.
 //!
 //! The unit is one role for one subject, so the grouping of bindings is never a difference. `apply` revokes only what a
-//! document has granted, which a cluster annotation records.
+//! document has granted, which the name of its set and a cluster annotation show.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -91,21 +91,12 @@ impl Bindings {
         sets.flat_map(BindingSet::grants).collect()
     }
 
-    /// Returns the grants that documents have added. Without a record, the names of the sets identify them.
+    /// Returns the grants that documents have added. The record alone does not show that, because another user may have
+    /// revoked a grant and made an identical one.
     fn added_by_documents(&self, record: Option<&AddedBindings>) -> BTreeSet<Grant> {
-        let Some(record) = record else {
-            return self.grants(BindingSet::is_documents);
-        };
-        // Another client may have regrouped the bindings.
-        let mut grants = self.grants(|set| !set.is_foreign);
-        grants.retain(|grant| record.0.contains(&grant.id()));
+        let mut grants = self.grants(BindingSet::is_documents);
+        grants.retain(|grant| record.is_none_or(|record| record.0.contains(&grant.id())));
         grants
-    }
-
-    fn count_copies(&self, grant: &Grant) -> usize {
-        let sets = self.0.iter().filter(|set| !set.is_foreign);
-        sets.filter(|set| set.grants().any(|own| own == *grant))
-            .count()
     }
 
     fn grant(&mut self, grant: &Grant) {
@@ -121,20 +112,12 @@ impl Bindings {
         }
     }
 
-    /// Removes one copy of the grant, so that an identical binding of another user stays.
     fn revoke(&mut self, grant: &Grant) {
-        let has_grant = |set: &BindingSet| !set.is_foreign && set.grants().any(|own| own == *grant);
-        let named = self
-            .0
-            .iter()
-            .position(|set| set.is_documents() && has_grant(set));
-        let Some(index) = named.or_else(|| self.0.iter().position(has_grant)) else {
-            return;
-        };
-        self.0[index].revoke(grant);
-        if self.0[index].options.bindings.is_empty() {
-            self.0.remove(index);
+        for set in self.0.iter_mut().filter(|set| set.is_documents()) {
+            set.revoke(grant);
         }
+        self.0
+            .retain(|set| !set.is_documents() || !set.options.bindings.is_empty());
     }
 
     fn into_options(self) -> Vec<RbacOptions> {
@@ -184,6 +167,15 @@ pub(crate) fn add_role_bindings_to_request(
         .insert(BINDINGS_ANNOTATION.to_owned(), record);
 }
 
+/// Returns the plan's lines for a new cluster.
+pub(crate) fn describe_new_grants(document: &ClusterDocument) -> Vec<String> {
+    let grants = grants_of_document(document.role_bindings.as_deref().unwrap_or_default());
+    grants
+        .iter()
+        .map(|grant| format!("role_bindings +{grant}"))
+        .collect()
+}
+
 pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
     let Some(desired) = &comparison.document.role_bindings else {
         return;
@@ -211,11 +203,10 @@ pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &
 
 fn kept_grants_warning(kept: &BTreeSet<Grant>) -> Option<Problem> {
     let names: Vec<String> = kept.iter().map(Grant::to_string).collect();
-    let message =
-        "the cluster has role bindings that no document has added, and `apply` keeps them";
+    let message = "the cluster has role bindings that another client has added or rewritten, and `apply` keeps them";
     let warning = Problem::new(Code::BindingKept, "/role_bindings", message)
         .with_evidence("kept", format_names(&names))
-        .hint("list them in `role_bindings`, or revoke them in the Palette UI");
+        .hint("revoke them in the Palette UI; listing one in `role_bindings` ends this warning, but does not let `apply` revoke it");
     (!kept.is_empty()).then_some(warning)
 }
 
@@ -233,12 +224,8 @@ pub(crate) async fn send_role_bindings(
 
     // The record comes first, so that an interrupted run leaves no grant that a later run cannot revoke.
     let before = AddedBindings::from_annotations(&cluster.get().await?.metadata.annotations);
-    let current = read().await?;
-    let added = &current.added_by_documents(before.as_ref()) | &changes.granted;
-    // A repeated run must not take another user's identical binding for the one that this run has removed.
-    let is_shared =
-        |grant: &&Grant| changes.revoked.contains(grant) && current.count_copies(grant) > 1;
-    let during = record_of(added.iter().filter(|grant| !is_shared(grant)));
+    let added = &read().await?.added_by_documents(before.as_ref()) | &changes.granted;
+    let during = record_of(&added);
     if before.as_ref() != Some(&during) {
         during.store(&cluster).await?;
     }

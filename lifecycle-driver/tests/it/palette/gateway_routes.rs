@@ -1,10 +1,13 @@
 //! Gateway changes whose effect in Palette is unknown: the route of a resize, and what a reset does.
 
+use std::time::Duration;
+
 use lifecycle_core::spec::GatewayDocument;
 use lifecycle_driver::EventKind;
+use palette_client::{CloudAccountOptions, MaasCredentials};
 use serde_json::{Value, json};
 
-use crate::support::event_collection::run_with_events;
+use crate::support::event_collection::{format_events, run_with_events};
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
 
 async fn install(rules: Value, fields: Value) -> ProfilesFixture {
@@ -131,4 +134,32 @@ async fn edit_of_the_maas_section_gets_a_warning() {
             "/maas/share_with_projects"
         ]
     );
+}
+
+#[tokio::test]
+async fn deletion_names_the_timeout_that_it_needs_and_the_accounts_that_remain() {
+    let lab = install(json!({"reset_keeps_cluster": true}), json!({})).await;
+    let credentials = MaasCredentials::new(lab.testbed.maas_url(), lab.testbed.maas_api_key());
+    let account = CloudAccountOptions::new("shop", "north", credentials);
+    lab.palette.cloud_accounts().create(&account).await.unwrap();
+    let delete = |minutes: u64| {
+        lab.driver
+            .clone()
+            .timeout(Duration::from_secs(minutes * 60))
+            .delete_gateway("north")
+    };
+
+    assert_contains(
+        delete(10).await.unwrap_err(),
+        &["a timeout of at least 20 minutes"],
+    );
+    let (deleted, events) = run_with_events(delete(20)).await;
+    deleted.unwrap();
+    let log = format_events(&events);
+    assert_eq!(
+        log.matches("refers to the deleted gateway").count(),
+        1,
+        "{log}"
+    );
+    assert_contains(log, &["cloud account \"shop\" remains"]);
 }

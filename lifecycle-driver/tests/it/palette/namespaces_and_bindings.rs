@@ -175,25 +175,48 @@ async fn saved_plan_does_not_cover_a_grant_that_was_revoked_since() {
 }
 
 #[tokio::test]
-async fn grant_is_revoked_after_another_client_has_regrouped_or_copied_it() {
+async fn identical_binding_of_another_user_is_kept_with_a_warning() {
     let mut lab = ProfilesFixture::start().await;
+    lab.fields["role_bindings"] = viewers(&["sales", "support"]);
+    assert_contains(lab.plan().await, &["+ClusterRole view for Group sales"]);
+    lab.apply().await.unwrap();
+    add(&lab, "rbacs", "copy", stored_binding("support")).await;
+
     lab.fields["role_bindings"] = viewers(&["sales"]);
     lab.apply().await.unwrap();
-    let unnamed = ["sales", "auditors"].map(|group| json!({"spec": stored_binding(group)}));
-    lab.call("PUT", "/config/rbacs", json!({"rbacs": unnamed}))
-        .await;
+    assert_eq!(subjects(&lab).await, ["sales", "support"]);
 
-    for groups in [&["sales", "support"][..], &["support"]] {
-        lab.fields["role_bindings"] = viewers(groups);
-        lab.apply().await.unwrap();
-    }
-    assert_eq!(subjects(&lab).await, ["auditors", "support"]);
-
-    add(&lab, "rbacs", "copy", stored_binding("support")).await;
+    // The record still has this grant.
+    lab.call(
+        "PUT",
+        "/config/rbacs",
+        json!({"rbacs": [{"spec": stored_binding("sales")}]}),
+    )
+    .await;
     lab.fields["role_bindings"] = json!([]);
-    lab.apply().await.unwrap();
     lab.assert_up_to_date().await;
-    assert_eq!(subjects(&lab).await, ["auditors", "support"]);
+    assert_contains(lab.plan().await, &["W_BINDING_KEPT", "Group sales"]);
+}
+
+#[tokio::test]
+async fn namespace_pattern_must_close_its_brackets() {
+    let mut lab = ProfilesFixture::start().await;
+    for (name, is_valid) in [
+        ("/team-(a|b)[(]\\)/", true),
+        ("/team-(/", false),
+        ("~/team-[a/", false),
+        ("/a)/", false),
+    ] {
+        lab.fields["namespaces"] = json!([{"name": name}]);
+        let findings = lab.document().check();
+        assert_eq!(
+            findings
+                .iter()
+                .all(|finding| finding.path != "/namespaces/0/name"),
+            is_valid,
+            "{name}"
+        );
+    }
 }
 
 #[tokio::test]
