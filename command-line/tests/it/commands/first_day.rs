@@ -73,7 +73,7 @@ async fn init_avoids_zones_without_free_machines() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn timeout_ends_the_wait_of_each_command() {
-    let shell = Shell::start().await;
+    let shell = start_with(json!({"reset_keeps_cluster": true})).await;
     shell.succeed("init cluster edge").await;
     shell.succeed("apply cluster.yaml --yes").await;
     shell.succeed("init gateway north").await;

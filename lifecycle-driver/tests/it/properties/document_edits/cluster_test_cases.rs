@@ -244,9 +244,11 @@ fn access_edits() -> Vec<Edit> {
             "added",
             json!({"/namespaces": example_namespaces()}),
         ),
-        change("/namespaces/*/cpu_cores", json!(0)),
+        change("/namespaces/*/cpu_cores", json!(0.5)),
+        set_field("/namespaces/*/cpu_cores", "unlimited", json!(0)).created_with(existing()),
         change("/namespaces/*/memory_mib", json!(8192)),
-        change("/namespaces/*/gpu_limit", json!(-1)),
+        change("/namespaces/*/gpu_limit", json!(2)),
+        set_field("/namespaces/*/gpu_limit", "unlimited", json!(-1)).created_with(existing()),
         new_edit(
             "/role_bindings/*/role",
             "added",

@@ -19,9 +19,11 @@ const NO_OPS_IN_CLUSTER_API: [&str; 2] = [
     "/workers/*/rolling_update custom",
 ];
 
-/// Edits that `describe` does not reflect. Palette does not store the first two, profiles are described by name, and
-/// equal bounds are described as a size.
-const NOT_IN_DESCRIBE: [&str; 4] = [
+/// Edits that `describe` does not reflect. Palette does not store the first two, profiles are described by name,
+/// equal bounds are described as a size, and a namespace without a limit has no key for it.
+const NOT_IN_DESCRIBE: [&str; 6] = [
+    "/namespaces/*/cpu_cores unlimited",
+    "/namespaces/*/gpu_limit unlimited",
     "/update_order",
     "/workers/*/remove_first",
     "/cluster_profile/uid",
@@ -188,7 +190,10 @@ fn check_preview_against_table<B: BackEnd>(
         "nothing" => preview.feasible && preview.changes.is_empty(),
         "a change" => preview.feasible && !preview.changes.is_empty(),
         "something" => {
-            let is_reported = preview.warnings.iter().any(|it| it.path == place);
+            // One warning covers a whole list that the back end ignores.
+            let list = edit.field.split("/*/").next().unwrap();
+            let mut warnings = preview.warnings.iter();
+            let is_reported = warnings.any(|warning| warning.path == place || warning.path == list);
             is_reported || !preview.feasible || !preview.changes.is_empty()
         }
         _ => preview.feasible && !preview.replaces.is_empty(),
