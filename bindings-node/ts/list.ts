@@ -94,7 +94,8 @@ export class Pages<T> extends Awaitable<List<T>> implements AsyncIterable<T> {
           if (stop.signal.aborted) return { list: undefined, next: null };
           throw error;
         });
-        if (list === undefined) return;
+        // A page may have arrived before the stop. The request for the next one would then never be cancelled.
+        if (list === undefined || stop.signal.aborted) return;
         if (next) {
           if (seen.has(next)) throw failure('SERVER_ERROR', 'the server returned the same next page twice');
           seen.add(next);
