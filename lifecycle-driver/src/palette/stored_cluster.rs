@@ -48,7 +48,12 @@ impl ClusterState {
     }
 
     pub(crate) fn from_status(status: &Status) -> Self {
-        status.state.as_deref().map_or(Self::Other, Self::parse)
+        match &status.state {
+            Some(state) => Self::parse(state),
+            // A new cluster has no status at first.
+            None if status.machines.is_empty() => Self::Creating,
+            None => Self::Other,
+        }
     }
 }
 
