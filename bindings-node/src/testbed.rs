@@ -21,6 +21,7 @@ use crate::{
 #[serde(rename_all = "camelCase", default, deny_unknown_fields)]
 struct StartOptions {
     speed: Option<f64>,
+    virtual_time: Option<bool>,
     seed: Option<u64>,
     start_time: Option<i64>,
     paused: Option<bool>,
@@ -34,6 +35,7 @@ impl StartOptions {
     fn into_builder(self) -> Result<TestbedBuilder, Error> {
         let mut builder = Testbed::builder()
             .speed(self.speed.unwrap_or(1.0))
+            .virtual_time(self.virtual_time.unwrap_or_default())
             .seed(self.seed.unwrap_or_default())
             .paused(self.paused.unwrap_or_default())
             .port(self.port.unwrap_or_default())
@@ -285,15 +287,16 @@ impl NativeTestbed {
     /// Returns the simulated clock in the form that clients use for waiting.
     pub(crate) fn client_clock(&self) -> Result<Clock, Error> {
         let running = self.running.try_lock().map_err(|_| not_running_error())?;
-        let clock = running.as_ref().ok_or_else(not_running_error)?.clock();
-        let sleeping = clock.clone();
-        Ok(Clock::new(
-            move || clock.now(),
-            move |duration| {
-                let clock = sleeping.clone();
-                async move { clock.sleep(duration).await }
-            },
-        ))
+        let held = running.as_ref().ok_or_else(not_running_error)?.clock();
+        let now = held.clone();
+        let sleep = held.clone();
+        let clock = Clock::new(move || now.now(), move |duration| sleep.sleep(duration));
+
+        if held.is_virtual() {
+            Ok(clock.in_virtual_time(move || held.hold()))
+        } else {
+            Ok(clock)
+        }
     }
 
     fn with_clock<T>(&self, action: impl FnOnce(&testbed::SimClock) -> T) -> napi::Result<T> {

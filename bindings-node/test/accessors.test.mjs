@@ -6,7 +6,7 @@ import { lifecycle, palette, testbed } from 'palette-maas';
 import { ClusterDocument, Driver } from 'palette-maas/driver';
 
 test('every view of a cluster has the same flat values', async (t) => {
-  const bed = await testbed.start({ speed: 1000, environment: true });
+  const bed = await testbed.start({ virtualTime: true, environment: true });
   t.after(() => bed.stop());
   const client = palette.Client.fromEnv();
   const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey });

@@ -15,7 +15,7 @@ const pools = (size, image = 'ubuntu/jammy') => ({
 let bed;
 let client;
 let driver;
-before(async () => { bed = await testbed.start({ speed: 2000, healthy: true }); });
+before(async () => { bed = await testbed.start({ virtualTime: true, healthy: true }); });
 beforeEach(() => {
   client = new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock });
   driver = new PoolDriver(client);

@@ -7,7 +7,7 @@ import { maas, testbed } from 'palette-maas';
 const machines = { hostname: ['node01', 'node02'] };
 let bed, client;
 beforeEach(async () => {
-  bed = await testbed.start({ speed: 1000, healthy: true });
+  bed = await testbed.start({ virtualTime: true, healthy: true });
   client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
 });
 afterEach(() => bed.stop());

@@ -66,7 +66,7 @@ test('every option is declared and accepted in camel case', async (t) => {
 });
 
 test('nested options are renamed, and the keys of data are not', async (t) => {
-  const bed = await testbed.start({ speed: 1500, healthy: true });
+  const bed = await testbed.start({ virtualTime: true, healthy: true });
   t.after(() => bed.stop());
   const client = new palette.Client(bed.paletteUrl, bed.paletteApiKey);
 
@@ -84,7 +84,7 @@ test('nested options are renamed, and the keys of data are not', async (t) => {
 });
 
 test('approveRepave approves a document and a set', async (t) => {
-  const bed = await testbed.start({ speed: 1500, healthy: true, environment: true });
+  const bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
   t.after(() => bed.stop());
   const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey });
   const machines = { resource_pool: 'default', min_cpu: 4, min_memory_mib: 8192 };

@@ -42,7 +42,7 @@ test('every reason is named', async () => {
 });
 
 test('MAAS is asked', async () => {
-  const bed = await testbed.start({ speed: 1000 });
+  const bed = await testbed.start({ virtualTime: true });
   try {
     const client = new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock });
     const wanted = await example();

@@ -18,7 +18,7 @@ test('each type with named values has them as constants', () => {
 describe('against a simulated region', () => {
   let servers, client, machine;
   before(async () => {
-    servers = await testbed.start({ speed: 2000 });
+    servers = await testbed.start({ virtualTime: true });
     client = new maas.Client({ url: servers.maasUrl, apiKey: servers.maasApiKey, clock: servers.clock });
     machine = await client.machines.find('node01');
   });

@@ -7,7 +7,7 @@ import { maas, testbed } from 'palette-maas';
 describe('deploying', () => {
   let bed, client;
   before(async () => {
-    bed = await testbed.start({ speed: 2000, healthy: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true });
     client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
   });
   after(() => bed.stop());

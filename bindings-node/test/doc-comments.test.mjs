@@ -16,7 +16,7 @@ for (const document of ['cluster.yaml', 'gateway.yaml', 'pools.yaml']) {
 writeFileSync(join(folder, 'setup.mjs'), `
   import { writeFileSync } from 'node:fs';
   import { driver, testbed } from 'palette-maas';
-  const bed = await testbed.start({ speed: 2000, healthy: true, environment: true });
+  const bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
 
   // Point the example gateway at the simulator.
   const gateway = await driver.GatewayDocument.read('gateway.yaml');

@@ -13,7 +13,7 @@ const pools = (name, size = 1) => ({ name, pools: [{ name: 'web', size, image: '
 const both = (size) => new DocumentSet([pools('one', size), pools('two', size)]);
 
 async function start(t) {
-  const simulator = await testbed.start({ speed: 2000, healthy: true });
+  const simulator = await testbed.start({ virtualTime: true, healthy: true });
   t.after(() => simulator.stop());
   return [simulator, new maas.Client(simulator.maasUrl, simulator.maasApiKey, { clock: simulator.clock })];
 }

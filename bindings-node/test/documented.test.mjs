@@ -35,7 +35,7 @@ for (const path of pages.filter((page) => examples(page).length > 0)) {
     cpSync(join(source, 'examples', 'site'), join(folder, 'site'), { recursive: true });
     writeFileSync(join(folder, 'servers.mjs'), `
       import { testbed } from 'palette-maas';
-      await testbed.start({ speed: 1000, healthy: true, environment: true });`);
+      await testbed.start({ virtualTime: true, healthy: true, environment: true });`);
     // An example that imports `maas`, or `palette` and `testbed`, starts a new program. Any other example continues the previous one.
     const programs = [];
     for (const block of examples(path)) {

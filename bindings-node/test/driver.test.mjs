@@ -76,8 +76,7 @@ describe('on a testbed', () => {
   let bed, driver;
   const document = ClusterDocument.parse(TEXT);
   before(async () => {
-    // An observation is stale after ten simulated minutes. A busy host needs the 0.6 s that this speed allows.
-    bed = await testbed.start({ speed: 1000, seed: 5 });
+    bed = await testbed.start({ virtualTime: true, seed: 5 });
   });
   after(() => bed.stop());
   beforeEach(async () => {
@@ -188,9 +187,6 @@ describe('on a testbed', () => {
   });
 
   test('events and result can be awaited together, and the next call takes up what was left', async () => {
-    // On a busy computer, a faster clock would finish the creation before the second call starts.
-    const slowly = (speed) => fetch(`${bed.paletteUrl}/_testbed/clock`, { method: 'PUT', body: JSON.stringify({ speed }) });
-    await slowly(600);
     const left = driver.create(document);
     for await (const event of left) if (event.kind === 'created' && event.resource.kind === 'cluster') break;
     const again = driver.update(document);
@@ -202,7 +198,6 @@ describe('on a testbed', () => {
     const [events, updated] = await Promise.all([watching, again]);
     assert.ok(events > 10);
     assert.equal(updated.look.state, 'Running');
-    await slowly(3000);
     assert.deepEqual((await driver.delete(document)).leftovers, []);
   });
 
@@ -217,7 +212,7 @@ describe('on a testbed', () => {
 function run(program) {
   const script = `
     import { maas, palette, testbed } from 'palette-maas'; import { ClusterDocument, Driver } from 'palette-maas/driver';
-    const bed = await testbed.start({ speed: 3000, seed: 5, environment: true });
+    const bed = await testbed.start({ virtualTime: true, seed: 5, environment: true });
     const driver = new Driver(new maas.Client(), new palette.Client(), { maasApiKey: bed.maasApiKey });
     const document = await ClusterDocument.read('cluster.yaml');
     ${program}`;
@@ -243,7 +238,7 @@ test('a process that ends under an operation names what it leaves', () => {
 });
 
 test('a program in another process waits in simulated time', async () => {
-  const bed = await testbed.start({ speed: 2000, environment: true });
+  const bed = await testbed.start({ virtualTime: true, environment: true });
   const program = `
     import { maas } from 'palette-maas';
     const client = new maas.Client();

@@ -45,7 +45,7 @@ const variablesOf = ({ maasUrl, maasApiKey, paletteUrl, paletteApiKey }) => ({ M
 describe('beside a region that the shell names', () => {
   let production, folder;
   before(async () => {
-    production = await testbed.start({ speed: 2000 });
+    production = await testbed.start({ virtualTime: true });
   });
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), 'environment-'));

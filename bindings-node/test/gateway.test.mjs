@@ -10,7 +10,7 @@ import { maas, palette, testbed } from 'palette-maas';
 import { Driver } from 'palette-maas/driver';
 
 test('apply installs and grows a gateway, and replaces nodes only with approval', async (t) => {
-  const bed = await testbed.start({ speed: 1500, healthy: true });
+  const bed = await testbed.start({ virtualTime: true, healthy: true });
   const folder = mkdtempSync(join(tmpdir(), 'gateway-'));
   t.after(() => bed.stop());
   t.after(() => rmSync(folder, { recursive: true }));

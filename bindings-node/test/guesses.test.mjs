@@ -10,7 +10,7 @@ import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
 describe('on simulated servers', () => {
   let bed, client;
   before(async () => {
-    bed = await testbed.start({ speed: 2000, healthy: true, environment: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
     client = new maas.Client();
   });
   after(() => bed.stop());
@@ -101,7 +101,7 @@ describe('on simulated servers', () => {
       setLogger(async () => { throw new Error('the disk for logs is full'); });
       const operation = new PoolDriver(new maas.Client()).apply({ name: 'big', pools: [{ name: 'a', size: 900, image: 'ubuntu/jammy' }] });
       const events = operation.events();
-      await new Promise((resolve) => setTimeout(resolve, 1500));
+      await new Promise((resolve) => setTimeout(resolve, 4000));
       if (process.argv[1] === 'listen') try { for await (const event of events) void event; } catch (error) { console.log(error.code); }
     `;
     const run = (...given) => spawnSync(process.execPath, ['--input-type=module', '--eval', program, ...given], { cwd: import.meta.dirname, encoding: 'utf8' });

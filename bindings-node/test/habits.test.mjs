@@ -13,7 +13,7 @@ import { ClusterDocument, Driver } from 'palette-maas/driver';
 describe('on simulated servers', () => {
   let bed, client;
   before(async () => {
-    bed = await testbed.start({ speed: 2000, healthy: true, environment: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
     client = new maas.Client();
   });
   after(() => bed.stop());

@@ -14,7 +14,7 @@ const LEFT = /OUTCOME_UNKNOWN: machine\.allocate: interrupted after the request 
 describe('ending a call that changes something', () => {
   let bed, client;
   before(async () => {
-    bed = await testbed.start({ speed: 2000, healthy: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true });
     client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
   });
   beforeEach(async () => {
@@ -23,11 +23,21 @@ describe('ending a call that changes something', () => {
   });
   after(() => bed.stop());
 
-  test("an error like the signal's reason is thrown, with what is left in its message and its hint", async () => {
+  /** Aborts once the simulator has received `count` more requests. Call it before those requests start. */
+  async function abortWhenSent(reason, count = 1) {
     const controller = new AbortController();
-    const calls = [[AbortSignal.timeout(200), 'TimeoutError', 23], [controller.signal, 'AbortError', 20]];
-    setTimeout(() => controller.abort(), 400);
-    for (const [signal, name, code] of calls) {
+    const wanted = (await bed.history()).length + count;
+    (async () => {
+      while ((await bed.history()).length < wanted) await sleep(10);
+      controller.abort(reason);
+    })();
+    return controller.signal;
+  }
+
+  test("an error like the signal's reason is thrown, with what is left in its message and its hint", async () => {
+    const calls = [[() => AbortSignal.timeout(2000), 'TimeoutError', 23], [abortWhenSent, 'AbortError', 20]];
+    for (const [newSignal, name, code] of calls) {
+      const signal = await newSignal();
       await assert.rejects(client.machines.allocate({}, { signal }), (error) => {
         assert.equal(error.cause, signal.reason);
         assert.ok(error instanceof DOMException);
@@ -41,12 +51,11 @@ describe('ending a call that changes something', () => {
   });
 
   test('the words of a reason of the program stay as they are', async () => {
-    const controller = new AbortController();
-    setTimeout(() => controller.abort(new RangeError('closing')), 200);
-    await assert.rejects(client.machines.allocate({}, { signal: controller.signal }), (error) => {
+    const signal = await abortWhenSent(new RangeError('closing'));
+    await assert.rejects(client.machines.allocate({}, { signal }), (error) => {
       assert.ok(error instanceof RangeError);
       assert.equal(error.message, 'closing');
-      assert.equal(error.stack, controller.signal.reason.stack);
+      assert.equal(error.stack, signal.reason.stack);
       assert.match(error.hint, LEFT);
       return true;
     });
@@ -63,9 +72,10 @@ describe('ending a call that changes something', () => {
     for (const reason of [new DOMException('This operation was aborted', 'AbortError'), new Closing('bye')]) {
       const stop = new AbortController();
       const { signal } = stop;
+      const sent = await abortWhenSent(undefined, 2);
       const calls = [client.machines.allocate({}, { signal }), client.tags.create('gpu', {}, { signal })];
       // Only a few calls of a client are sent at a time.
-      await sleep(100);
+      await new Promise((resolve) => sent.addEventListener('abort', resolve));
       for (let reads = 0; reads < 20; reads++) calls.push(client.zones.list({ signal }));
       calls.push(fetch(bed.maasUrl, { signal }));
       setTimeout(() => stop.abort(reason), 100);
@@ -86,9 +96,8 @@ describe('ending a call that changes something', () => {
   test('a reason that can hold nothing is thrown as it is, and a warning says the rest', async () => {
     for (const reason of ['stop', Object.freeze(new Error('frozen'))]) {
       const warned = new Promise((resolve) => process.once('warning', resolve));
-      const controller = new AbortController();
-      setTimeout(() => controller.abort(reason), 200);
-      await assert.rejects(client.machines.allocate({}, { signal: controller.signal }), (error) => error === reason);
+      const signal = await abortWhenSent(reason);
+      await assert.rejects(client.machines.allocate({}, { signal }), (error) => error === reason);
       assert.match((await warned).message, LEFT);
     }
   });
@@ -119,7 +128,7 @@ describe('ending a call that changes something', () => {
       const client = new maas.Client(process.argv[1], process.argv[2]);
       client.machines.allocate();
       client.zones.list();
-      setTimeout(() => process.exit(3), 500);
+      setTimeout(() => process.exit(3), 3000);
     `;
     const ended = spawnSync(process.execPath, [...process.execArgv, '--input-type=module', '-e', program, bed.maasUrl, bed.maasApiKey], { encoding: 'utf8', cwd: import.meta.dirname });
     assert.equal(ended.status, 3, ended.stderr);
@@ -132,6 +141,7 @@ describe('the work of a worker thread ends with the thread', () => {
   // Without cancellation, a held request stays open for an hour.
   const LIMIT = { timeout: 120_000 };
   let bed;
+  // The workers' clients wait in real time. No timeout is within reach at this speed.
   before(async () => { bed = await testbed.start({ speed: 2000, healthy: true }); });
   beforeEach(() => bed.reset());
   after(() => bed.stop());

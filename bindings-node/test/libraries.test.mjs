@@ -21,7 +21,7 @@ const folder = mkdtempSync(join(import.meta.dirname, 'libraries-'));
 describe('RxJS', () => {
   let bed, driver, document;
   before(async () => {
-    bed = await testbed.start({ speed: 3000, healthy: true, environment: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
     driver = new Driver(new maas.Client(), new palette.Client(), { maasApiKey: bed.maasApiKey });
     document = await ClusterDocument.read(new URL('../cluster.yaml', import.meta.url));
   });
@@ -41,7 +41,7 @@ describe('RxJS', () => {
 });
 
 test("React's server components take a copy of any answer without a complaint", async (context) => {
-  const bed = await testbed.start({ speed: 3000, healthy: true });
+  const bed = await testbed.start({ virtualTime: true, healthy: true });
   context.after(() => bed.stop());
   const program = `
     import { PassThrough } from 'node:stream';

@@ -36,7 +36,7 @@ async function answering(status, headers, body, options, use) {
 describe('against a testbed', () => {
   let bed, client;
   before(async () => {
-    bed = await testbed.start({ speed: 5000 });
+    bed = await testbed.start({ virtualTime: true });
     client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
   });
   after(() => bed.stop());

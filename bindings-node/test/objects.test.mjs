@@ -7,7 +7,7 @@ import { maas, testbed } from 'palette-maas';
 describe('objects in the place of their keys', () => {
   let bed, client, machine;
   before(async () => {
-    bed = await testbed.start({ speed: 2000, healthy: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true });
     client = new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock });
     machine = await client.machines.find('node01');
   });

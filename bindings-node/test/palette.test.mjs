@@ -11,7 +11,7 @@ import { ClusterDocument, Driver } from 'palette-maas/driver';
 describe('against the simulated Palette', () => {
   let bed, client;
   before(async () => {
-    bed = await testbed.start({ speed: 5000, healthy: true });
+    bed = await testbed.start({ virtualTime: true, healthy: true });
     client = new palette.Client({ url: bed.paletteUrl, apiKey: bed.paletteApiKey, project: 'Default', clock: bed.clock });
   });
   after(() => bed.stop());

@@ -43,7 +43,7 @@ const readable = {
 describe('on simulated servers', () => {
   let servers, client, clusters, free;
   before(async () => {
-    servers = await testbed.start({ speed: 2000, healthy: true, environment: true });
+    servers = await testbed.start({ virtualTime: true, healthy: true, environment: true });
     [client, clusters] = [new maas.Client(), new palette.Client()];
     free = await client.machines.find('node01');
   });
@@ -68,7 +68,7 @@ describe('on simulated servers', () => {
     'a document': [pools(), (given) => new PoolDriver(client).check(given)],
     'a part of a document': [pools().pools[0], (given) => new PoolDriver(client).check(pools({ pools: [given] }))],
     'what is serviced': [{ pools: ['a'] }, (given) => new PoolDriver(client).previewService(pools(), given)],
-    'limits of an operation': [{ timeoutMs: 1 }, (given) => new PoolDriver(client).apply(pools({ name: 'nothing', pools: [] }), given)],
+    'limits of an operation': [{ timeoutMs: 1 }, (given) => new PoolDriver(client).apply(pools({ name: 'late' }), given)],
     'options of manifests': [{ namespace: 'x' }, async (given) => clusterApi.manifests({}, given)],
     'a request to the engine': [{ now_ms: 0 }, async (given) => lifecycle.decide(given)],
     'options of a testbed': [{ speed: 5 }, async (given) => (await testbed.start(given)).stop()],

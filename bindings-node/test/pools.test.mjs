@@ -13,7 +13,7 @@ const document = (changes = {}) => ({
 
 let bed;
 let client;
-before(async () => { bed = await testbed.start({ speed: 2000, healthy: true }); });
+before(async () => { bed = await testbed.start({ virtualTime: true, healthy: true }); });
 beforeEach(() => { client = new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock }); });
 after(() => bed.stop());
 
@@ -60,11 +60,7 @@ test('a rolling restart restarts and tests the machines', async () => {
   await driver.delete('lab');
 });
 
-test('an unhealthy machine is repaired', async (t) => {
-  // A repair must check the machines every 15 simulated minutes, which a busy host misses at the usual speed.
-  const slow = await testbed.start({ speed: 300, healthy: true });
-  t.after(() => slow.stop());
-  client = new maas.Client(slow.maasUrl, slow.maasApiKey, { clock: slow.clock });
+test('an unhealthy machine is repaired', async () => {
   const sick = new Set();
   const driver = new PoolDriver(client, { isReady: ({ name }) => !sick.has(name), beforeService: ({ name }) => sick.delete(name) });
   const allowing = () => document({ repair: { restart_after_s: 600 } });
@@ -133,7 +129,7 @@ test('machines are removed, left alone and kept', async () => {
 });
 
 test('deployed machines are adopted and disowned', async (context) => {
-  const large = await testbed.start({ speed: 2000, healthy: true, machines: 50 });
+  const large = await testbed.start({ virtualTime: true, healthy: true, machines: 50 });
   context.after(() => large.stop());
   const region = new maas.Client(large.maasUrl, large.maasApiKey, { clock: large.clock });
   const [driver, pools, machines] = [new PoolDriver(region), document(), ['node03', 'node04']];

@@ -9,7 +9,7 @@ import { ClusterDocument, Driver, ProfileDocument } from 'palette-maas/driver';
 const example = (name) => join(process.env.SOURCE ?? join(import.meta.dirname, '../..'), `examples/${name}.yaml`);
 
 async function startDriver(t) {
-  const bed = await testbed.start({ speed: 1500, healthy: true });
+  const bed = await testbed.start({ virtualTime: true, healthy: true });
   t.after(() => bed.stop());
   return new Driver(
     new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock }),

@@ -6,7 +6,7 @@ import { maas, testbed } from 'palette-maas';
 import { PoolDriver } from 'palette-maas/pools';
 
 test('progress shows each state once, and a failing writer stops the operation', async (t) => {
-  const simulator = await testbed.start({ speed: 2000, healthy: true });
+  const simulator = await testbed.start({ virtualTime: true, healthy: true });
   t.after(() => simulator.stop());
   const driver = new PoolDriver(new maas.Client(simulator.maasUrl, simulator.maasApiKey, { clock: simulator.clock }));
   const document = { name: 'lab', pools: [{ name: 'web', size: 1, image: 'ubuntu/jammy' }] };

@@ -6,7 +6,7 @@ import { maas, testbed } from 'palette-maas';
 import { PoolDriver } from 'palette-maas/pools';
 
 test('disruptions wait for the window unless it is ignored', async (t) => {
-  const simulator = await testbed.start({ speed: 1000, healthy: true, startTime: new Date('2026-03-02T10:00Z') });
+  const simulator = await testbed.start({ virtualTime: true, healthy: true, startTime: new Date('2026-03-02T10:00Z') });
   t.after(() => simulator.stop());
   const driver = new PoolDriver(new maas.Client(simulator.maasUrl, simulator.maasApiKey, { clock: simulator.clock }));
   const document = (size) => ({

@@ -14,6 +14,12 @@ import { simulate, simulatedServers } from './simulations.js';
 export interface TestbedOptions {
   /** Simulated seconds per real second. Default: 1. */
   speed?: number | undefined;
+  /**
+   * Instead of running at a speed, advance the clock only while its clients wait, and skip those waits.
+   *
+   * A busy computer then cannot cause a timeout. `setTimeout` does not advance the clock.
+   */
+  virtualTime?: boolean | undefined;
   /** Seed for the simulator's random numbers, which makes runs repeatable. Default: 0. */
   seed?: number | undefined;
   /** Start with the simulated clock paused. */
@@ -206,7 +212,7 @@ export function clockOfEnvironment(api: 'maas' | 'palette'): SimulatedClock | un
  * ```ts
  * import { maas, testbed } from 'palette-maas';
  *
- * const bed = await testbed.start({ speed: 1000, healthy: true });
+ * const bed = await testbed.start({ virtualTime: true, healthy: true });
  * const client = new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock });
  * await client.machines.allocate();
  * console.log(await bed.leftovers()); // Lists the allocated machine.
@@ -408,7 +414,7 @@ export interface Hooks {
  * ```ts
  * // With vitest or @jest/globals, import and pass beforeAll and afterAll instead.
  * import { after, before, beforeEach, test } from 'node:test';
- * const bed = useTestbed({ after, before, beforeEach });
+ * const bed = useTestbed({ after, before, beforeEach }, { virtualTime: true });
  * test('releases every machine', async () => {
  *   await myProgram();
  *   assert.deepEqual(await bed().leftovers(), []);
@@ -421,7 +427,8 @@ export function useTestbed(hooks: Hooks, options?: TestbedOptions): () => Testbe
   if (!before || !after) throw invalidInput("the test runner's hooks are missing", 'pass `{ before, after }` or `{ beforeAll, afterAll }`');
   let running: Testbed | undefined;
   before(async () => {
-    running = await start({ speed: 1000, healthy: true, environment: true, ...optionsOf(options) });
+    const given = optionsOf(options);
+    running = await start({ speed: given.virtualTime ? 1 : 1000, healthy: true, environment: true, ...given });
   });
   hooks.beforeEach?.(async () => {
     await running?.reset();

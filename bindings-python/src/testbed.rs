@@ -46,6 +46,7 @@ const FAULT_FIELDS: [&str; 16] = [
 #[serde(default, deny_unknown_fields)]
 struct Start {
     speed: f64,
+    virtual_time: bool,
     seed: u64,
     paused: bool,
     port: u16,
@@ -58,6 +59,7 @@ impl Default for Start {
     fn default() -> Self {
         Self {
             speed: 1.0,
+            virtual_time: false,
             seed: 0,
             paused: false,
             port: 0,
@@ -87,6 +89,7 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
 
     let mut builder = testbed::Testbed::builder()
         .speed(start.speed)
+        .virtual_time(start.virtual_time)
         .seed(start.seed)
         .paused(start.paused)
         .port(start.port)
@@ -137,7 +140,7 @@ fn region_error(error: testbed::maas::RegionError) -> PyErr {
 /// ```python
 /// from palette_maas import maas, testbed
 ///
-/// with testbed.start(speed=1000, healthy=True) as bed:
+/// with testbed.start(virtual_time=True, healthy=True) as bed:
 ///     client = maas.Client(bed.maas_url, bed.maas_api_key, clock=bed.clock)
 ///     machine = client.machines.allocate()
 ///     print(bed.leftovers())  # Lists the allocated machine.
@@ -453,13 +456,14 @@ impl TestbedClock {
     /// Returns the simulated clock in the form that clients use for waiting.
     pub(crate) fn client_clock(&self) -> Clock {
         let (now, sleep) = (self.0.clone(), self.0.clone());
-        Clock::new(
-            move || now.now(),
-            move |duration| {
-                let clock = sleep.clone();
-                async move { clock.sleep(duration).await }
-            },
-        )
+        let clock = Clock::new(move || now.now(), move |duration| sleep.sleep(duration));
+
+        let held = self.0.clone();
+        if held.is_virtual() {
+            clock.in_virtual_time(move || held.hold())
+        } else {
+            clock
+        }
     }
 }
 
@@ -497,6 +501,9 @@ impl TestbedClock {
     }
 
     fn __repr__(&self) -> String {
+        if self.0.is_virtual() {
+            return format!("Clock({}, virtual_time=True)", self.0.now());
+        }
         format!("Clock({}, speed={})", self.0.now(), self.0.speed())
     }
 }

@@ -10,9 +10,9 @@ from palette_maas import maas, testbed
 
 
 @pytest.fixture
-def bed(request: pytest.FixtureRequest) -> Iterator[testbed.Testbed]:
-    """Simulated servers on which an hour takes a second or two, unless the test passes another speed."""
-    with testbed.start(speed=getattr(request, "param", 2000), healthy=True) as bed:
+def bed() -> Iterator[testbed.Testbed]:
+    """Simulated servers in virtual time."""
+    with testbed.start(virtual_time=True, healthy=True) as bed:
         yield bed
 
 

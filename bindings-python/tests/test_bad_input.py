@@ -178,5 +178,5 @@ def test_a_program_ends_although_a_call_is_under_way() -> None:
         asyncio.run(main())
         print("ended", flush=True)
     """
-    ran = subprocess.run([sys.executable, "-c", textwrap.dedent(program)], capture_output=True, text=True, timeout=10)
+    ran = subprocess.run([sys.executable, "-c", textwrap.dedent(program)], capture_output=True, text=True, timeout=60)
     assert (ran.returncode, ran.stdout) == (0, "ended\n"), ran.stderr

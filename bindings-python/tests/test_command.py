@@ -25,7 +25,7 @@ def test_it_is_the_same_command():
 
 
 def test_servers_in_the_background_start_and_stop():
-    started = run("simulate", "--background", "--speed", "1000")
+    started = run("simulate", "--background", "--virtual-time")
     assert started.returncode == 0, started.stderr
     exports = [line.removeprefix("export ") for line in started.stdout.splitlines() if line.startswith("export ")]
     servers = {name: value.strip("'") for name, value in (line.split("=", 1) for line in exports)}
@@ -107,7 +107,7 @@ def test_the_playbook_reports_changed_when_something_changes(tmp_path):
         file.write_text(text)
         file.chmod(0o600 if name.endswith(".yaml") else 0o700)
 
-    with testbed.start(speed=2000, healthy=True) as servers, testbed.environment(servers):
+    with testbed.start(virtual_time=True, healthy=True) as servers, testbed.environment(servers):
         environment = os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "ANSIBLE_PYTHON_INTERPRETER": sys.executable}
         options = {"cwd": tmp_path, "env": environment, "capture_output": True, "text": True, "timeout": 120}
         assert run("init", "cluster", "lab", cwd=tmp_path).returncode == 0

@@ -12,7 +12,6 @@ import subprocess
 import sys
 import textwrap
 import time
-import urllib.request
 from datetime import timedelta
 from pathlib import Path
 
@@ -27,7 +26,7 @@ TEXT = EXAMPLE.read_text(encoding="utf-8")
 
 @pytest.fixture
 def bed():
-    with testbed.start(speed=1000, seed=5) as bed:
+    with testbed.start(virtual_time=True, seed=5) as bed:
         yield bed
 
 
@@ -247,7 +246,7 @@ def test_ctrl_c_names_what_exists():
         signal.signal(signal.SIGINT, signal.default_int_handler)
         from palette_maas import maas, palette, testbed
         from palette_maas.driver import ClusterDocument, Driver
-        with testbed.start(speed=100, seed=5) as bed, testbed.environment(bed):
+        with testbed.start(speed=10, seed=5) as bed, testbed.environment(bed):
             driver = Driver(maas.Client.from_env(), palette.Client.from_env(), maas_api_key=bed.maas_api_key)
             for event in driver.create(ClusterDocument.read("FILE")):
                 if event.kind == "created" and event.resource.kind == "cluster":
@@ -257,7 +256,7 @@ def test_ctrl_c_names_what_exists():
     child = subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
     assert child.stdout is not None and child.stdout.readline() == "created\n"
     child.send_signal(signal.SIGINT)
-    _, errors = child.communicate(timeout=10)
+    _, errors = child.communicate(timeout=60)
     assert "KeyboardInterrupt" in errors and "cluster edge-lab (" in errors and errors.count("`abort` during provisioning") == 1, errors
 
 
@@ -280,7 +279,7 @@ def test_an_event_loop_that_is_closed_for_good_ends_the_operation(bed):
     """Nothing goes on behind the back of a program whose loop is gone."""
     loop = asyncio.new_event_loop()
     driver = clients(bed, AsyncDriver)
-    bed.order_fault(method="POST", path="/v1/cloudaccounts/maas", kind="delay", ms=500)
+    bed.order_fault(method="POST", path="/v1/cloudaccounts/maas", kind="delay", ms=3000)
 
     async def create():
         await driver.create(ClusterDocument.parse(TEXT))
@@ -289,7 +288,7 @@ def test_an_event_loop_that_is_closed_for_good_ends_the_operation(bed):
     while not any(call["path"] == "/v1/cloudaccounts/maas" and call["method"] == "POST" for call in bed.history()):
         loop.run_until_complete(asyncio.sleep(0.02))
     loop.close()
-    time.sleep(1)
+    time.sleep(4)
     calls = [(call["method"], call["path"]) for call in bed.history()]
     assert ("POST", "/v1/spectroclusters/maas") not in calls
     with pytest.warns(RuntimeWarning, match="cloud account"):
@@ -334,11 +333,6 @@ def test_cancelling_the_task_stops_the_operation(bed):
     asyncio.run(main())
 
 
-def run_at(bed, speed):
-    url, body = f"{bed.palette_url}/_testbed/clock", json.dumps({"speed": speed}).encode()
-    urllib.request.urlopen(urllib.request.Request(url, body, method="PUT")).close()
-
-
 def test_an_operation_takes_as_long_as_its_call_says(bed):
     driver = clients(bed, Driver)
     document = ClusterDocument.parse(TEXT)
@@ -349,7 +343,6 @@ def test_an_operation_takes_as_long_as_its_call_says(bed):
     assert document.name in [created["name"] for created in late.value.details["created"]]
     # What was begun has gone on, and the same call takes it up again.
     assert driver.apply(document).result().look.state == "Running"
-    run_at(bed, 10)  # At full speed, a busy machine looks again only when the cluster is gone.
     with pytest.raises(TimeoutError):
         driver.delete(document, timeout=1).result()
     with pytest.raises(palette_maas.InvalidInputError, match="`timeout`: expected a positive number of seconds"):

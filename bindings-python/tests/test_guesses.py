@@ -145,7 +145,7 @@ def test_closing_a_client_ends_waits_and_watches_in_other_threads(bed: testbed.T
     threads = [threading.Thread(target=follow, args=[call]) for call in calls]
     for thread in threads:
         thread.start()
-    time.sleep(0.3)
+    time.sleep(1)
     client.close()
     for thread in threads:
         thread.join(10)
@@ -200,7 +200,7 @@ def test_dicts_within_a_document_have_attributes_too() -> None:
 
 
 def test_a_deployment_is_made_to_fail_by_the_id_of_its_machine() -> None:
-    with testbed.start(speed=3000, healthy=True) as bed, testbed.environment(bed):
+    with testbed.start(virtual_time=True, healthy=True) as bed, testbed.environment(bed):
         client = maas.Client.from_env()
         machine = client.machines.allocate()
         bed.fail_next_deploy(machine.system_id, "no disk")

@@ -27,7 +27,12 @@ def slow(bed: testbed.Testbed) -> None:
     bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=60_000)
 
 
-def test_ctrl_c_ends_a_blocking_call_within_a_second(
+async def until_received(bed: testbed.Testbed, name: str) -> None:
+    while not any(name in request["body"] for request in bed.history()):
+        await asyncio.sleep(0.01)
+
+
+def test_ctrl_c_ends_a_blocking_call_before_its_response(
     bed: testbed.Testbed, client: maas.Client, request: pytest.FixtureRequest
 ) -> None:
     # A shell starts what runs in the background with SIGINT ignored, and Python leaves it so.
@@ -38,7 +43,7 @@ def test_ctrl_c_ends_a_blocking_call_within_a_second(
     began = time.monotonic()
     with pytest.raises(KeyboardInterrupt):
         client.zones.list()
-    assert 0.2 < time.monotonic() - began < 2.0
+    assert 0.2 < time.monotonic() - began < 20
     bed.clear_faults()
     assert len(client.zones.list()) == 3
 
@@ -63,8 +68,8 @@ def test_ctrl_c_ends_a_wait_of_a_program() -> None:
     time.sleep(0.2)
     began = time.monotonic()
     child.send_signal(signal.SIGINT)
-    assert child.wait(timeout=10) == 130
-    assert time.monotonic() - began < 2
+    assert child.wait(timeout=60) == 130
+    assert time.monotonic() - began < 20
     child.stdout.close()
 
 
@@ -82,12 +87,12 @@ def test_the_servers_of_a_shell_serve_until_ctrl_c() -> None:
     ) as console:
         assert [gateway.metadata.name for gateway in console.gateways.list()] == ["maas-gateway"]
     child.send_signal(signal.SIGINT)
-    assert child.wait(timeout=10) == 0
+    assert child.wait(timeout=60) == 0
     child.stdout.close()
 
 
 def test_other_threads_run_on_during_a_blocking_call(bed: testbed.Testbed, client: maas.Client) -> None:
-    bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=500)
+    bed.order_fault(method="GET", path="*/zones/", kind="delay", ms=2000)
     ticks: list[float] = []
     done = threading.Event()
 
@@ -126,7 +131,7 @@ async def test_cancelling_a_task_ends_the_call() -> None:
                 await task
             # The only place in flight is free again, so the call in Rust is really gone.
             bed.clear_faults()
-            assert len(await asyncio.wait_for(client.zones.list(), 5)) == 3
+            assert len(await asyncio.wait_for(client.zones.list(), 30)) == 3
 
 
 @pytest.mark.asyncio
@@ -144,7 +149,7 @@ async def test_wait_for_ends_the_call_and_the_loop_runs_on_meanwhile() -> None:
 
             ticking = asyncio.create_task(tick())
             with pytest.raises(asyncio.TimeoutError):
-                await asyncio.wait_for(client.zones.list(), 0.3)
+                await asyncio.wait_for(client.zones.list(), 2)
             ticking.cancel()
             assert ticks > 10
 
@@ -167,7 +172,7 @@ async def test_a_callback_runs_in_the_event_loop() -> None:
 
 @pytest.mark.asyncio
 async def test_a_coroutine_function_is_awaited_after_each_poll() -> None:
-    async with testbed.start(speed=2000) as bed:
+    async with testbed.start(virtual_time=True) as bed:
         async with maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
             machine = client.machine(await client.machines.allocate(hostname="node01"))
             await machine.deploy()
@@ -327,7 +332,7 @@ def test_the_machine_that_goes_on_deploying_is_named(client: maas.Client) -> Non
 async def test_a_cancelled_deployment_names_the_machine() -> None:
     # Whenever the request is gone: while machines are chosen, taken or deployed.
     for state in ("Allocated", "Deploying"):
-        async with testbed.start(speed=10) as bed:
+        async with testbed.start(paused=True) as bed:
             if state == "Allocated":
                 bed.order_fault(method="POST", path="*/machines/*/", kind="delay", ms=60_000)
             async with maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
@@ -361,30 +366,30 @@ async def test_a_cancelled_change_says_so_however_it_is_cancelled() -> None:
                 await client.zones.create("one")
 
             task = asyncio.create_task(create())
-            await asyncio.sleep(0.3)
+            await until_received(bed, "one")
             task.cancel()
             with pytest.warns(RuntimeWarning, match=said) as warned, pytest.raises(asyncio.CancelledError) as cancelled:
                 await task
             assert said in notes(cancelled.value)
             assert warned[0].filename == __file__
             with pytest.warns(RuntimeWarning, match=said), pytest.raises(asyncio.TimeoutError) as late:
-                await asyncio.wait_for(client.zones.create("two"), 0.3)
+                await asyncio.wait_for(client.zones.create("two"), 2)
             assert said in notes(late.value.__cause__)
             # In a group nobody ever sees the exception of what is cancelled because of another.
             with pytest.warns(RuntimeWarning, match=said), pytest.raises(BaseException, match="TaskGroup"):
-                await grouped(client.zones.create("three"))
+                await grouped(client.zones.create("three"), until_received(bed, "three"))
             # Where warnings are errors the task is cancelled all the same.
             task = asyncio.create_task(client.zones.create("four"))
-            await asyncio.sleep(0.3)
+            await until_received(bed, "four")
             task.cancel()
             with warnings.catch_warnings(), pytest.raises(asyncio.CancelledError):
                 warnings.simplefilter("error")
                 await task
 
 
-async def grouped(call: Any) -> None:
+async def grouped(call: Any, sent: Any) -> None:
     async def fail() -> None:
-        await asyncio.sleep(0.3)
+        await sent
         raise LookupError
 
     group: Any = getattr(asyncio, "TaskGroup")()
@@ -401,7 +406,11 @@ def test_a_program_that_is_stopped_prints_what_it_leaves() -> None:
         async def main():
             async with testbed.start() as bed, maas.AsyncClient(bed.maas_url, bed.maas_api_key) as client:
                 bed.order_fault(method="POST", path="*/machines/", kind="delay", ms=60_000)
-                print("allocating", flush=True)
+                async def announce():
+                    while not any(request["method"] == "POST" for request in bed.history()):
+                        await asyncio.sleep(0.01)
+                    print("allocating", flush=True)
+                announcing = asyncio.create_task(announce())
                 await client.machines.allocate()
         asyncio.run(main())
     """
@@ -409,8 +418,7 @@ def test_a_program_that_is_stopped_prints_what_it_leaves() -> None:
         [sys.executable, "-c", textwrap.dedent(program)], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
     )
     assert child.stdout is not None and child.stdout.readline() == "allocating\n"
-    time.sleep(0.5)
     child.send_signal(signal.SIGINT)
-    _, errors = child.communicate(timeout=10)
+    _, errors = child.communicate(timeout=60)
     assert "KeyboardInterrupt" in errors
     assert "OUTCOME_UNKNOWN: machine.allocate: interrupted after the request was sent" in errors

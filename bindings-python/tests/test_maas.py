@@ -47,7 +47,7 @@ async def deploy(client: maas.AsyncClient) -> str:
 
 @pytest.mark.asyncio
 async def test_several_deployments_at_once() -> None:
-    async with testbed.start(speed=2000, healthy=True) as bed:
+    async with testbed.start(virtual_time=True, healthy=True) as bed:
         async with maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
             tasks = [asyncio.create_task(deploy(client)) for _ in range(4)]
             assert len(set(await asyncio.gather(*tasks))) == 4

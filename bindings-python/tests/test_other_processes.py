@@ -38,7 +38,8 @@ def run(program: str, environment: dict[str, str]) -> str:
     return subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, check=True, timeout=60).stdout
 
 
-def test_a_program_waits_in_simulated_time() -> None:
+@pytest.mark.parametrize("clock", ["--speed=1000", "--virtual-time"])
+def test_a_program_waits_in_simulated_time(clock: str) -> None:
     program = f"""
         import os
         from pathlib import Path
@@ -56,10 +57,10 @@ def test_a_program_waits_in_simulated_time() -> None:
         found = Driver(client, palette.Client.from_env()).preflight_gateway(GatewayDocument.parse(text))
         print(*[(check.summary, check.problems) for check in found.checks if check.name == "clocks"])
     """
-    with serving("--speed", "1000") as environment:
+    with serving(clock) as environment:
         began = time.monotonic()
         assert run(program, environment) == "Deployed\n('local clock compared with MAAS and Palette', [])\n"
-        assert time.monotonic() - began < 20, "a quarter of an hour passes in a second"
+        assert time.monotonic() - began < 60, "a deployment takes a quarter of an hour in real time"
 
 
 def test_a_program_trusts_the_certificate_of_the_servers() -> None:

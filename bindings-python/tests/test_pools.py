@@ -85,8 +85,6 @@ def test_rolling_restart_restarts_and_tests_the_machines(client: maas.Client) ->
     driver.delete("lab").result()
 
 
-# A repair must check the machines every 15 simulated minutes, which a busy host misses at the usual speed.
-@pytest.mark.parametrize("bed", [300], indirect=True)
 def test_unhealthy_machine_is_repaired(bed: testbed.Testbed, client: maas.Client) -> None:
     sick: set[str] = set()
     driver = PoolDriver(client, is_ready=lambda it: it.name not in sick, before_service=lambda it: sick.discard(it.name))

@@ -19,7 +19,7 @@ CLUSTER = {
 
 @pytest.fixture
 def driver():
-    with testbed.start(speed=1500, healthy=True) as servers, testbed.environment(servers):
+    with testbed.start(virtual_time=True, healthy=True) as servers, testbed.environment(servers):
         yield Driver.from_env(maas_api_key=servers.maas_api_key)
 
 

@@ -39,7 +39,7 @@ def test_the_examples_run(path: str, tmp_path: Path, monkeypatch: pytest.MonkeyP
     shutil.copytree(ROOT / "examples" / "site", tmp_path / "site")
     monkeypatch.chdir(tmp_path)
     names: dict[str, object] = {}
-    with testbed.start(speed=1000, healthy=True) as bed, testbed.environment(bed):
+    with testbed.start(virtual_time=True, healthy=True) as bed, testbed.environment(bed):
         for block in blocks:
             block = block.replace('("http://maas.example:5240/MAAS", "consumer:token:secret"', ".from_env(")
             block = block.replace('("https://api.spectrocloud.com", "my-api-key", ', ".from_env(")

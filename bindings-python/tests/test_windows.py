@@ -13,7 +13,7 @@ def test_disruptions_wait_for_the_window_unless_it_is_ignored():
     pool = {"name": "web", "size": 2, "image": "ubuntu/jammy"}
     window = {"days": [day], "start": "22:00", "duration_s": 60, "time_zone": "UTC"}
     document = {"name": "lab", "maintenance_windows": [window], "pools": [pool]}
-    with testbed.start(speed=1000, healthy=True) as simulator:
+    with testbed.start(virtual_time=True, healthy=True) as simulator:
         driver = PoolDriver(maas.Client(simulator.maas_url, simulator.maas_api_key, clock=simulator.clock))
         driver.apply(document).result()
         pool["size"] = 1

@@ -5,7 +5,7 @@
 // For your own servers: `new palette.Client()` reads PALETTE_URL, PALETTE_API_KEY and PALETTE_PROJECT.
 import { palette, PaletteMaasError, testbed } from 'palette-maas';
 
-const bed = await testbed.start({ speed: 2000, healthy: true });
+const bed = await testbed.start({ virtualTime: true, healthy: true });
 const client = new palette.Client({ url: bed.paletteUrl, apiKey: bed.paletteApiKey, project: 'Default', clock: bed.clock });
 const onProgress = ({ state, changed }) => changed && console.log(`  ${state}`);
 

@@ -5,7 +5,7 @@
 // With MAAS_URL and MAAS_API_KEY set it talks to that server instead.
 import { maas, testbed, PaletteMaasError } from 'palette-maas';
 
-const bed = process.env.MAAS_URL ? undefined : await testbed.start({ speed: 2000 });
+const bed = process.env.MAAS_URL ? undefined : await testbed.start({ virtualTime: true });
 const client = bed
   ? new maas.Client({ url: bed.maasUrl, apiKey: bed.maasApiKey, clock: bed.clock })
   : new maas.Client();

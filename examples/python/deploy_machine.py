@@ -46,7 +46,7 @@ def main() -> int:
                 deploy(client)
         else:
             print("MAAS_URL and MAAS_API_KEY are not set: using a simulated MAAS")
-            with testbed.start(speed=500, healthy=True) as bed:
+            with testbed.start(virtual_time=True, healthy=True) as bed:
                 with maas.Client(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
                     deploy(client)
                 if left := bed.leftovers():

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(mktemp -d)"
 
-eval "$(palette-maas simulate --background --speed 2000)"
+eval "$(palette-maas simulate --background --virtual-time)"
 trap 'palette-maas simulate --stop' EXIT
 
 palette-maas init cluster edge-lab

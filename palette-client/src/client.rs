@@ -784,7 +784,7 @@ impl ClientBuilder {
             credentials: Arc::clone(&credentials),
             base_path_len: base.path().trim_end_matches('/').len(),
             rate_limiter: self.rate_limits.then(RateLimiter::default),
-            clock: self.options.wall_clock.clone(),
+            clock: self.options.clock.for_delays(&self.options.wall_clock),
         };
         let http = HttpClient::new(Arc::new(service), &base, redactor, self.options)?;
 

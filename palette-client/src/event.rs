@@ -91,7 +91,10 @@ impl ClusterHandle {
         let cluster = self.clone();
         Pager::new(move |page| {
             let cluster = cluster.clone();
-            async move { cluster.poll_new_events(page).await }
+            async move {
+                let polling = Box::pin(cluster.poll_new_events(page));
+                cluster.client.clock().hold_while_polled(polling).await
+            }
         })
         .endless()
     }

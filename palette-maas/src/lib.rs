@@ -85,21 +85,22 @@ pub use testbed;
 pub fn simulated_clock(testbed: &testbed::Testbed) -> Clock {
     let now = testbed.clock();
     let sleep = testbed.clock();
-    Clock::new(
-        move || now.now(),
-        move |duration| {
-            let clock = sleep.clone();
-            async move { clock.sleep(duration).await }
-        },
-    )
+    let clock = Clock::new(move || now.now(), move |duration| sleep.sleep(duration));
+
+    let held = testbed.clock();
+    if held.is_virtual() {
+        clock.in_virtual_time(move || held.hold())
+    } else {
+        clock
+    }
 }
 
 /// Connects the clients that this thread builds to the simulator without a socket, and gives them its clock.
 ///
-/// In a Tokio runtime with `start_paused = true`, your code then runs in *virtual time*: the clock jumps ahead whenever
-/// every task is waiting, and otherwise stands still. A busy computer cannot cause a timeout. Tokio needs its
-/// `test-util` feature for that. A real socket or child process does not hold the clock back, so tests that use them
-/// need [`simulated_clock`] and a fast simulator instead.
+/// In a Tokio runtime with `start_paused = true`, the clock then jumps ahead whenever every task is waiting, and otherwise
+/// stands still. That includes your own calls of `tokio::time::sleep`. Tokio needs its `test-util` feature for it. A real
+/// socket or child process does not hold Tokio's clock back, so tests that use them need [`simulated_clock`] and
+/// [`virtual_time`](testbed::TestbedBuilder::virtual_time) instead.
 ///
 /// Clients of other URLs, and clients that have their own transport, are not affected.
 #[cfg(feature = "testbed")]

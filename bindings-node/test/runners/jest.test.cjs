@@ -1,7 +1,7 @@
 const { maas } = require('palette-maas');
 const { start, useTestbed } = require('palette-maas/testbed');
 
-const bed = useTestbed({ afterAll, beforeAll });
+const bed = useTestbed({ afterAll, beforeAll }, { virtualTime: true });
 
 test('a program that knows nothing of simulations', async () => {
   const client = new maas.Client();

@@ -2,7 +2,7 @@ import { maas } from 'palette-maas';
 import { start, useTestbed } from 'palette-maas/testbed';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 
-const bed = useTestbed({ afterAll, beforeAll });
+const bed = useTestbed({ afterAll, beforeAll }, { virtualTime: true });
 
 test('a program that knows nothing of simulations', async () => {
   const client = new maas.Client();

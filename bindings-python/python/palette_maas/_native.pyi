@@ -266,6 +266,7 @@ def set_environment_clock(clock: TestbedClock | None) -> None:
 def start(
     *,
     speed: float = ...,
+    virtual_time: bool = ...,
     seed: int = ...,
     start_time: datetime | None = ...,
     paused: bool = ...,
@@ -287,7 +288,7 @@ class Testbed:
     ```python
     from palette_maas import maas, testbed
 
-    with testbed.start(speed=1000, healthy=True) as bed:
+    with testbed.start(virtual_time=True, healthy=True) as bed:
         client = maas.Client(bed.maas_url, bed.maas_api_key, clock=bed.clock)
         machine = client.machines.allocate()
         print(bed.leftovers())  # Lists the allocated machine.

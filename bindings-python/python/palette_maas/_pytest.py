@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Generator
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
@@ -20,11 +20,13 @@ def testbed(request: pytest.FixtureRequest) -> Generator[Testbed]:
     """Starts fresh simulated MAAS and Palette servers for each test. Clients from `from_env()` connect to them.
 
     A simulated hour takes about four seconds. To pass options to `palette_maas.testbed.start()`, use a marker:
-    `@pytest.mark.testbed(speed=1, seed=7)`.
+    `@pytest.mark.testbed(virtual_time=True, seed=7)`.
     """
     from . import testbed
 
     marker = request.node.get_closest_marker("testbed")
-    options = {"speed": 1000, "healthy": True} | (marker.kwargs if marker else {})
+    options: dict[str, Any] = {"healthy": True, **(marker.kwargs if marker else {})}
+    if not options.get("virtual_time"):
+        options.setdefault("speed", 1000)
     with testbed.start(**options) as bed, testbed.environment(bed):
         yield bed

@@ -25,6 +25,7 @@ __dir__ = module_dir(__name__)
 def start(
     *,
     speed: float = 1.0,
+    virtual_time: bool = False,
     seed: int = 0,
     start_time: datetime | None = None,
     paused: bool = False,
@@ -37,6 +38,8 @@ def start(
 
     Args:
         speed: Simulated seconds per real second.
+        virtual_time: Instead of running at a speed, advance the clock only while its clients wait, and skip those
+            waits. A busy computer then cannot cause a timeout. `time.sleep()` does not advance the clock.
         seed: Seed for the simulator's random numbers.
         start_time: Initial simulated time, as a timezone-aware datetime. Default: now.
         paused: Start with the simulated clock paused.
@@ -46,7 +49,15 @@ def start(
         machines: Total number of machines. To reach this number, the simulator copies its built-in free machines.
     """
     return _native.start(
-        speed=speed, seed=seed, start_time=start_time, paused=paused, port=port, tls=tls, healthy=healthy, machines=machines
+        speed=speed,
+        virtual_time=virtual_time,
+        seed=seed,
+        start_time=start_time,
+        paused=paused,
+        port=port,
+        tls=tls,
+        healthy=healthy,
+        machines=machines,
     )
 
 
@@ -98,7 +109,9 @@ def _main() -> None:
         "as `export` lines for a shell. Press Ctrl-C to stop them.",
     )
     parser.add_argument("--port", type=int, default=0, help="port on 127.0.0.1 (default: any free port)")
-    parser.add_argument("--speed", type=float, default=1.0, help="simulated seconds per real second (default: 1)")
+    clock = parser.add_mutually_exclusive_group()
+    clock.add_argument("--speed", type=float, default=1.0, help="simulated seconds per real second (default: 1)")
+    clock.add_argument("--virtual-time", action="store_true", help="advance the clock only while clients wait, and skip those waits")
     parser.add_argument("--seed", type=int, default=0, help="random seed (default: 0)")
     parser.add_argument("--machines", type=int, default=0, help="number of simulated machines (default: the built-in sample inventory)")
     parser.add_argument("--tls", action="store_true", help="serve HTTPS, and export the path of the CA certificate as SSL_CERT_FILE")

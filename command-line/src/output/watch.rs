@@ -69,7 +69,8 @@ pub(crate) async fn watch_list_until_stdout_closes(
     clock: &Clock,
     lines: impl AsyncFn() -> Result<Vec<WatchLine>, Error>,
 ) -> Result<(), ExitReason> {
-    run_until_stdout_closes(poll_and_print_list_changes(invocation, clock, lines)).await
+    let polling = Box::pin(poll_and_print_list_changes(invocation, clock, lines));
+    run_until_stdout_closes(clock.hold_while_polled(polling)).await
 }
 
 async fn poll_and_print_list_changes(

@@ -1,5 +1,6 @@
 //! Checks that every `palette-maas` command in the manual's `sh` blocks parses.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::iter::Peekable;
 use std::path::{Path, PathBuf};
@@ -114,18 +115,22 @@ fn each_cli_command_in_the_docs_parses() {
     ];
     let readmes = packages.map(|folder| root.join(folder).join("README.md"));
     let folder = tempfile::tempdir().unwrap();
-    let (mut checked, mut failures) = (0, Vec::new());
+    let mut checked = BTreeSet::new();
+    let mut failures = Vec::new();
     for page in markdown_files(&root.join("docs")).iter().chain(&readmes) {
         for words in find_cli_commands(&fs::read_to_string(page).unwrap()) {
+            if !checked.insert(words.clone()) {
+                continue;
+            }
+
             // Unknown commands, options and values are rejected before the help is printed, and nothing runs.
             let words: Vec<&str> = words.iter().map(String::as_str).chain(["--help"]).collect();
             let (code, _, err) = parse_output(&cli(folder.path(), &words).output().unwrap());
             if code != 0 {
                 failures.push(format!("{}: {}: {err}", page.display(), words.join(" ")));
             }
-            checked += 1;
         }
     }
     assert!(failures.is_empty(), "{}", failures.concat());
-    assert!(checked > 25, "only {checked} commands were found");
+    assert!(checked.len() > 25, "only {checked:?} were found");
 }

@@ -11,7 +11,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 /// Returns the raw HTTP response, or `None` if the server is not listening.
 pub(crate) fn http_get(port: u16, path: &str) -> Option<String> {
@@ -28,7 +28,7 @@ pub(crate) fn http_get(port: u16, path: &str) -> Option<String> {
 
 /// Returns a testbed, a folder with `pools.yaml`, and a free port.
 async fn start_testbed_with_pools_file() -> (Testbed, TempDir, u16) {
-    let testbed = Testbed::builder().speed(2000.0).healthy(true);
+    let testbed = testbed_builder().healthy(true);
     let folder = tempfile::tempdir().unwrap();
     let document =
         "{name: lab, pools: [{name: storage, size: 2, image: ubuntu/jammy, machines: {}}]}";

@@ -10,7 +10,7 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
 use crate::metrics::http_get;
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 const ALERT_RULES: &str = include_str!("../../../deploy/prometheus-alerts.yaml");
@@ -30,7 +30,7 @@ struct Lab {
 
 impl Lab {
     async fn start() -> Self {
-        let testbed = Testbed::builder().speed(2000.0).healthy(true);
+        let testbed = testbed_builder().healthy(true);
         Self {
             testbed: testbed.start().await.unwrap(),
             folder: tempfile::tempdir().unwrap(),
@@ -241,7 +241,7 @@ async fn unhealthy_palette_worker_is_not_counted_as_running() {
         .iter()
         .find(|it| it.pool == "workers")
         .unwrap();
-    // At a higher speed, Palette's health check would soon replace the worker.
+    // In virtual time, Palette's health check would soon replace the worker.
     lab.testbed.clock().set_speed(1.0).unwrap();
     lab.testbed
         .region()

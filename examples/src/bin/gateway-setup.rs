@@ -12,7 +12,7 @@ use clap::Parser;
 use lifecycle_driver::document::{read_checked_gateway, write};
 use lifecycle_driver::gateway::{AnswerKind, GatewayQuestion, Reply, vendor_installers};
 use lifecycle_driver::{Driver, EventKind};
-use sdk_transport::{Clock, Error};
+use sdk_transport::Error;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
@@ -112,7 +112,7 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
     let arguments = Arguments::parse();
     let simulated = std::env::var("MAAS_URL")
         .is_err()
-        .then(|| Testbed::builder().speed(1000.0).healthy(true));
+        .then(|| Testbed::builder().virtual_time(true).healthy(true));
     let simulated = match simulated {
         Some(builder) => Some(builder.start().await?),
         None => None,
@@ -122,14 +122,7 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
             println!(
                 "Using the simulator. To use a real MAAS and Palette, set MAAS_URL, MAAS_API_KEY, PALETTE_URL and PALETTE_API_KEY."
             );
-            let (now, sleep) = (bed.clock(), bed.clock());
-            let clock = Clock::new(
-                move || now.now(),
-                move |time| {
-                    let sleep = sleep.clone();
-                    async move { sleep.sleep(time).await }
-                },
-            );
+            let clock = palette_maas::simulated_clock(bed);
             let maas =
                 maas_client::Client::builder(bed.maas_url()).api_key(bed.maas_api_key().parse()?);
             let palette = palette_client::Client::builder(bed.palette_url())

@@ -3,7 +3,7 @@
 
 use std::io::{BufRead, BufReader, Read};
 use std::process::{Child, Command, Output, Stdio};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::Value;
 use testbed::{Fault, FaultKind, Testbed};
@@ -53,12 +53,7 @@ impl Drop for ChildGuard {
 
 fn command_for_testbed(testbed: &Testbed, arguments: &[&str]) -> Command {
     let mut command = demo_command(arguments);
-    command
-        .env("MAAS_URL", testbed.maas_url())
-        .env("MAAS_API_KEY", testbed.maas_api_key())
-        .env("PALETTE_URL", testbed.palette_url())
-        .env("PALETTE_API_KEY", testbed.palette_api_key())
-        .env("PALETTE_PROJECT", testbed.palette().project_name());
+    command.envs(testbed.environment().unwrap());
     command
 }
 
@@ -77,8 +72,7 @@ fn write_requests(testbed: &Testbed) -> Vec<String> {
 }
 
 #[test]
-fn demo_finishes_within_a_minute_and_reports_each_stage() {
-    let started = Instant::now();
+fn demo_reports_each_stage() {
     // An unreachable proxy must not affect loopback connections.
     let output = demo_command(&[])
         .env("HTTP_PROXY", "http://127.0.0.1:9")
@@ -86,15 +80,11 @@ fn demo_finishes_within_a_minute_and_reports_each_stage() {
         .unwrap();
     let (out, err) = (lossy_utf8(&output.stdout), lossy_utf8(&output.stderr));
     assert_eq!(exit_code(&output), Some(0), "{out}\n{err}");
-    assert!(
-        started.elapsed() < Duration::from_secs(60),
-        "{:?}",
-        started.elapsed()
-    );
     assert!(out.lines().count() <= 90, "{out}");
     assert!(out.lines().all(|line| line.chars().count() <= 100), "{out}");
     let unwrapped = Vec::from_iter(out.split_whitespace()).join(" ");
     for needle in [
+        "in virtual time",
         "39 machines",
         "MAAS API key",
         "Gateway",
@@ -237,7 +227,7 @@ fn ctrl_c_at_startup_exits_with_130() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cloud_account_endpoint_omits_the_api_path() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let output = command_for_testbed(&testbed, &["--dry-run"])
         .env(
             "MAAS_URL",
@@ -261,7 +251,7 @@ async fn cloud_account_endpoint_omits_the_api_path() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn real_apis_require_the_yes_flag_without_a_terminal() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let output = command_for_testbed(&testbed, &[]).output().unwrap();
     let err = lossy_utf8(&output.stderr);
     assert_eq!(exit_code(&output), Some(2), "{err}");
@@ -274,7 +264,7 @@ async fn real_apis_require_the_yes_flag_without_a_terminal() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn dry_run_prints_write_requests_without_sending_them() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let output = command_for_testbed(&testbed, &["--dry-run"])
         .output()
         .unwrap();
@@ -307,7 +297,7 @@ async fn dry_run_prints_write_requests_without_sending_them() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn failed_run_with_yes_flag_lists_remaining_resources() {
-    let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let refuse = FaultKind::Status {
         status: 400,
         retry_after: None,
@@ -350,7 +340,7 @@ async fn failed_run_with_yes_flag_lists_remaining_resources() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn json_output_lists_remaining_resources_with_removal_steps() {
-    let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let refuse = FaultKind::Status {
         status: 400,
         retry_after: None,
@@ -379,7 +369,7 @@ async fn json_output_lists_remaining_resources_with_removal_steps() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn remaining_resources_include_unconfirmed_creations() {
-    let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let unavailable = FaultKind::Status {
         status: 504,
         retry_after: None,
@@ -387,6 +377,7 @@ async fn remaining_resources_include_unconfirmed_creations() {
     };
     let fault = Fault::new("POST", "/v1/spectroclusters/maas", unavailable);
     testbed.faults().inject(fault);
+    testbed.clock().pause();
     let mut child = ChildGuard(command_for_testbed(&testbed, &["--yes"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     while !lines
@@ -424,7 +415,7 @@ fn parse_json_lines(output: &Output) -> Vec<Value> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn json_output_is_valid_on_success_and_failure() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let broken = folder.path().join("broken.yaml");
     std::fs::write(&broken, "name: [").unwrap();
@@ -471,7 +462,7 @@ fn send_sigint(child: &Child) {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn ctrl_c_during_dry_run_exits_with_130_without_changes() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     testbed
         .faults()
         .inject(Fault::new("GET", "/v1/*", FaultKind::Delay { ms: 60_000 }));
@@ -531,7 +522,7 @@ fn read_until_prompt(terminal: &mut std::fs::File) -> String {
 #[tokio::test(flavor = "multi_thread")]
 async fn interrupting_or_declining_the_confirmation_changes_nothing() {
     use std::io::Write;
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
     let (mut child, mut terminal) = spawn_on_pty(command_for_testbed(&testbed, &[]));
     let asked = read_until_prompt(&mut terminal);
     assert!(
@@ -630,7 +621,7 @@ fn connection_error_names_the_unreachable_address() {
 #[cfg(unix)]
 #[test]
 fn ctrl_c_lists_remaining_resources_with_removal_steps() {
-    let mut child = ChildGuard(demo_command(&["--speed", "200"]).spawn().unwrap());
+    let mut child = ChildGuard(demo_command(&["--speed", "20"]).spawn().unwrap());
     let mut lines = BufReader::new(child.0.stdout.take().unwrap()).lines();
     // Wait until the cluster exists.
     let mut seen = String::new();

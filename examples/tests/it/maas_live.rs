@@ -8,13 +8,12 @@ use testbed::Testbed;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn all_calls_succeed_and_leave_no_resources() {
-    let testbed = Testbed::builder().speed(1000.0).start().await.unwrap();
-    let (url, key) = (testbed.maas_url(), testbed.maas_api_key());
+    let testbed = Testbed::builder().virtual_time(true).start().await.unwrap();
+    let variables = testbed.environment().unwrap();
     let run = tokio::task::spawn_blocking(move || {
         Command::new(env!("CARGO_BIN_EXE_maas-live"))
             .args(["--machine", "node12"])
-            .env("MAAS_URL", url)
-            .env("MAAS_API_KEY", key)
+            .envs(variables)
             .output()
             .unwrap()
     });

@@ -42,7 +42,7 @@ impl ClusterFixture {
     async fn new() -> Self {
         let mut timings = Timings::default();
         timings.deploy = Duration::from_secs(300);
-        let testbed = Testbed::builder().speed(1000.0).healthy(true).seed(5);
+        let testbed = Testbed::builder().virtual_time(true).healthy(true).seed(5);
         let testbed = testbed.timings(timings).start().await.unwrap();
         let variables: BTreeMap<&str, String> =
             testbed.environment().unwrap().into_iter().collect();
@@ -283,8 +283,8 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     let after = tenant.driver.describe("throw-away").await.unwrap();
     assert_eq!(after, before, "{rest:#?}");
 
-    // At this speed, restoring the cluster takes a minute.
-    tenant.testbed.clock().set_speed(20.0).unwrap();
+    // Neither the update nor the restoration can finish.
+    tenant.testbed.clock().pause();
     let program = tenant
         .palette_live_command(&["--cluster", "throw-away"])
         .spawn();
@@ -299,7 +299,7 @@ async fn ctrl_c_restores_the_cluster_and_ends_a_recording() {
     let reports_original_state =
         |line: &String| line.contains("was not restored. Originally, the pool gold had size 2");
     assert!(rest.iter().any(reports_original_state), "{rest:#?}");
-    tenant.testbed.clock().set_speed(1000.0).unwrap();
+    tenant.testbed.clock().resume();
     let restore = tenant.driver.update(&before, &UpdateOptions::new());
     restore.await.unwrap();
 

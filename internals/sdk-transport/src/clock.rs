@@ -1,9 +1,10 @@
 //! An injectable [`Clock`], which provides the current time and sleeping for polling and retries.
 
 use std::{
+    cell::RefCell,
     fmt,
-    future::Future,
-    pin::Pin,
+    future::{Future, poll_fn},
+    pin::{Pin, pin},
     sync::{Arc, Mutex, PoisonError},
     time::Duration,
 };
@@ -15,6 +16,43 @@ type NowFn = dyn Fn() -> Timestamp + Send + Sync;
 type SleepFn = dyn Fn(Duration) -> SleepFuture + Send + Sync;
 type ElapsedFn = dyn Fn() -> Duration + Send + Sync;
 type CorrectSkewFn = dyn Fn(Timestamp) -> Timestamp + Send + Sync;
+type HoldFn = dyn Fn() -> Box<dyn Send + Sync> + Send + Sync;
+
+thread_local! {
+    /// Holds the clock of the future that [`Clock::hold_while_polled`] is polling on this thread.
+    static CURRENT_HOLD: RefCell<Option<Arc<HoldFn>>> = const { RefCell::new(None) };
+}
+
+/// Stops the simulator's virtual time until it is dropped. It has no effect on any other clock.
+///
+/// Virtual time jumps ahead as soon as a client sleeps, so work that goes on beside a sleep must hold the clock.
+#[doc(hidden)]
+#[must_use = "the clock is held only until this value is dropped"]
+#[non_exhaustive]
+pub struct Hold {
+    _guard: Option<Box<dyn Send + Sync>>,
+}
+
+impl Hold {
+    /// Holds the clock of the operation or wait that is running, if there is one.
+    pub fn current() -> Self {
+        Self {
+            _guard: CURRENT_HOLD.with_borrow(|current| current.as_ref().map(|hold| hold())),
+        }
+    }
+}
+
+/// Makes a clock the current one of this thread, and holds it.
+struct Entered {
+    outer: Option<Arc<HoldFn>>,
+    _hold: Hold,
+}
+
+impl Drop for Entered {
+    fn drop(&mut self) {
+        CURRENT_HOLD.set(self.outer.take());
+    }
+}
 
 /// The source of time for polling and waiting. Cheap to clone.
 ///
@@ -27,6 +65,8 @@ pub struct Clock {
     /// An optional source of elapsed time that is independent of the wall clock.
     passed: Option<Arc<ElapsedFn>>,
     correct_skew: Option<Arc<CorrectSkewFn>>,
+    /// Only a clock that runs in virtual time can be held.
+    hold: Option<Arc<HoldFn>>,
 }
 
 impl Clock {
@@ -53,7 +93,80 @@ impl Clock {
             sleep: Arc::new(move |duration| Box::pin(sleep(duration))),
             passed: None,
             correct_skew: None,
+            hold: None,
         }
+    }
+
+    /// Marks this clock as one that runs in virtual time. `hold` returns a guard that stops that time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn in_virtual_time<G>(mut self, hold: impl Fn() -> G + Send + Sync + 'static) -> Self
+    where
+        G: Send + Sync + 'static,
+    {
+        self.hold = Some(Arc::new(move || Box::new(hold())));
+        self
+    }
+
+    /// Holds this clock. If it does not run in virtual time, holds that of the running operation instead.
+    pub(crate) fn hold(&self) -> Hold {
+        match &self.hold {
+            Some(hold) => Hold {
+                _guard: Some(hold()),
+            },
+            None => Hold::current(),
+        }
+    }
+
+    /// Runs `work`, and holds the clock while it computes. Inside it, [`Hold::current`] holds this clock.
+    #[doc(hidden)]
+    pub async fn hold_while_polled<F: Future>(&self, work: F) -> F::Output {
+        let mut work = pin!(work);
+        poll_fn(|context| {
+            let _entered = self.enter();
+            work.as_mut().poll(context)
+        })
+        .await
+    }
+
+    fn enter(&self) -> Option<Entered> {
+        let hold = self.hold.clone()?;
+        Some(Entered {
+            _hold: self.hold(),
+            outer: CURRENT_HOLD.replace(Some(hold)),
+        })
+    }
+
+    /// Returns the clock for delays that are measured on `wall_clock`, such as those before a retry.
+    ///
+    /// Virtual time skips them as it does other waits. They still end in real time, because the clock may be paused.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_delays(&self, wall_clock: &Self) -> Self {
+        if self.hold.is_none() {
+            return wall_clock.clone();
+        }
+
+        let began = self.now();
+        let clocks = Arc::new((self.clone(), wall_clock.clone()));
+        let sleeping = Arc::clone(&clocks);
+        Self::new(
+            move || {
+                let (simulated, wall) = &*clocks;
+                let now = wall.now().saturating_add(simulated.since(began));
+                now.unwrap_or(Timestamp::MAX)
+            },
+            move |delay| {
+                let clocks = Arc::clone(&sleeping);
+                async move {
+                    let (simulated, wall) = &*clocks;
+                    tokio::select! {
+                        () = simulated.sleep(delay) => {}
+                        () = wall.sleep(delay) => {}
+                    }
+                }
+            },
+        )
     }
 
     /// Returns this clock with a skew correction. The correction may change after the clock is created.

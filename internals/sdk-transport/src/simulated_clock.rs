@@ -2,6 +2,9 @@
 //!
 //! The simulator maintains a file that maps real time to simulated time, and the client rereads it at each step. A file
 //! is used because HTTP requests would be affected by injected faults and would appear in the request history.
+//! In virtual time, the client also tells the simulator what it waits for.
+
+mod connection;
 
 use std::{
     path::{Path, PathBuf},
@@ -14,6 +17,7 @@ use serde::Deserialize;
 use url::{Host, Url};
 
 use crate::{Clock, Error};
+use connection::Connection;
 
 /// The environment variable that holds the path of the simulator's clock file. `testbed` prints it with the server
 /// URLs.
@@ -22,12 +26,15 @@ pub const SIMULATED_CLOCK: &str = "PALETTE_MAAS_SIMULATED_CLOCK";
 /// Maximum delay before a sleeping task notices that the clock was moved, paused or changed speed.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// A wall time and the matching simulated time, in microseconds since the Unix epoch. `speed` is 0 while paused.
+/// A wall time and the matching simulated time, in microseconds since the Unix epoch. `speed` is 0 while paused,
+/// and in virtual time.
 #[derive(Clone, Copy, Debug, Deserialize)]
 struct Reading {
     wall_us: i64,
     simulated_us: i64,
     speed: f64,
+    /// Where to report waits, if the simulator was started in virtual time.
+    port: Option<u16>,
 }
 
 impl Reading {
@@ -66,38 +73,108 @@ pub fn simulated_clock(
         _ => return Ok(None),
     };
 
-    let first = Reading::read(&file).map_err(|error| {
+    let shared = SharedClock::open(&file).map_err(|error| {
         let message = format!("{SIMULATED_CLOCK}: cannot read {}: {error}", file.display());
         Error::invalid_input(message).with_hint("restart the simulator, or unset the variable")
     })?;
-    let last = Mutex::new(first);
-    // If the simulator has stopped, extrapolate from the last reading.
-    let read = Arc::new(move || {
-        let mut last = last.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Ok(reading) = Reading::read(&file) {
+    Ok(Some(Arc::new(shared).into_clock()))
+}
+
+/// The clock of a simulator in another process.
+struct SharedClock {
+    file: PathBuf,
+    last: Mutex<Reading>,
+    /// `None` unless the simulator was started in virtual time.
+    connection: Option<Mutex<Arc<Connection>>>,
+}
+
+impl SharedClock {
+    fn open(file: &Path) -> std::io::Result<Self> {
+        let first = Reading::read(file)?;
+        let connection = first.port.map(|port| Connection::open(file, port));
+        Ok(Self {
+            file: file.to_owned(),
+            last: Mutex::new(first),
+            connection: connection.transpose()?.map(Mutex::new),
+        })
+    }
+
+    fn into_clock(self: Arc<Self>) -> Clock {
+        let reading = Arc::clone(&self);
+        let sleeping = Arc::clone(&self);
+        let clock = Clock::new(
+            move || reading.read().now(),
+            move |duration| {
+                let end = sleeping.read().now().saturating_add(duration);
+                Arc::clone(&sleeping).sleep_until(end.unwrap_or(Timestamp::MAX))
+            },
+        );
+
+        if self.connection.is_none() {
+            return clock;
+        }
+        clock.in_virtual_time(move || self.connection().map(|connection| connection.hold()))
+    }
+
+    /// If the simulator has stopped, the last reading stays valid.
+    fn read(&self) -> Reading {
+        let has_stopped = self
+            .connection()
+            .is_some_and(|connection| connection.is_closed());
+        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        if !has_stopped && let Ok(reading) = Reading::read(&self.file) {
             *last = reading;
         }
         *last
-    });
+    }
 
-    let sleeping = Arc::clone(&read);
-    Ok(Some(Clock::new(
-        move || read().now(),
-        move |duration| {
-            let read = Arc::clone(&sleeping);
-            let end = read().now().saturating_add(duration);
-            let end = end.unwrap_or(Timestamp::MAX);
-            async move {
-                loop {
-                    let reading = read();
-                    let left = end.duration_since(reading.now());
-                    if left <= SignedDuration::ZERO {
-                        return;
-                    }
-                    let wall = Duration::try_from_secs_f64(left.as_secs_f64() / reading.speed);
-                    tokio::time::sleep(wall.unwrap_or(POLL_INTERVAL).min(POLL_INTERVAL)).await;
-                }
+    /// Returns the connection, which a forked process opens again.
+    fn connection(&self) -> Option<Arc<Connection>> {
+        let connection = self.connection.as_ref()?;
+        let mut connection = connection.lock().unwrap_or_else(PoisonError::into_inner);
+        if connection.is_inherited() {
+            let port = Reading::read(&self.file).ok()?.port?;
+            *connection = Connection::open(&self.file, port).ok()?;
+        }
+        Some(Arc::clone(&connection))
+    }
+
+    async fn sleep_until(self: Arc<Self>, end: Timestamp) {
+        let connection = self.connection();
+        // Round up, or the clock would stop just short of the end.
+        let end_us = end.as_microsecond() + i64::from(end.subsec_nanosecond() % 1000 > 0);
+        let _wait = connection
+            .as_ref()
+            .map(|connection| connection.register(end_us));
+
+        loop {
+            let deadline_reached = connection.as_deref().map(Connection::deadline_reached);
+            let reading = self.read();
+            let left = end.duration_since(reading.now());
+            if left <= SignedDuration::ZERO {
+                return;
             }
-        },
-    )))
+
+            let is_open = connection
+                .as_ref()
+                .is_some_and(|connection| !connection.is_closed());
+            if self.connection.is_some() && !is_open {
+                return self.skip_to(end_us).await;
+            }
+
+            let wall = Duration::try_from_secs_f64(left.as_secs_f64() / reading.speed);
+            let wall = wall.unwrap_or(POLL_INTERVAL).min(POLL_INTERVAL);
+            match deadline_reached {
+                Some(reached) => drop(tokio::time::timeout(wall, reached).await),
+                None => tokio::time::sleep(wall).await,
+            }
+        }
+    }
+
+    /// Advances virtual time without the simulator, which has stopped, so that timeouts still expire.
+    async fn skip_to(&self, end_us: i64) {
+        tokio::task::yield_now().await;
+        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        last.simulated_us = last.simulated_us.max(end_us);
+    }
 }

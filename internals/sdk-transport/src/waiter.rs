@@ -206,7 +206,16 @@ impl<'a> Waiter<'a> {
     ///
     /// # Errors
     /// See [`Waiter`].
-    pub async fn wait<T, F, R>(&self, mut poll: F) -> Result<T, Error>
+    pub async fn wait<T, F, R>(&self, poll: F) -> Result<T, Error>
+    where
+        F: FnMut() -> R,
+        R: Future<Output = Result<Observation<T>, Error>>,
+    {
+        let polling = Box::pin(self.poll_until_done(poll));
+        self.clock.hold_while_polled(polling).await
+    }
+
+    async fn poll_until_done<T, F, R>(&self, mut poll: F) -> Result<T, Error>
     where
         F: FnMut() -> R,
         R: Future<Output = Result<Observation<T>, Error>>,

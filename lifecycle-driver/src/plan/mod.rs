@@ -18,6 +18,7 @@ pub(crate) mod steps;
 pub(crate) mod text;
 
 use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, preview_update};
+use sdk_transport::clock::Hold;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::oneshot;
 
@@ -31,6 +32,7 @@ pub(crate) fn plan_update(world: &World, target: ClusterSpec) -> Plan {
 pub async fn run_cancellable<T: Send + 'static>(
     compute: impl FnOnce(IsCancelled<'_>) -> T + Send + 'static,
 ) -> Result<T, Error> {
+    let _hold = Hold::current();
     let (sender, receiver) = oneshot::channel();
     tokio::task::spawn_blocking(move || {
         let result = compute(&|| sender.is_closed());

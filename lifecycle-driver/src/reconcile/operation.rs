@@ -119,7 +119,8 @@ impl<T> Operation<T> {
         let wrapped = async move {
             starter.started_ms();
             let span = tracing::info_span!(target: TRACE_TARGET, "operation", action);
-            let outcome = work.instrument(span.clone()).await;
+            let work = work.instrument(span.clone());
+            let outcome = starter.clock.hold_while_polled(work).await;
             let result = outcome.as_ref().map_or_else(Error::code, |_| "ok");
             tracing::info!(target: TRACE_TARGET, parent: &span, result, "operation ended");
 

@@ -178,7 +178,10 @@ impl Machines {
         let (machines, filter) = (self.clone(), filter.clone());
         Pager::new(move |page| {
             let (machines, filter) = (machines.clone(), filter.clone());
-            async move { machines.next_watch_page(&filter, page).await }
+            async move {
+                let polling = Box::pin(machines.next_watch_page(&filter, page));
+                machines.client.clock().hold_while_polled(polling).await
+            }
         })
         .endless()
     }

@@ -4,11 +4,14 @@
 //! signatures are checked against real time instead.
 //!
 //! A running clock follows Tokio's clock. If that is paused, simulated time passes only while every task is waiting.
+//!
+//! In *virtual time*, the clock follows its clients instead. It stands still until a client waits and none is working.
+//! It then jumps from one deadline to the next, and stops at each until the task that waited for it has run.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::future::Future;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -21,6 +24,11 @@ use crate::TestbedError;
 const AWAITED_TIMER_TIMEOUT: Duration = Duration::from_secs(10);
 /// Maximum real time to wait for a due timer that no task awaits yet.
 const UNAWAITED_TIMER_TIMEOUT: Duration = Duration::from_millis(100);
+/// Maximum real time for which working clients stop virtual time while another one waits. A client may never finish:
+/// its caller may have suspended it, or it may depend on the one that waits.
+const MAX_HOLD: Duration = Duration::from_secs(3);
+/// The deadline of a client that is working. It has always passed.
+const WORKING: i64 = i64::MIN;
 
 /// The simulated clock. Clones are cheap, share the same time, and are safe to use from many tasks.
 #[derive(Clone, Debug)]
@@ -32,7 +40,12 @@ pub struct SimClock {
 struct ClockInner {
     state: Mutex<State>,
     changed: watch::Sender<u64>,
+    /// Signals that virtual time may be able to advance.
+    may_advance: watch::Sender<()>,
 }
+
+/// A deadline in microseconds since the epoch, and an ID that makes it unique.
+type Key = (i64, u64);
 
 #[derive(Debug)]
 struct State {
@@ -41,16 +54,36 @@ struct State {
     origin: Instant,
     speed: f64,
     paused: bool,
-    /// Whether each timer is being awaited, keyed by deadline and timer ID.
-    sleepers: BTreeMap<(i64, u64), bool>,
+    is_virtual: bool,
+    /// The total of all jumps in virtual time.
+    skipped: Duration,
+    /// Whether each timer is being awaited.
+    sleepers: BTreeMap<Key, bool>,
+    /// What the clients wait for. A client whose deadline has passed is working.
+    clients: BTreeSet<Key>,
     next_id: u64,
     /// The file from which other processes read the clock.
     file: Option<PathBuf>,
+    /// The port at which other processes report their waits.
+    port: Option<u16>,
+}
+
+/// What virtual time can do next.
+enum Step {
+    /// No client waits, or the clock is paused or runs at a speed.
+    Idle,
+    /// A client waits, but another client or a timer of the simulator has work to do first.
+    Held,
+    JumpTo(i64),
 }
 
 impl State {
+    fn follows_real_time(&self) -> bool {
+        !self.paused && !self.is_virtual
+    }
+
     fn now(&self) -> i64 {
-        if self.paused {
+        if !self.follows_real_time() {
             return self.base;
         }
         self.base.saturating_add(seconds_to_micros(
@@ -63,28 +96,58 @@ impl State {
         self.origin = Instant::now();
     }
 
+    fn new_key(&mut self, deadline: i64) -> Key {
+        self.next_id += 1;
+        (deadline, self.next_id)
+    }
+
+    fn next_step(&self) -> Step {
+        let now = self.now();
+        let has_waiting_client = self.clients.last().is_some_and(|last| last.0 > now);
+        if self.paused || !self.is_virtual || !has_waiting_client {
+            return Step::Idle;
+        }
+
+        let deadlines = [self.clients.first(), self.sleepers.keys().next()];
+        match deadlines.into_iter().flatten().min() {
+            Some(&(deadline, _)) if deadline > now => Step::JumpTo(deadline),
+            _ => Step::Held,
+        }
+    }
+
     /// Writes the mapping from real to simulated time. The file is replaced atomically, so reads are never partial.
     fn write_to(&self, file: &Path) -> std::io::Result<()> {
-        let speed = if self.paused { 0.0 } else { self.speed };
-        let reading = serde_json::json!({
+        let speed = if self.follows_real_time() {
+            self.speed
+        } else {
+            0.0
+        };
+        let mut reading = serde_json::json!({
             "wall_us": Timestamp::now().as_microsecond(), "simulated_us": self.now(), "speed": speed,
         });
+        if let Some(port) = self.port {
+            reading["port"] = port.into();
+        }
+
         let new = file.with_extension("new");
         std::fs::write(&new, reading.to_string())?;
         std::fs::rename(new, file)
     }
 }
 
-/// A guard that stops [`SimClock::advance`] from passing a deadline until the guard is dropped.
+/// A guard that stops the clock from jumping past a deadline until the guard is dropped.
 #[derive(Debug)]
 pub struct Registration {
     clock: SimClock,
-    key: (i64, u64),
+    key: Key,
 }
 
 impl Drop for Registration {
     fn drop(&mut self) {
-        self.clock.state().sleepers.remove(&self.key);
+        let mut state = self.clock.state();
+        state.sleepers.remove(&self.key);
+        state.clients.remove(&self.key);
+        self.clock.wake_virtual_time(&state);
     }
 }
 
@@ -102,13 +165,46 @@ impl SimClock {
                     origin: Instant::now(),
                     speed,
                     paused: false,
+                    is_virtual: false,
+                    skipped: Duration::ZERO,
                     sleepers: BTreeMap::new(),
+                    clients: BTreeSet::new(),
                     next_id: 0,
                     file: None,
+                    port: None,
                 }),
                 changed: watch::Sender::new(0),
+                may_advance: watch::Sender::new(()),
             }),
         })
+    }
+
+    /// Switches to virtual time, and returns the task that advances it. Other processes report their waits at `port`.
+    ///
+    /// The task ends with the last clone of the clock, so that waits still time out after the servers have stopped.
+    #[doc(hidden)]
+    pub fn start_virtual_time(&self, port: Option<u16>) -> impl Future<Output = ()> + Send + use<> {
+        self.update_state(|state| {
+            state.is_virtual = true;
+            state.port = port;
+        });
+        run_virtual_time(
+            Arc::downgrade(&self.inner),
+            self.inner.may_advance.subscribe(),
+        )
+    }
+
+    /// Returns whether the clock runs in virtual time, in which it advances only while its clients wait.
+    #[must_use]
+    pub fn is_virtual(&self) -> bool {
+        self.state().is_virtual
+    }
+
+    /// Returns the time that virtual time has spared the clients. Limits that run in real time add it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn skipped(&self) -> Duration {
+        self.state().skipped
     }
 
     /// Returns the current simulated time.
@@ -151,20 +247,23 @@ impl SimClock {
         self.update_state(|state| state.paused = false);
     }
 
-    /// Sets the clock's speed, in simulated seconds per real second.
+    /// Sets the clock's speed, in simulated seconds per real second. This ends virtual time.
     ///
     /// # Errors
     /// [`TestbedError::InvalidSpeed`] if `speed` is not a positive finite number.
     pub fn set_speed(&self, speed: f64) -> Result<(), TestbedError> {
         check_speed(speed)?;
-        self.update_state(|state| state.speed = speed);
+        self.update_state(|state| {
+            state.speed = speed;
+            state.is_virtual = false;
+        });
         Ok(())
     }
 
     /// Writes the clock's state to a file and keeps the file up to date, so that other processes can share the clock.
     ///
     /// The file has three values. `wall_us` and `simulated_us` give the same instant in real and simulated time, in
-    /// microseconds since the Unix epoch. `speed` is 0 while the clock is paused.
+    /// microseconds since the Unix epoch. `speed` is 0 while the clock is paused, and in virtual time.
     ///
     /// # Errors
     /// Fails if the file cannot be written.
@@ -176,7 +275,7 @@ impl SimClock {
     }
 
     /// Waits for `duration` of simulated time. The timer runs from this call, not from the first poll.
-    pub fn sleep(&self, duration: Duration) -> impl Future<Output = ()> + Send + 'static {
+    pub fn sleep(&self, duration: Duration) -> impl Future<Output = ()> + Send + use<> {
         self.sleep_until_micros(
             self.now_micros()
                 .saturating_add(i64::try_from(duration.as_micros()).unwrap_or(i64::MAX)),
@@ -189,27 +288,56 @@ impl SimClock {
     }
 
     /// Waits until the simulated time reaches `deadline`, given in microseconds since the Unix epoch.
-    pub fn sleep_until_micros(&self, deadline: i64) -> impl Future<Output = ()> + Send + 'static {
+    pub fn sleep_until_micros(&self, deadline: i64) -> impl Future<Output = ()> + Send + use<> {
         let registration = self.register_timer(deadline, false);
-        async move {
-            let clock = &registration.clock;
-            if let Some(is_awaited) = clock.state().sleepers.get_mut(&registration.key) {
-                *is_awaited = true;
+        self.add_client(registration.key);
+        Self::wait_for(registration)
+    }
+
+    /// Waits for a deadline of the simulator's own. Virtual time advances only for the waits of clients.
+    #[doc(hidden)]
+    pub fn timer_at_micros(&self, deadline: i64) -> impl Future<Output = ()> + Send + use<> {
+        Self::wait_for(self.register_timer(deadline, false))
+    }
+
+    /// Records that a client waits for `deadline`. From then on, it counts as working until the guard is dropped.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn register_client(&self, deadline: i64) -> Registration {
+        let key = self.state().new_key(deadline);
+        self.add_client(key);
+        Registration {
+            clock: self.clone(),
+            key,
+        }
+    }
+
+    /// Records that a client is working, which stops virtual time until the guard is dropped.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn hold(&self) -> Registration {
+        self.register_client(WORKING)
+    }
+
+    async fn wait_for(registration: Registration) {
+        let deadline = registration.key.0;
+        let clock = &registration.clock;
+        if let Some(is_awaited) = clock.state().sleepers.get_mut(&registration.key) {
+            *is_awaited = true;
+        }
+        let mut changed = clock.inner.changed.subscribe();
+        loop {
+            changed.mark_unchanged();
+            let (due, wait) = clock.check_deadline(deadline);
+            if due {
+                return;
             }
-            let mut changed = clock.inner.changed.subscribe();
-            loop {
-                changed.mark_unchanged();
-                let (due, wait) = clock.check_deadline(deadline);
-                if due {
-                    return;
+            match wait {
+                Some(wait) => {
+                    let _either = tokio::time::timeout(wait, changed.changed()).await;
                 }
-                match wait {
-                    Some(wait) => {
-                        let _either = tokio::time::timeout(wait, changed.changed()).await;
-                    }
-                    None => {
-                        let _kept_alive_by_the_clock = changed.changed().await;
-                    }
+                None => {
+                    let _kept_alive_by_the_clock = changed.changed().await;
                 }
             }
         }
@@ -260,7 +388,7 @@ impl SimClock {
         });
     }
 
-    async fn wait_until_timer_handled(&self, timer: (i64, u64)) {
+    async fn wait_until_timer_handled(&self, timer: Key) {
         // Measure real time, because a paused Tokio clock would not advance during this loop.
         let started = std::time::Instant::now();
         loop {
@@ -283,8 +411,7 @@ impl SimClock {
 
     fn register_timer(&self, deadline: i64, is_awaited: bool) -> Registration {
         let mut state = self.state();
-        let key = (deadline, state.next_id);
-        state.next_id += 1;
+        let key = state.new_key(deadline);
         state.sleepers.insert(key, is_awaited);
         drop(state);
         Registration {
@@ -293,14 +420,48 @@ impl SimClock {
         }
     }
 
-    /// Returns whether `deadline` has passed, and the real time that remains (`None` while the clock is paused).
+    fn add_client(&self, key: Key) {
+        let mut state = self.state();
+        state.clients.insert(key);
+        self.wake_virtual_time(&state);
+    }
+
+    fn wake_virtual_time(&self, state: &State) {
+        if !matches!(state.next_step(), Step::Idle) {
+            self.inner.may_advance.send_replace(());
+        }
+    }
+
+    /// Jumps to the next deadline if virtual time may advance. Returns the step that was due.
+    fn take_step(&self) -> Step {
+        let mut state = self.state();
+        let step = state.next_step();
+        if let Step::JumpTo(deadline) = step {
+            let micros = deadline.abs_diff(state.now());
+            state.skipped += Duration::from_micros(micros);
+            state.reset_origin(deadline);
+            self.publish(state);
+        }
+        step
+    }
+
+    /// Stops waiting for the clients and timers that are due.
+    fn ignore_current_holds(&self) {
+        let mut state = self.state();
+        let now = state.now();
+        state.clients.retain(|&(deadline, _)| deadline > now);
+        state.sleepers.retain(|&(deadline, _), _| deadline > now);
+    }
+
+    /// Returns whether `deadline` has passed, and the real time that remains (`None` if real time does not move the
+    /// clock).
     fn check_deadline(&self, deadline: i64) -> (bool, Option<Duration>) {
         let state = self.state();
         let left = deadline.saturating_sub(state.now());
         if left <= 0 {
             return (true, None);
         }
-        if state.paused {
+        if !state.follows_real_time() {
             return (false, None);
         }
         #[allow(clippy::cast_precision_loss)]
@@ -309,16 +470,21 @@ impl SimClock {
     }
 
     fn update_state(&self, change: impl FnOnce(&mut State)) {
-        {
-            let mut state = self.state();
-            let now = state.now();
-            state.reset_origin(now);
-            change(&mut state);
-            if let Some(file) = &state.file {
-                // The write can fail because the file is removed when the servers stop.
-                let _write_result = state.write_to(file);
-            }
+        let mut state = self.state();
+        let now = state.now();
+        state.reset_origin(now);
+        change(&mut state);
+        self.wake_virtual_time(&state);
+        self.publish(state);
+    }
+
+    /// Tells other processes and sleeping tasks that the clock has changed.
+    fn publish(&self, state: MutexGuard<'_, State>) {
+        if let Some(file) = &state.file {
+            // The write can fail because the file is removed when the servers stop.
+            let _write_result = state.write_to(file);
         }
+        drop(state);
         self.inner
             .changed
             .send_modify(|generation| *generation += 1);
@@ -329,6 +495,32 @@ impl SimClock {
             .state
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+async fn run_virtual_time(clock: Weak<ClockInner>, mut may_advance: watch::Receiver<()>) {
+    let upgrade = || clock.upgrade().map(|inner| SimClock { inner });
+    let mut held_since = None;
+    loop {
+        may_advance.mark_unchanged();
+        match upgrade().map(|clock| clock.take_step()) {
+            None => return,
+            Some(Step::JumpTo(_)) => held_since = None,
+            Some(Step::Idle) => {
+                held_since = None;
+                let _ends_with_the_clock = may_advance.changed().await;
+            }
+            Some(Step::Held) => {
+                let limit = *held_since.get_or_insert_with(Instant::now) + MAX_HOLD;
+                let _either = tokio::time::timeout_at(limit, may_advance.changed()).await;
+                if Instant::now() >= limit
+                    && let Some(clock) = upgrade()
+                {
+                    clock.ignore_current_holds();
+                    held_since = None;
+                }
+            }
+        }
     }
 }
 

@@ -9,6 +9,11 @@ pub enum TestbedError {
         "invalid speed {0}: use a positive number of simulated seconds per second, such as 1 or 500"
     )]
     InvalidSpeed(f64),
+    /// The clock was given both a speed and virtual time.
+    #[error(
+        "virtual time has no speed, but the speed is set to {0}; remove one of the two options"
+    )]
+    SpeedInVirtualTime(f64),
     /// The simulator could not listen on the requested port.
     #[error(
         "cannot listen on 127.0.0.1:{port}: {source}; choose another port, or 0 for any free port"

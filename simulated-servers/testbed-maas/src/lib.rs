@@ -238,7 +238,7 @@ impl Region {
                 drop(clock_guards);
                 let timer = async {
                     match due {
-                        Some(due) => region.inner.clock.sleep_until_micros(due).await,
+                        Some(due) => region.inner.clock.timer_at_micros(due).await,
                         None => std::future::pending().await,
                     }
                 };

@@ -198,6 +198,7 @@ fn clock_response(shared: &ServerState) -> Response<Bytes> {
         "now_ms": shared.clock.now_millis(),
         "speed": shared.clock.speed(),
         "paused": shared.clock.is_paused(),
+        "virtual_time": shared.clock.is_virtual(),
     }))
 }
 

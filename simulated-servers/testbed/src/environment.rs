@@ -22,7 +22,7 @@ impl Testbed {
     /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
     /// use palette_maas::testbed::Testbed;
     ///
-    /// let testbed = Testbed::builder().speed(1000.0).start().await?;
+    /// let testbed = Testbed::builder().virtual_time(true).start().await?;
     /// let mut command = std::process::Command::new("my-program");
     /// command.envs(testbed.environment()?);
     /// # Ok(())

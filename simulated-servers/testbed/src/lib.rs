@@ -10,7 +10,7 @@
 //! # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 //! use palette_maas::testbed::Testbed;
 //!
-//! let testbed = Testbed::builder().speed(1000.0).start().await?;
+//! let testbed = Testbed::builder().virtual_time(true).start().await?;
 //! println!("MAAS: {}, Palette: {}", testbed.maas_url(), testbed.palette_url());
 //! testbed.stop().await;
 //! # Ok(())
@@ -27,6 +27,7 @@ mod history;
 #[doc(hidden)]
 pub mod kubernetes;
 pub mod palette;
+mod remote_waits;
 mod server;
 
 use futures_util::future::BoxFuture;
@@ -74,6 +75,7 @@ impl ServerState {
 #[derive(Clone, Debug)]
 pub struct TestbedBuilder {
     speed: f64,
+    virtual_time: bool,
     start_time: Option<Timestamp>,
     seed: u64,
     paused: bool,
@@ -92,6 +94,17 @@ impl TestbedBuilder {
     #[must_use]
     pub fn speed(mut self, speed: f64) -> Self {
         self.speed = speed;
+        self
+    }
+
+    /// Runs the clock in virtual time, instead of at a speed. Default: off.
+    ///
+    /// The clock then stands still until a client that uses it waits, and jumps to the end of that wait. With several
+    /// clients, it jumps to the earliest end once none is working. A busy computer therefore cannot cause a timeout.
+    /// Child processes take part through [`Testbed::environment`].
+    #[must_use]
+    pub fn virtual_time(mut self, virtual_time: bool) -> Self {
+        self.virtual_time = virtual_time;
         self
     }
 
@@ -214,7 +227,7 @@ impl TestbedBuilder {
     /// # Errors
     /// [`TestbedError`] if:
     ///
-    /// - The speed is not a positive number.
+    /// - The speed is not a positive number, or is combined with virtual time.
     /// - There are too many machines.
     /// - The port is in use.
     /// - The certificate cannot be generated.
@@ -223,8 +236,17 @@ impl TestbedBuilder {
         Box::pin(async move {
             let start = self.start_time.unwrap_or_else(Timestamp::now);
             let clock = SimClock::new(start, self.speed)?;
+            let (tasks, stop) = (TaskTracker::new(), CancellationToken::new());
+            // Ends the tasks if a later step fails.
+            let stop_on_error = stop.clone().drop_guard();
+
+            if self.virtual_time {
+                self.start_virtual_time(&clock, &tasks, &stop).await?;
+            }
             if self.paused {
                 clock.pause();
+            }
+            if self.paused || self.virtual_time {
                 // Real time has passed since the clock was created, which would make runs differ.
                 clock.restart(start);
             }
@@ -245,7 +267,6 @@ impl TestbedBuilder {
             let scheme = if self.tls { "https" } else { "http" };
             let origin: Arc<str> = format!("{scheme}://127.0.0.1:{port}").into();
 
-            let (tasks, stop) = (TaskTracker::new(), CancellationToken::new());
             let region = Region::new(
                 clock.clone(),
                 Beginning {
@@ -294,9 +315,30 @@ impl TestbedBuilder {
                 ca_pem,
                 files: environment::TempFiles::default(),
                 tasks,
-                stop,
+                stop: stop_on_error.disarm(),
             })
         })
+    }
+
+    async fn start_virtual_time(
+        &self,
+        clock: &SimClock,
+        tasks: &TaskTracker,
+        stop: &CancellationToken,
+    ) -> Result<(), TestbedError> {
+        if self.speed != 1.0 {
+            return Err(TestbedError::SpeedInVirtualTime(self.speed));
+        }
+
+        let mut port = None;
+        if !self.is_in_process {
+            let (listener, free_port) = listen(0).await?;
+            port = Some(free_port);
+            let serving = remote_waits::serve(listener, clock.clone());
+            tasks.spawn(stop.clone().run_until_cancelled_owned(serving));
+        }
+        tokio::spawn(clock.start_virtual_time(port));
+        Ok(())
     }
 }
 
@@ -322,7 +364,7 @@ async fn listen(port: u16) -> Result<(TcpListener, u16), TestbedError> {
 /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 /// use palette_maas::testbed::{Fault, FaultKind, Testbed};
 ///
-/// let testbed = Testbed::builder().speed(1000.0).seed(7).start().await?;
+/// let testbed = Testbed::builder().virtual_time(true).seed(7).start().await?;
 /// testbed.faults().inject(Fault::new("GET", "/MAAS/api/2.0/zones/", FaultKind::Refuse).times(1));
 ///
 /// // Run the code under test with this URL and API key.
@@ -356,6 +398,7 @@ impl Testbed {
     pub fn builder() -> TestbedBuilder {
         TestbedBuilder {
             speed: 1.0,
+            virtual_time: false,
             start_time: None,
             seed: 0,
             paused: false,

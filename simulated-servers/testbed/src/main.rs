@@ -27,6 +27,9 @@ struct Arguments {
     /// Simulated seconds per real second
     #[arg(long, default_value_t = 1.0)]
     speed: f64,
+    /// Advance the clock only while the clients wait, and skip those waits
+    #[arg(long, conflicts_with = "speed")]
+    virtual_time: bool,
     /// Seed for all random values
     #[arg(long, default_value_t = 0)]
     seed: u64,
@@ -78,6 +81,7 @@ async fn main() -> ExitCode {
     let mut builder = Testbed::builder()
         .port(arguments.port)
         .speed(arguments.speed)
+        .virtual_time(arguments.virtual_time)
         .seed(arguments.seed)
         .machines(arguments.machines)
         .healthy(arguments.healthy)

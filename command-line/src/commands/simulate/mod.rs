@@ -35,6 +35,9 @@ pub(crate) struct SimulateArguments {
         help_heading = SIMULATION
     )]
     speed: f64,
+    /// Advance the simulated clock only while commands wait, and skip those waits
+    #[arg(long, conflicts_with = "speed", help_heading = SIMULATION)]
+    virtual_time: bool,
     /// Port to listen on at 127.0.0.1; 0 selects a free port
     #[arg(long, default_value_t = 0)]
     port: u16,
@@ -134,6 +137,7 @@ async fn start_simulator(arguments: &SimulateArguments) -> Result<(Testbed, Vari
     let mut builder = Testbed::builder()
         .port(arguments.port)
         .speed(arguments.speed)
+        .virtual_time(arguments.virtual_time)
         .seed(arguments.seed)
         .machines(arguments.machines)
         .healthy(true);
@@ -201,15 +205,20 @@ async fn start_in_background(
     let folder = tempfile::tempdir().map_err(|error| failed(error.to_string()))?;
     let file = folder.path().join("answer.json");
 
-    let numbers = [
-        format!("--speed={}", arguments.speed),
+    let clock = if arguments.virtual_time {
+        "--virtual-time".to_owned()
+    } else {
+        format!("--speed={}", arguments.speed)
+    };
+    let options = [
+        clock,
         format!("--port={}", arguments.port),
         format!("--seed={}", arguments.seed),
         format!("--machines={}", arguments.machines),
     ];
     let mut words = first.to_vec();
     words.extend(["simulate".into(), "--answer".into(), file.clone().into()]);
-    words.extend(numbers.map(OsString::from));
+    words.extend(options.map(OsString::from));
     words.extend(arguments.tls.then(|| "--tls".into()));
     if let Some(like) = &arguments.like {
         words.extend(["--like".into(), like.into()]);

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 const SCRIPT: &str = "#!/bin/sh\n# --- Start MAAS 1.0 script metadata ---\n# name: burn-in\n# --- End MAAS 1.0 script metadata ---\ntrue\n";
 
@@ -16,7 +16,7 @@ async fn run_line(testbed: &Testbed, folder: &Path, line: &str) -> (i32, String,
 
 /// Runs all commands in order on a new testbed, and reports each one that fails or does not print its expected text.
 async fn assert_command_outputs(commands: &[(&str, &str)]) {
-    let testbed = Testbed::builder().speed(3000.0).healthy(true);
+    let testbed = testbed_builder().healthy(true);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("burn-in.sh"), SCRIPT).unwrap();

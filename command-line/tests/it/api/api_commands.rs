@@ -2,7 +2,7 @@
 
 use testbed::Testbed;
 
-use crate::support::{Shell, cli_for, run};
+use crate::support::{Shell, cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn api_commands_list_show_and_create_maas_objects() {
@@ -107,7 +107,7 @@ async fn maas_cli_resource_and_option_names_are_accepted() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn batch_deploy_waits_for_the_machines_listed_in_a_file() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let machines = |words: &str| {
         let words: Vec<&str> = ["maas", "machines"]

@@ -1,12 +1,10 @@
 //! Client-side filters for machines and images.
 
-use testbed::Testbed;
-
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn hardware_and_age_filters_select_machines_and_images() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let maas = |words: &str| {
         let words: Vec<&str> = ["maas"].into_iter().chain(words.split(' ')).collect();

@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 /// Runs `inventory` and returns its output and its standard error.
 async fn run_inventory(testbed: &Testbed, folder: &Path, options: &[&str]) -> (Value, String) {
@@ -97,12 +97,7 @@ async fn inventory_options_filter_and_name_hosts() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn palette_failure_does_not_remove_hosts_from_the_inventory() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
     for arguments in [

@@ -10,16 +10,11 @@ use testbed::Testbed;
 use crate::support::send_ctrl_c_after_log_line;
 #[cfg(target_os = "linux")]
 use crate::support::send_signal_after_log_line;
-use crate::support::{Shell, cli, cli_for, parse_output, run};
+use crate::support::{Shell, cli, cli_for, parse_output, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn detailed_exit_code_reports_pending_changes() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     assert_eq!(palette_maas(&["init", "cluster", "lab"]).await.0, 0);
@@ -61,7 +56,7 @@ async fn detailed_exit_code_reports_pending_changes() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_pools_are_found_by_name_without_palette() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let command = |arguments: &[&str]| {
         let mut command = cli_for(&testbed, folder.path(), arguments);
@@ -117,12 +112,7 @@ async fn force_delete_of_a_cluster_api_cluster_without_kubeconfig_fails_before_a
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_command_passes_at_every_stage_of_cluster_creation() {
-    let testbed = Testbed::builder()
-        .speed(200.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let check = ["check", "cluster.yaml"];
@@ -133,6 +123,7 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
     let text = std::fs::read_to_string(&file).unwrap();
 
     let apply = cli_for(&testbed, folder.path(), &["apply", "cluster.yaml", "--yes"]);
+    testbed.clock().pause();
     let applying = tokio::spawn(run(apply));
     while palette_maas(&["status", "lab"]).await.0 != 0 {}
     let (code, out, err) = palette_maas(&["plan", "cluster.yaml", "--detailed-exitcode"]).await;
@@ -144,7 +135,7 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
         "{err}"
     );
     assert_eq!(palette_maas(&check).await.0, 0);
-    testbed.clock().set_speed(3000.0).unwrap();
+    testbed.clock().resume();
     assert_eq!(applying.await.unwrap().0, 0);
 
     let (code, out, _) = palette_maas(&check).await;
@@ -175,7 +166,7 @@ async fn check_command_passes_at_every_stage_of_cluster_creation() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
@@ -224,7 +215,7 @@ async fn machine_pools_can_be_planned_applied_shown_and_deleted() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn apply_in_watch_mode_runs_deploy_hooks_until_interrupted() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let example = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/pools.yaml");
     let hook = "test -n \"$MACHINE_ADDRESSES\" && echo $MACHINE_POOL >> deployed";
@@ -262,7 +253,7 @@ async fn apply_in_watch_mode_runs_deploy_hooks_until_interrupted() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
-    let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     run(cli_for(
         &testbed,
@@ -272,7 +263,9 @@ async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
     .await;
     let apply = ["apply", "cluster.yaml", "--yes", "--report", "run.html"];
     let apply = cli_for(&testbed, folder.path(), &apply);
+    testbed.clock().pause();
     let (code, rest) = send_ctrl_c_after_log_line(apply, "lab (cluster): waiting").await;
+    testbed.clock().resume();
     assert_eq!(code, Some(130));
     // The hints are CLI commands.
     assert!(
@@ -309,8 +302,9 @@ async fn ctrl_c_exits_with_status_130_and_prints_delete_and_resume_commands() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn repave_needs_approval_only_once_even_if_interrupted() {
-    let testbed = Testbed::builder()
-        .speed(1500.0)
+    // With deployments of the usual length, the rollout is far from its end when the signal arrives.
+    let testbed = testbed::Testbed::builder()
+        .virtual_time(true)
         .healthy(true)
         .start()
         .await
@@ -421,7 +415,7 @@ fn prefix_command_with_wrapper(program: &[&str], command: &Command) -> Command {
 #[cfg(target_os = "linux")]
 #[tokio::test(flavor = "multi_thread")]
 async fn sighup_interrupts_apply_except_under_nohup() {
-    let testbed = Testbed::builder().speed(300.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let pools =
         "schema_version: 1\nname: lab\npools:\n  - {name: web, size: 2, image: ubuntu/jammy}\n";
@@ -434,11 +428,12 @@ async fn sighup_interrupts_apply_except_under_nohup() {
     );
     // The test runner may ignore SIGHUP, and child processes inherit that.
     let apply = prefix_command_with_wrapper(&["env", "--default-signal=HUP"], &apply);
+    testbed.clock().pause();
     let (code, rest) = send_signal_after_log_line(apply, "(web): allocating", hangup).await;
     assert_eq!(code, Some(130));
     assert!(rest.contains("Interrupted. Current state:"), "{rest}");
 
-    testbed.clock().set_speed(3000.0).unwrap();
+    testbed.clock().resume();
     let apply = cli_for(&testbed, folder.path(), &["apply", "pools.yaml", "--yes"]);
     let nohup = prefix_command_with_wrapper(&["nohup"], &apply);
     let (code, rest) = send_signal_after_log_line(nohup, "reading machines", hangup).await;
@@ -447,7 +442,7 @@ async fn sighup_interrupts_apply_except_under_nohup() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn progress_shows_only_the_main_states_of_each_node_unless_verbose() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let pools = |size: u32| {
@@ -491,7 +486,7 @@ async fn replacement_count_excludes_added_machines() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn resumed_saved_plan_counts_the_remaining_replacements() {
-    let shell = Shell::start().await;
+    let shell = Shell::start_for_signals().await;
     shell.write_pools(4, "jammy");
     shell.succeed("apply pools.yaml --yes").await;
     shell.write_pools(4, "noble");

@@ -3,16 +3,11 @@
 use serde_json::Value;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{Shell, cli, cli_for, run};
+use crate::support::{Shell, cli, cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn doctor_reports_the_result_of_each_read_only_api_call() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| cli_for(&testbed, folder.path(), arguments);
     for words in [

@@ -94,8 +94,6 @@ async fn timeout_ends_the_wait_of_each_command() {
         .faults()
         .inject(Fault::new("DELETE", "/v1/spectroclusters/*", stuck));
 
-    // Nothing finishes in the time that the commands take.
-    shell.testbed.clock().set_speed(10.0).unwrap();
     for command in [
         "scale edge 2",
         "delete edge",

@@ -1,17 +1,10 @@
 //! `palette-maas gateway`.
 
-use testbed::Testbed;
-
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn gateway_upgrade_installs_available_updates() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let upgrade = ["gateway", "upgrade", "maas-gateway", "--yes"];
     let palette_maas = || run(cli_for(&testbed, folder.path(), &upgrade));

@@ -2,7 +2,7 @@
 
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn concatenated_init_files_form_valid_multi_document_yaml() {
@@ -63,12 +63,7 @@ async fn init_never_writes_an_invalid_document_for_unusual_input() {
 /// Two users run `init` in turn. The second document must not refer to the first user's resources.
 #[tokio::test(flavor = "multi_thread")]
 async fn init_avoids_names_that_are_in_use() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folders = [tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap()];
     let palette_maas =
         |who: usize, arguments: &[&str]| run(cli_for(&testbed, folders[who].path(), arguments));

@@ -1,14 +1,12 @@
 //! The text of plans and confirmation prompts.
 
-use testbed::Testbed;
-
-use crate::support::{Shell, cli_for, run};
+use crate::support::{Shell, cli_for, run, testbed_builder};
 
 const SIZE: usize = 16;
 
 #[tokio::test(flavor = "multi_thread")]
 async fn plan_for_many_machines_is_summarized() {
-    let testbed = Testbed::builder().speed(3000.0).machines(150);
+    let testbed = testbed_builder().machines(150);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
@@ -67,7 +65,7 @@ async fn plan_for_many_machines_is_summarized() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn endpoints_and_project_are_shown_before_a_confirmation_prompt() {
-    let testbed = Testbed::builder().speed(3000.0).healthy(true);
+    let testbed = testbed_builder().healthy(true);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| cli_for(&testbed, folder.path(), arguments);

@@ -1,12 +1,10 @@
 //! `palette-maas repair`.
 
-use testbed::Testbed;
-
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn repair_restarts_a_machine_by_hostname() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();
@@ -54,7 +52,7 @@ async fn repair_restarts_a_machine_by_hostname() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn apply_repair_and_service_print_each_plan_warning_once() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let text =
         "schema_version: 1\nname: lab\npools:\n  - {name: one, size: 1, image: ubuntu/jammy}\n";

@@ -1,17 +1,10 @@
 //! `palette-maas scale`.
 
-use testbed::Testbed;
-
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn scale_resizes_a_worker_pool() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     palette_maas(&["init", "cluster", "lab"]).await;

@@ -1,12 +1,10 @@
 //! `palette-maas service`.
 
-use testbed::Testbed;
-
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn service_command_can_be_resumed_after_a_failed_hardware_test() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |words: &str| {
         let words: Vec<&str> = words.split(' ').collect();

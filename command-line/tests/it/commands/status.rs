@@ -7,7 +7,7 @@ use std::sync::mpsc::{Receiver, channel};
 use serde_json::Value;
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 /// A running command and the lines of its standard output.
 struct WatchProcess {
@@ -68,12 +68,7 @@ impl Drop for WatchProcess {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn status_watch_prints_changes_until_the_cluster_is_deleted() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     let watch =
@@ -117,18 +112,21 @@ async fn status_watch_prints_changes_until_the_cluster_is_deleted() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn watching_idle_pools_sends_few_requests() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     palette_maas(&["init", "pools"]).await;
     assert_eq!(palette_maas(&["apply", "pools.yaml", "--yes"]).await.0, 0);
     let watching = WatchProcess::spawn(cli_for(&testbed, folder.path(), &["status", "lab", "-w"]));
     watching.wait_for_line("(workers): ready").await;
-    testbed.clock().set_speed(100.0).unwrap();
-    let began = testbed.clock().now();
+    let clock = testbed.clock();
+    clock.pause();
     testbed.history().clear();
-    tokio::time::sleep(std::time::Duration::from_secs(6)).await;
-    let minutes = testbed.clock().now().duration_since(began).as_secs() / 60;
+    let began = clock.now();
+    clock.resume();
+    clock.sleep(std::time::Duration::from_secs(1800)).await;
+    clock.pause();
+    let minutes = clock.now().duration_since(began).as_secs() / 60;
     let requests = testbed.history().requests().len() as i64;
     assert!(
         minutes > 5 && requests < 5 * minutes,
@@ -140,7 +138,7 @@ async fn watching_idle_pools_sends_few_requests() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn machine_pools_can_be_inspected_with_list_status_and_describe() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     // MAAS alone is enough.
     let palette_maas = |arguments: &[&str]| {

@@ -1,12 +1,10 @@
 //! Bad input is rejected before any write, with advice that works.
 
-use testbed::Testbed;
-
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn error_names_the_real_cause() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, data: &[u8]| std::fs::write(folder.path().join(name), data).unwrap();
     write("packed", b"\x1f\x8b\x08\0");

@@ -4,9 +4,8 @@ use std::io::Write;
 use std::path::Path;
 
 use serde_json::Value;
-use testbed::Testbed;
 
-use crate::support::{cli, cli_for, parse_output, run};
+use crate::support::{cli, cli_for, parse_output, run, testbed_builder};
 
 fn pools_document(name: &str, size: u32) -> String {
     format!(
@@ -24,12 +23,7 @@ fn write_files(folder: &Path, files: &[(&str, &str)]) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn documents_of_all_kinds_are_applied_and_deleted_together() {
-    let testbed = Testbed::builder()
-        .speed(3000.0)
-        .healthy(true)
-        .start()
-        .await
-        .unwrap();
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let palette_maas = |arguments: &[&str]| run(cli_for(&testbed, folder.path(), arguments));
     for init in [
@@ -167,7 +161,7 @@ fn document_errors_include_file_and_line() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn standard_input_can_hold_several_documents() {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let plan = ["plan", "-f", "-", "-o", "name"];
     let mut plan = cli_for(&testbed, folder.path(), &plan);

@@ -5,10 +5,10 @@ use std::process::Command;
 
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 async fn start_testbed_with_documents() -> (Testbed, tempfile::TempDir) {
-    let testbed = Testbed::builder().speed(3000.0).start().await.unwrap();
+    let testbed = testbed_builder().start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     for (file, size) in [("one.yaml", 1), ("two.yaml", 2), ("five.yaml", 5)] {
         let text = format!(

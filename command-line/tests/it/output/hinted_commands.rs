@@ -49,10 +49,7 @@ async fn hints_about_a_cluster() {
         .testbed
         .faults()
         .inject(Fault::new("DELETE", "/v1/spectroclusters/*", stuck));
-    // The deletion times out after a simulated day.
-    shell.testbed.clock().set_speed(100_000.0).unwrap();
-    let force = hinted_command(&shell.fail("delete edge --yes").await);
-    shell.testbed.clock().set_speed(3000.0).unwrap();
+    let force = hinted_command(&shell.fail("delete edge --yes --timeout 1h").await);
     let force = force.replace("REASON", "stuck");
     // The exit status is 1 because the machines stay allocated.
     let forced = shell.fail(&format!("{force} --yes")).await;
@@ -123,13 +120,11 @@ async fn hints_about_machine_pools() {
 #[cfg(unix)]
 #[tokio::test(flavor = "multi_thread")]
 async fn hint_after_an_interrupted_gateway_installation() {
-    let shell = Shell::start().await;
+    let shell = Shell::start_for_signals().await;
     shell.succeed("init gateway edge").await;
-    shell.testbed.clock().set_speed(600.0).unwrap();
     let apply = shell.command("apply gateway.yaml --yes");
     let (_, log) =
         crate::support::send_ctrl_c_after_log_line(apply, "edge (cluster): waiting").await;
-    shell.testbed.clock().set_speed(3000.0).unwrap();
     let leftover = log
         .lines()
         .find(|line| line.starts_with("gateway "))

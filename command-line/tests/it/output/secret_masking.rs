@@ -5,7 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{cli_for, run, testbed_builder};
 
 const SECRET: &str = "hunter2-Zq7";
 
@@ -55,7 +55,7 @@ async fn errors_do_not_echo_secrets_from_malformed_arguments() {
 async fn hardware_test_script_password_is_never_stored() {
     const SCRIPT: &str = "#!/bin/sh\n# --- Start MAAS 1.0 script metadata ---\n# name: fw\n# script_type: testing\n\
                           # parameters: {login: {type: password}}\n# --- End MAAS 1.0 script metadata ---\ntrue\n";
-    let testbed = Testbed::builder().speed(3000.0).healthy(true);
+    let testbed = testbed_builder().healthy(true);
     let testbed = testbed.start().await.unwrap();
     let folder = tempfile::tempdir().unwrap();
     let cli = |words: &str| {

@@ -2,9 +2,17 @@
 
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
+use std::time::Duration;
 
 use tempfile::TempDir;
-use testbed::Testbed;
+use testbed::{Testbed, TestbedBuilder, Timings};
+
+/// A testbed in virtual time. Its deployments are short, so that fewer polls are needed.
+pub(crate) fn testbed_builder() -> TestbedBuilder {
+    let mut timings = Timings::default();
+    timings.deploy = Duration::from_secs(240);
+    Testbed::builder().virtual_time(true).timings(timings)
+}
 
 /// Builds a CLI command that runs in `folder`, with no endpoints configured.
 pub(crate) fn cli(folder: &Path, arguments: &[&str]) -> Command {
@@ -62,7 +70,7 @@ pub(crate) fn hinted_command(output: &str) -> String {
     command.split('`').next().unwrap().to_owned()
 }
 
-/// A fast testbed, and a folder in which command lines run against it. Arguments are separated by single spaces.
+/// A testbed in virtual time, and a folder in which command lines run against it. Arguments are separated by single spaces.
 pub(crate) struct Shell {
     pub(crate) testbed: Testbed,
     folder: TempDir,
@@ -70,9 +78,18 @@ pub(crate) struct Shell {
 
 impl Shell {
     pub(crate) async fn start() -> Self {
-        let testbed = Testbed::builder().speed(3000.0).healthy(true);
+        Self::start_from(testbed_builder()).await
+    }
+
+    /// Deployments take their usual time, so a command is far from its end when a signal arrives.
+    #[cfg(unix)]
+    pub(crate) async fn start_for_signals() -> Self {
+        Self::start_from(Testbed::builder().virtual_time(true)).await
+    }
+
+    async fn start_from(builder: TestbedBuilder) -> Self {
         Self {
-            testbed: testbed.start().await.unwrap(),
+            testbed: builder.healthy(true).start().await.unwrap(),
             folder: tempfile::tempdir().unwrap(),
         }
     }
@@ -165,7 +182,7 @@ pub(crate) async fn run_in_terminal_with(
                 done = transcript.len();
                 // Input that arrives before echo is disabled is discarded.
                 while prompt.contains("API key") && !is_echo_disabled(open_terminal()) {
-                    std::thread::sleep(std::time::Duration::from_millis(10));
+                    std::thread::sleep(Duration::from_millis(10));
                 }
                 writeln!(terminal, "{}", answer()).unwrap();
             }

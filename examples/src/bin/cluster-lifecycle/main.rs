@@ -40,7 +40,7 @@ pub(crate) struct Arguments {
     /// Print events as JSON lines
     #[arg(long)]
     json: bool,
-    /// Simulated seconds per second; 1 is real time [default: 1000]
+    /// Simulated seconds per second; 1 is real time [default: skip all waits]
     #[arg(long, value_name = "N", value_parser = parse_speed)]
     speed: Option<f64>,
 }

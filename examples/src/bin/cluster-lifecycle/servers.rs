@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use lifecycle_driver::Driver;
 use maas_client::ApiKey;
+use palette_maas::simulated_clock;
 use sdk_transport::{Clock, Error, Redactor, Secret};
 use testbed::Testbed;
 
@@ -13,9 +14,6 @@ use crate::interrupt::Interrupt;
 use crate::{Arguments, ExitReason};
 
 const APPLICATION: &str = concat!("cluster-lifecycle/", env!("CARGO_PKG_VERSION"));
-
-/// Default simulated seconds per real second. At this speed, the demo takes about ten seconds.
-const DEFAULT_SPEED: f64 = 1000.0;
 
 /// URLs and API keys of MAAS and Palette.
 #[derive(Clone, Debug)]
@@ -138,6 +136,14 @@ impl ConnectionSettings {
         }
     }
 
+    /// Returns the clock of `palette-maas simulate`, if that is where the environment points.
+    fn clock_of_local_simulator(&self) -> Result<Option<Clock>, Error> {
+        match url::Url::parse(&self.maas_url) {
+            Ok(url) => sdk_transport::simulated_clock(&url, |name| std::env::var(name).ok()),
+            Err(_) => Ok(None),
+        }
+    }
+
     /// Returns a redactor that removes the API keys from output.
     fn redactor(&self) -> Redactor {
         let redactor = Redactor::new();
@@ -163,7 +169,8 @@ impl ConnectionSettings {
 pub(crate) struct Servers {
     pub(crate) addresses: ConnectionSettings,
     pub(crate) testbed: Option<Testbed>,
-    pub(crate) speed: f64,
+    /// Simulated seconds per real second, or `None` for virtual time.
+    pub(crate) speed: Option<f64>,
     pub(crate) clock: Clock,
     pub(crate) maas: maas_client::Client,
     pub(crate) palette: palette_client::Client,
@@ -198,12 +205,13 @@ impl Servers {
             ));
         }
 
-        let speed = arguments.speed.unwrap_or(DEFAULT_SPEED);
+        let speed = arguments.speed;
         let testbed = match &addresses {
             Some(_) => None,
             None => Some(
                 Testbed::builder()
-                    .speed(speed)
+                    .speed(speed.unwrap_or(1.0))
+                    .virtual_time(speed.is_none())
                     .start()
                     .await
                     .map_err(|error| {
@@ -214,19 +222,6 @@ impl Servers {
             ),
         };
 
-        let clock = match &testbed {
-            Some(testbed) => {
-                let (now, sleep) = (testbed.clock(), testbed.clock());
-                Clock::new(
-                    move || now.now(),
-                    move |time| {
-                        let sleep = sleep.clone();
-                        async move { sleep.sleep(time).await }
-                    },
-                )
-            }
-            None => Clock::system(),
-        };
         let addresses = match (addresses, &testbed) {
             (Some(addresses), _) => addresses,
             (None, Some(testbed)) => ConnectionSettings::from_testbed(testbed),
@@ -236,6 +231,12 @@ impl Servers {
                 ));
             }
         };
+
+        let simulated = match &testbed {
+            Some(testbed) => Some(simulated_clock(testbed)),
+            None => addresses.clock_of_local_simulator()?,
+        };
+        let clock = simulated.unwrap_or_else(Clock::system);
 
         let key: ApiKey = addresses.maas_api_key.expose().parse()?;
         let maas = maas_client::Client::builder(&addresses.maas_url)

@@ -201,10 +201,11 @@ pub(crate) async fn print_inputs(
         .map(|project| format!(", project {project}"))
         .unwrap_or_default();
     if servers.testbed.is_some() {
-        show.print_labelled_value(
-            "servers",
-            &format!("simulated, at {} times real time", servers.speed),
-        );
+        let clock = match servers.speed {
+            Some(speed) => format!("at {speed} times real time"),
+            None => "in virtual time, which skips all waits".to_owned(),
+        };
+        show.print_labelled_value("servers", &format!("simulated, {clock}"));
     } else {
         show.print_labelled_value("servers", "REAL, from the environment variables");
     }

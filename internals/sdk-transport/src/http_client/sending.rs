@@ -215,7 +215,7 @@ impl HttpClient {
         change: &mut PendingChange<'_>,
     ) -> Result<Response<()>, Error> {
         let shared = &*self.shared;
-        let clock = &shared.options.wall_clock;
+        let clock = shared.options.clock.for_delays(&shared.options.wall_clock);
         let started = clock.now();
         let mut corrected = false;
 
@@ -286,12 +286,15 @@ impl HttpClient {
         let started = Instant::now();
         let clock = &shared.options.clock;
         let sent = clock.now();
+        let mut hold = None;
         let answer = async {
             shared
                 .service
                 .authorize(&mut request)
                 .await
                 .map_err(FailedAttempt::non_retryable)?;
+            // Not earlier, because `authorize` may wait for a rate limit.
+            hold = Some(clock.hold());
             change.record_send().map_err(FailedAttempt::non_retryable)?;
             let sent = shared.transport.send(request);
             sent.await

@@ -6,6 +6,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use futures_util::future::BoxFuture;
 use sdk_transport::Error;
+use sdk_transport::clock::Hold;
 use serde::Serialize;
 use tokio::sync::{mpsc, oneshot};
 
@@ -55,8 +56,15 @@ impl Hooks {
     ) where
         W: Future<Output = Result<bool, Error>> + Send + 'static,
     {
-        let hook_fn =
-            Arc::new(move |machine| -> BoxFuture<'static, _> { Box::pin(hook_fn(machine)) });
+        let hook_fn = Arc::new(move |machine| -> BoxFuture<'static, _> {
+            // A hook runs while the operation sleeps.
+            let hold = Hold::current();
+            let call = hook_fn(machine);
+            Box::pin(async move {
+                let _hold = hold;
+                call.await
+            })
+        });
         self.0.insert(hook, hook_fn);
     }
 

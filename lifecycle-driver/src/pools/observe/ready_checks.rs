@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use futures_util::future::{join_all, select_ok};
 use lifecycle_core::Owner;
+use sdk_transport::clock::Hold;
 use tokio::net::TcpSocket;
 
 use super::snapshot::Snapshot;
@@ -160,6 +161,7 @@ async fn is_port_open(machine: &ObservedNode, port: u32) -> std::io::Result<bool
         return local_error.map_or(Ok(false), Err);
     }
 
+    let _hold = Hold::current();
     let connected = tokio::time::timeout(PORT_TIMEOUT, select_ok(attempts)).await;
     Ok(matches!(connected, Ok(Ok(_))))
 }

@@ -38,6 +38,8 @@ const BURST_FACTOR: f64 = 5.0;
 #[derive(Debug, Default)]
 pub(crate) struct RateLimiter {
     pub(crate) is_on: bool,
+    /// The waits that virtual time has skipped. They refill the buckets too, or no client could wait for a token.
+    pub(crate) skipped: Duration,
     buckets: HashMap<&'static str, (f64, Instant)>,
     exported: Option<Instant>,
 }
@@ -52,6 +54,7 @@ impl RateLimiter {
         if !self.is_on {
             return true;
         }
+        let now = now.checked_add(self.skipped).unwrap_or(now);
 
         if EXPORT_PATH_SUFFIXES.iter().any(|end| path.ends_with(end)) {
             let is_early = |at: Instant| now.duration_since(at) < EXPORT_EVERY;

@@ -211,7 +211,7 @@ impl Palette {
             let due = self
                 .reconcile_once()
                 .map(|due_ms| due_ms.saturating_mul(1000));
-            let timer = due.map(|due| inner.clock.sleep_until_micros(due));
+            let timer = due.map(|due| inner.clock.timer_at_micros(due));
             // Hold the clock at the due time until the next step has run and registered its timer.
             drop(held.replace(due.map(|due| inner.clock.hold_at_micros(due))));
             drop(notification);
@@ -256,6 +256,7 @@ impl Palette {
             state.process_due_work(&inner.region, now_ms);
         }
         state.now_ms = state.now_ms.max(now_ms);
+        state.limits.skipped = inner.clock.skipped();
         let (response, has_changed) =
             request_checks::handle_request(&mut state, &inner.region, parts, body);
         drop(state);
