@@ -1,7 +1,7 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api kubernetes helm generate test lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove explore bench packages image licences clean
+.PHONY: help demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove explore bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
@@ -18,10 +18,13 @@ help: ## List these targets.
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t12
 
 demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only Rust.
+	@echo 'Building the demo. The first build takes a few minutes.'
 	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
 
 test: lint-scripts lint ## Run the linters and the test suites of all languages.
-	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust python node docs manual
+	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node docs manual
+
+test-long: rust-long ## Run the long searches and the exhaustive tables, which `make test` leaves out.
 
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
 	@cargo build --quiet --locked -p generate -p command-line
@@ -30,34 +33,33 @@ generate: ## Update the generated files: schemas, bindings, reference pages and 
 
 lint: ## Check formatting and run Clippy.
 	cargo fmt --all --check
-	bash tests/compile.sh
+	bash tools/build/compile.sh
 
 lint-scripts: ## Run Ruff, ESLint and ShellCheck. Needs no Rust build.
 	bash tools/lint/run.sh
 
 lint-benchmarks: ## Build the benchmarks with Clippy. `make test` omits them.
-	cargo --config tests/optimised.toml build --locked --workspace --bench '*'
+	cargo --config tools/build/optimised.toml build --locked --workspace --bench '*'
 
-cargo_test = cargo --config tests/optimised.toml test --locked --quiet --no-fail-fast --workspace
-# These tests are CPU-bound and take minutes, so they run at a lower priority beside the others.
-long = document_edits:: concurrent_controllers::
+cargo_test = cargo --config tools/build/optimised.toml test --locked --quiet --no-fail-fast --workspace
+long = $(shell grep '^[a-z_:]' tests/long-tests.txt)
 
 # These tests are reported as ignored, and then run if what they need is there.
 optional = $(if $(VENDOR_SPECS),conformance::) \
 	$(if $(REQUIRE_KUBECTL)$(shell command -v kubectl),kubectl_can_drain_a_node_of_the_fake_cluster)
 
-rust: rust-quick rust-long ## Run the Rust tests, and check that the generated files are up to date.
+rust: rust-quick rust-long ## Run all Rust tests, and check that the generated files are up to date.
 
-# Tests spend a third of their time waiting for the simulator, so run two per core.
+# Some tests wait for child processes or real time, so run two per core.
 rust-quick: export RUST_TEST_THREADS ?= $(shell echo $$((2 * $$(getconf _NPROCESSORS_ONLN))))
 rust-quick: lint
 	$(cargo_test) --tests -- $(long:%=--skip %)
 	$(if $(strip $(optional)),$(cargo_test) --test it -- --ignored $(optional))
 	$(if $(shell command -v helm),$(cargo_test) --test helm -- --ignored)
 
+rust-long: export TEST_TIME_LIMIT ?= 2400
 rust-long: lint
-	nice -n 5 $(cargo_test) --test it -- $(long)
-	nice -n 5 tests/targets.sh
+	tools/build/targets.sh & $(cargo_test) --tests -- $(long); tests=$$?; wait $$! && exit $$tests
 
 python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh
@@ -68,7 +70,7 @@ node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
 bench: ## Run the benchmarks and compare the results with their targets.
 	cargo bench --locked -p lifecycle-core --bench engine --bench plans --bench search
 	cargo bench --locked -p lifecycle-driver --bench pools --bench region_load
-	bash tests/bench.sh
+	bash tools/bench.sh
 
 # If only some of the variables are set, the program runs and reports which are missing.
 maas = $(or $(MAAS_URL),$(MAAS_API_URL),$(MAAS_API_KEY),$(ARGS))
@@ -111,7 +113,7 @@ helm: ## Compare patched pack values with the real `helm template`. Needs Helm o
 	cargo test --locked -p pack-values --test helm -- --ignored
 
 docs: lint ## Run the Rust doctests, and check the doc links of public and private items.
-	RUSTDOC=tests/rustdoc.sh nice -n 5 $(cargo_test) --doc
+	RUSTDOC=tools/build/rustdoc.sh nice -n 5 $(cargo_test) --doc
 
 manual: lint ## Check the links in the Markdown files and the command output in the manual.
 	bash tools/manual/test.sh
@@ -120,14 +122,14 @@ site: ## Build the documentation site in target/site. Needs Python 3.11 or later
 	bash tools/manual/site.sh
 
 packages: ## Build, install and test the release packages in target/packages. Set PLATFORM=linux-arm64 to cross-build.
-	bash tests/packages.sh
+	bash tools/packages.sh
 
 image: ## Build the container image in target/packages/palette-maas-image.tar. Set PLATFORM=linux-arm64 to cross-build.
-	bash tests/packages/image.sh
+	bash tools/packages/image.sh
 
 licences: ## Regenerate THIRD-PARTY.txt, which has the licences of all bundled libraries. Takes several minutes.
 	@cargo about --version >/dev/null 2>&1 || { echo 'cargo-about is missing: cargo install --locked cargo-about --features cli' >&2; exit 2; }
-	cargo about generate --offline --locked --workspace --manifest-path Cargo.toml --config tests/packages/licences.toml --output-file THIRD-PARTY.txt tests/packages/licences.hbs
+	cargo about generate --offline --locked --workspace --manifest-path Cargo.toml --config tools/packages/licences.toml --output-file THIRD-PARTY.txt tools/packages/licences.hbs
 	sed -i 's/[[:blank:]]*$$//' THIRD-PARTY.txt
 
 clean: ## Remove target/ and .venv/.

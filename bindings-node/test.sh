@@ -9,8 +9,9 @@ node -e 'const [a, b] = process.versions.node.split(".").map(Number); if (a < 20
 
 [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund --loglevel=error
 say 'native module and TypeScript facade'
-bash build.sh "$(bash ../tests/compile.sh palette_maas_node)"
+bash build.sh "$(bash ../tools/build/compile.sh palette_maas_node)"
 
+limit_ms=$((${TEST_TIME_LIMIT:-1200} * 1000))
 source=$(realpath ..)
 consumer=$source/target/node
 packages=(ora@9.3.0 vitest@4.1.12 jest@30.5.2 rxjs@7.8.2 typescript@5.9.3 eslint@9.39.5 typescript-eslint@8.77.0 esbuild@0.28.2 webpack@5.114.1
@@ -33,10 +34,10 @@ cp ../examples/cluster.yaml "$consumer/"
 (
   cd "$consumer"
   say 'node:test'
-  SOURCE=$source node --test test/*.test.mjs
+  SOURCE=$source node --import "$consumer/test/time-limit.mjs" --test --test-timeout=$((2 * limit_ms)) test/*.test.mjs
   say 'the helper for tests in vitest and jest'
-  npx vitest run --root . test/runners/vitest.test.mjs
-  npx jest --rootDir . --testMatch '**/runners/jest.test.cjs'
+  npx vitest run --testTimeout "$limit_ms" --hookTimeout "$limit_ms" --root . test/runners/vitest.test.mjs
+  npx jest --testTimeout "$limit_ms" --rootDir . --testMatch '**/runners/jest.test.cjs'
   say 'examples'
   for example in examples/*.mjs; do node "$example"; done
 )

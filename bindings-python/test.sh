@@ -5,10 +5,10 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD
 python=${PYTHON:-python3}
-packages=("ansible-core>=2.17" griffelib==2.3.0 pytest==9.2.0 pytest-asyncio==1.5.0 mypy==2.4.1 pyright==1.1.414 rich==15.0.0
+packages=("ansible-core>=2.17" griffelib==2.3.0 pytest==9.2.0 pytest-asyncio==1.5.0 pytest-timeout==2.4.0 mypy==2.4.1 pyright==1.1.414 rich==15.0.0
     # What people use beside this package.
     "pandas==3.1.2; python_version >= '3.11'" "pandas==2.3.3; python_version < '3.11'" pydantic==2.14.4 fastapi==0.168.3 httpx==0.29.0)
-native=$(bash tests/compile.sh _native)
+native=$(bash tools/build/compile.sh _native)
 # Hundreds of processes would compile the same modules.
 unset PYTHONDONTWRITEBYTECODE
 mkdir -p target/python
@@ -35,7 +35,7 @@ cp -r "$root/bindings-python/python/palette_maas" installed/
 ln -s "$native" installed/palette_maas/_native.abi3.so
 
 PYTEST_PLUGINS=palette_maas._pytest venv/bin/python -m pytest -c "$root/bindings-python/pyproject.toml" --rootdir "$PWD" -p no:cacheprovider \
-    "$root/bindings-python/tests"
+    --timeout "${TEST_TIME_LIMIT:-1200}" "$root/bindings-python/tests"
 for example in "$root"/examples/python/*.py; do
     echo "== $example"
     venv/bin/python "$example"

@@ -33,7 +33,7 @@ jobs:
         with:
           persist-credentials: false
       - if: github.ref_type == 'tag'
-        run: bash tests/packages/version.sh --tag "$GITHUB_REF_NAME"
+        run: bash tools/packages/version.sh --tag "$GITHUB_REF_NAME"
 
   test:
     needs: version
@@ -77,7 +77,7 @@ jobs:
         run: sudo apt-get update && sudo apt-get install --yes "$NEEDS"
         env:
           NEEDS: ${{ matrix.needs }}
-      - run: python3 tests/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
+      - run: python3 tools/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
       - run: make packages
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
@@ -125,7 +125,7 @@ jobs:
           merge-multiple: true
       - run: |
           # shellcheck disable=SC2086 # Each word is a package.
-          bash tests/packages/try.sh packages $WHAT
+          bash tools/packages/try.sh packages $WHAT
         env:
           WHAT: ${{ matrix.what }}
 
@@ -139,7 +139,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-      - run: python3 tests/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
+      - run: python3 tools/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
       - run: cargo publish --dry-run --workspace --locked --allow-dirty
 
   # Each of these can be run again: what is on the registry already is left out.
@@ -186,7 +186,7 @@ jobs:
           pattern: packages-*
           path: packages
           merge-multiple: true
-      - run: bash tests/packages/publish-npm.sh packages
+      - run: bash tools/packages/publish-npm.sh packages
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
 
@@ -238,7 +238,7 @@ jobs:
       - run: podman login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
         env:
           TOKEN: ${{ github.token }}
-      - run: bash tests/packages/publish-image.sh "ghcr.io/$GITHUB_REPOSITORY" images/*/palette-maas-image.tar
+      - run: bash tools/packages/publish-image.sh "ghcr.io/$GITHUB_REPOSITORY" images/*/palette-maas-image.tar
 
   crates-io:
     name: publish on crates.io
@@ -252,7 +252,7 @@ jobs:
         with:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
-      - run: python3 tests/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
-      - run: bash tests/packages/publish-crates.sh
+      - run: python3 tools/packages/set_repository.py "$REPOSITORY_URL" "$GITHUB_SHA"
+      - run: bash tools/packages/publish-crates.sh
         env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}

@@ -51,7 +51,7 @@ async function release(t, version, existing = {}) {
   const { address, uploads } = await startRegistry(t, existing);
   const workspace = mkdtempSync(join(tmpdir(), 'publish-'));
   t.after(() => rmSync(workspace, { recursive: true }));
-  symlinkSync(join(source, 'tests'), join(workspace, 'tests'));
+  symlinkSync(join(source, 'tools'), join(workspace, 'tools'));
   mkdirSync(join(workspace, 'packages'));
   for (const name of ['palette-maas', NATIVE]) pack(workspace, name, version);
   // `git=false` keeps npm off the network if it takes a tarball's path for a GitHub repository.

@@ -33,7 +33,7 @@ fn third_party_notices_list_every_dependency() {
         .filter_map(|line| line.strip_prefix("  "))
         .map(|line| line.splitn(3, ' ').take(2).collect::<Vec<_>>().join(" "))
         .collect();
-    let settings = read("tests/packages/licences.toml");
+    let settings = read("tools/packages/licences.toml");
     let (_, targets) = settings.split_once("targets = [").unwrap();
     let targets = targets.split(']').next().unwrap().split('"').skip(1);
     let missing: BTreeSet<String> = targets

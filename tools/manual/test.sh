@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the manual's links and captured output, and tests and type-checks the tools in this folder.
+# Checks the manual's links and captured output, and tests and type-checks the Python tools.
 # Needs Python 3.10 or later, and the CLI that `make lint` builds.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -8,9 +8,9 @@ tools=$(bash tools/manual/venv.sh test)
 PALETTE_MAAS_BINARY=$PWD/target/manual/palette-maas
 rm -f "$PALETTE_MAAS_BINARY"
 cp "${CARGO_TARGET_DIR:-target}/debug/palette-maas" "$PALETTE_MAAS_BINARY"
-export PALETTE_MAAS_BINARY PYTHONPATH=tools/manual:tests/packages PYTHONPYCACHEPREFIX=$PWD/target/manual/pycache
+export PALETTE_MAAS_BINARY PYTHONPATH=tools/manual:tools/packages PYTHONPYCACHEPREFIX=$PWD/target/manual/pycache
 
 "$tools/python" tools/manual/links.py
-"$tools/python" -m pytest --quiet -p no:cacheprovider tools/manual/tests
-PYTHONPATH='' "$tools/python" -m mypy --strict --cache-dir target/manual/mypy tools/manual tests/packages/set_repository.py
+"$tools/python" -m pytest --quiet --timeout "${TEST_TIME_LIMIT:-1200}" -p no:cacheprovider tools/manual/tests tools/build
+PYTHONPATH='' "$tools/python" -m mypy --strict --cache-dir target/manual/mypy tools/manual tools/packages/set_repository.py tools/build/time_limit.py
 "$tools/python" tools/manual/capture.py --check --binary "$PALETTE_MAAS_BINARY"

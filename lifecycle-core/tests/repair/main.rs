@@ -1,6 +1,6 @@
 //! Verification of the repair state machine: an exhaustive search, and examples for inputs that it does not reach.
 //!
-//! `make test` searches each scope with a small number of faults. With `PROVE=1`, the number is larger.
+//! CI searches each scope with a small number of faults. With `PROVE=1`, the number is larger.
 
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 

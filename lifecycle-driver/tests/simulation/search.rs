@@ -33,10 +33,12 @@ use crate::shrinking::shrink;
 use crate::themes::{Choices, Theme};
 use crate::trace::{Outcome, Trace};
 
-/// A check that applies less often than this in the seeds of `make test` proves too little.
+/// A check that applies less often than this in the seeds of `make test-long` proves too little.
 const MIN_APPLIED: u64 = 10;
-/// After the seeds of `make test`, one history in this many is long and uniform.
+/// After the seeds of `make test-long`, one history in this many is long and uniform.
 const UNIFORM_EVERY: u64 = 5;
+/// The seeds of `make test`.
+const SHORT_SEARCH: Range<u64> = 1001..1005;
 /// The first seed of `make prove`. The themes were written with the lowest seeds, which therefore show least.
 const FIRST_LONG_SEED: u64 = 1_000_000;
 
@@ -48,7 +50,7 @@ pub(crate) trait Scenario {
     /// The folder of its themes and stored histories.
     const NAME: &str;
     const SCOPE: Scope;
-    /// The number of histories in `make test`, and in `make prove`.
+    /// The number of histories in `make test-long`, and in `make prove`.
     const COUNTS: (u64, u64);
 
     fn starts() -> impl Strategy<Value = Self::Start>;
@@ -219,12 +221,22 @@ fn run_seeds<S: Scenario>(generator: &Generator, seeds: &Range<u64>) -> Findings
     findings.into_inner().unwrap()
 }
 
-/// Runs generated histories. Panics with a shrunk history for each check that has failed.
+/// Runs the requested histories, by default enough for every check to apply often.
 pub(crate) fn search<S: Scenario>() {
-    let (generator, seeds) = (Generator::new::<S>(), requested_seeds::<S>());
+    search_seeds::<S>(&requested_seeds::<S>());
+}
+
+/// Runs a few histories that no longer search repeats.
+pub(crate) fn search_briefly<S: Scenario>() {
+    search_seeds::<S>(&SHORT_SEARCH);
+}
+
+/// Runs generated histories. Panics with a shrunk history for each check that has failed.
+fn search_seeds<S: Scenario>(seeds: &Range<u64>) {
+    let generator = Generator::new::<S>();
     println!("{}: seeds {seeds:?}", S::NAME);
     let started = Instant::now();
-    let Findings { counts, failures } = run_seeds::<S>(&generator, &seeds);
+    let Findings { counts, failures } = run_seeds::<S>(&generator, seeds);
     let count = seeds.end - seeds.start;
     println!("{counts}\n{count} histories in {:.0?}", started.elapsed());
 
@@ -239,7 +251,7 @@ pub(crate) fn search<S: Scenario>() {
     assert!(reports.is_empty(), "\n{}", reports.join("\n\n"));
 
     let is_complete = generator.has_uniform_histories;
-    if is_complete && (seeds == (0..S::COUNTS.0) || count >= S::COUNTS.1) {
+    if is_complete && (*seeds == (0..S::COUNTS.0) || count >= S::COUNTS.1) {
         let rare = Vec::from_iter(
             Check::of(S::SCOPE).filter(|it| counts.times_applied(*it) < MIN_APPLIED),
         );

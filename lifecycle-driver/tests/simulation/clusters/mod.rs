@@ -26,6 +26,7 @@ use crate::history::{History, Step, flow_style};
 use crate::processes::MINUTE;
 use crate::search::{
     HistoryOf, Scenario, assert_deterministic, log_of_steps, replay_stored_histories, run, search,
+    search_briefly,
 };
 use crate::trace::Trace;
 
@@ -134,6 +135,11 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
 #[test]
 fn random_histories_keep_every_promise() {
     search::<PaletteClusters>();
+}
+
+#[test]
+fn short_search_keeps_every_promise() {
+    search_briefly::<PaletteClusters>();
 }
 
 #[test]

@@ -27,7 +27,7 @@ use crate::edits::Field;
 use crate::forgery::assert_every_check_can_fail;
 use crate::history::{History, Step, flow_style};
 use crate::search::{
-    HistoryOf, Scenario, assert_deterministic, replay_stored_histories, run, search,
+    HistoryOf, Scenario, assert_deterministic, replay_stored_histories, run, search, search_briefly,
 };
 use crate::trace::Trace;
 
@@ -112,6 +112,11 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
 #[test]
 fn random_histories_keep_every_promise() {
     search::<MachinePools>();
+}
+
+#[test]
+fn short_search_keeps_every_promise() {
+    search_briefly::<MachinePools>();
 }
 
 #[test]

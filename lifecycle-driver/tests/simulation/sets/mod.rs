@@ -21,7 +21,9 @@ use crate::coverage::{assert_covered, public_methods};
 use crate::edits::Field;
 use crate::forgery::assert_every_check_can_fail;
 use crate::history::{Step, flow_style};
-use crate::search::{HistoryOf, Scenario, assert_deterministic, replay_stored_histories, search};
+use crate::search::{
+    HistoryOf, Scenario, assert_deterministic, replay_stored_histories, search, search_briefly,
+};
 use crate::trace::Trace;
 
 struct DocumentSets;
@@ -85,6 +87,11 @@ async fn take_step(lab: &Lab, user: &mut User, action: &Action) {
 #[test]
 fn random_histories_keep_every_promise() {
     search::<DocumentSets>();
+}
+
+#[test]
+fn short_search_keeps_every_promise() {
+    search_briefly::<DocumentSets>();
 }
 
 #[test]

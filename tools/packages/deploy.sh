@@ -4,8 +4,8 @@
 # Set COMMAND to the path of an existing palette-maas binary to skip the build.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# shellcheck source=tests/packages/platform.sh
-. tests/packages/platform.sh
+# shellcheck source=tools/packages/platform.sh
+. tools/packages/platform.sh
 need systemd-analyze 'sudo apt-get install systemd'
 need promtool 'sudo apt-get install prometheus'
 need micromamba 'https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html'

@@ -3,15 +3,15 @@
 # Without PLATFORM it packs for this machine, and with that what is the same for all platforms. PACK_ONLY=1 runs nothing of it.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-. tests/packages/tools.sh
+. tools/packages/tools.sh
 if [ "${platform%-musl}" != "$host" ] && [ -z "${PACK_ONLY:-}" ]; then
     # Before anything is compiled: it says what is missing.
-    (. tests/packages/emulate.sh)
+    (. tools/packages/emulate.sh)
 fi
 out=$PWD/target/packages/$platform
 rm -rf "$out"
 mkdir -p "$out"
-bash tests/packages/version.sh
+bash tools/packages/version.sh
 
 case $platform in
     *-musl) kinds=(command) ;;
@@ -21,11 +21,11 @@ case $platform in
 esac
 for kind in "${kinds[@]}"; do
     case $kind in
-        command) bash tests/packages/pack-command.sh "$out" ;;
+        command) bash tools/packages/pack-command.sh "$out" ;;
         *) bash "bindings-$kind/pack.sh" "$out" ;;
     esac
 done
-[ -n "${PACK_ONLY:-}" ] || bash tests/packages/try.sh "$out" "${kinds[@]}"
+[ -n "${PACK_ONLY:-}" ] || bash tools/packages/try.sh "$out" "${kinds[@]}"
 
 status=0
 # Only what is published has to be small.
@@ -65,7 +65,7 @@ else
     # Together: each is packaged against the others as they are here. `cargo publish --dry-run --workspace` compiles them, too.
     rm -rf "$CARGO_TARGET_DIR/package"
     # shellcheck disable=SC2046
-    cargo package --quiet --locked --allow-dirty --no-verify $(bash tests/packages/crates.sh | sed 's/^/--package=/')
+    cargo package --quiet --locked --allow-dirty --no-verify $(bash tools/packages/crates.sh | sed 's/^/--package=/')
     cp "$CARGO_TARGET_DIR"/package/*.crate "$out"
 fi
 for package in "$out"/*; do

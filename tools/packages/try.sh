@@ -6,11 +6,11 @@ set -euo pipefail
 packages=$(cd "$1" && pwd)
 shift
 here=$(cd "$(dirname "$0")" && pwd)
-# shellcheck source=tests/packages/platform.sh
+# shellcheck source=tools/packages/platform.sh
 . "$here/platform.sh"
 emulated=
 if [ "${platform%-musl}" != "$host" ]; then
-    # shellcheck source=tests/packages/emulate.sh
+    # shellcheck source=tools/packages/emulate.sh
     . "$here/emulate.sh"
 fi
 # On Windows Python writes into pipes and files what the code page has, and a plan has more.

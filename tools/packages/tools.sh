@@ -2,8 +2,8 @@
 # Sourced by the scripts that pack: puts their tools on PATH, and says how everything is compiled.
 # The versions are fixed, so that a release is built with what was tried.
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-# shellcheck source=tests/packages/platform.sh
-. "$repository/tests/packages/platform.sh"
+# shellcheck source=tools/packages/platform.sh
+. "$repository/tools/packages/platform.sh"
 # zig links for every kind of Linux, whatever this machine has. This is the one that this maturin has in it, too: with another one everything
 # would be compiled twice.
 tools=(maturin==1.16.0 cargo-zigbuild==0.24.0 ziglang==0.17.1 certifi==2026.10.19.post1)

@@ -3,8 +3,8 @@
 set -euo pipefail
 out=$(mkdir -p "$1" && cd "$1" && pwd)
 cd "$(dirname "$0")/../.."
-# shellcheck source=tests/packages/tools.sh
-. tests/packages/tools.sh
+# shellcheck source=tools/packages/tools.sh
+. tools/packages/tools.sh
 
 # A mistake ends the command anyway: without what unwinds its stack the file is smaller.
 export CARGO_PROFILE_RELEASE_PANIC=abort

@@ -27,7 +27,7 @@ fi
 version=$(versions | sed 's/.*: //' | sort -u)
 [[ $version != *$'\n'* ]] || fail "These files disagree about the version:"$'\n'"$(versions | sort | uniq -c)"
 if [ "${1:-}" = --tag ]; then
-    [ "$2" = "v$version" ] || fail "The tag $2 is not for these sources, whose version is $version. \`bash tests/packages/version.sh ${2#v}\` changes it."
+    [ "$2" = "v$version" ] || fail "The tag $2 is not for these sources, whose version is $version. \`bash tools/packages/version.sh ${2#v}\` changes it."
     grep -q "^## $version\$" CHANGELOG.md || fail "CHANGELOG.md has no section \"## $version\""
 fi
 echo "$version"

@@ -7,7 +7,7 @@ machine=$(uname -m)
 case $machine in x86_64) machine=x64 ;; aarch64) machine=arm64 ;; esac
 PLATFORM=${PLATFORM:-linux-$machine}
 export PLATFORM=${PLATFORM%-musl}-musl
-. tests/packages/tools.sh
+. tools/packages/tools.sh
 need skopeo 'sudo apt-get install skopeo'
 
 processor=${platform#linux-} processor=${processor%-musl}
@@ -15,10 +15,10 @@ file=$PWD/target/packages/palette-maas-image.tar
 [ "$processor" = "$machine" ] || file=${file%.tar}-$processor.tar
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-bash tests/packages/pack-command.sh "$work"
+bash tools/packages/pack-command.sh "$work"
 program=$work/palette-maas-linux-$processor
-version=$(bash tests/packages/version.sh)
-python tests/packages/image.py "$program" "${processor/x64/amd64}" "localhost/palette-maas:$version" "$file" \
+version=$(bash tools/packages/version.sh)
+python tools/packages/image.py "$program" "${processor/x64/amd64}" "localhost/palette-maas:$version" "$file" \
     --created "$(git log -1 --format=%cI)" \
     ${REPOSITORY_URL:+--label "org.opencontainers.image.source=$REPOSITORY_URL"} \
     --label org.opencontainers.image.licenses=Apache-2.0 \
@@ -34,5 +34,5 @@ for archive in docker-archive oci-archive; do
     mv "$work/root/palette-maas" "$program"
     rm -rf "$work/root"
 done
-bash tests/packages/try.sh "$work" command
+bash tools/packages/try.sh "$work" command
 ls -lh "$file"

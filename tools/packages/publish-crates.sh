@@ -2,13 +2,13 @@
 # Publishes the crates whose version is not on crates.io yet. That takes five new crates at once, and then one every ten minutes.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-version=$(bash tests/packages/version.sh)
+version=$(bash tools/packages/version.sh)
 log=$(mktemp)
 trap 'rm -f "$log"' EXIT
 
 while true; do
     missing=()
-    for crate in $(bash tests/packages/crates.sh); do
+    for crate in $(bash tools/packages/crates.sh); do
         cargo info --quiet --registry crates-io "$crate@$version" >/dev/null 2>&1 || missing+=("--package=$crate")
     done
     [ ${#missing[@]} -gt 0 ] || break
