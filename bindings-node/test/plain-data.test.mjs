@@ -49,6 +49,12 @@ describe('on simulated servers', () => {
   });
   after(() => servers.stop());
 
+  async function cleanUpAfterTimeout(error) {
+    if (error.code !== 'TIMEOUT') throw error;
+    await new PoolDriver(client).delete('late');
+    return error.code;
+  }
+
   /** Each place where a caller gives an object, with fields that are right there. */
   const places = {
     conditions: [{ hostname: 'node01' }, (given) => client.machines.list(given)],
@@ -68,7 +74,7 @@ describe('on simulated servers', () => {
     'a document': [pools(), (given) => new PoolDriver(client).check(given)],
     'a part of a document': [pools().pools[0], (given) => new PoolDriver(client).check(pools({ pools: [given] }))],
     'what is serviced': [{ pools: ['a'] }, (given) => new PoolDriver(client).previewService(pools(), given)],
-    'limits of an operation': [{ timeoutMs: 1 }, (given) => new PoolDriver(client).apply(pools({ name: 'late' }), given)],
+    'limits of an operation': [{ timeoutMs: 1 }, (given) => new PoolDriver(client).apply(pools({ name: 'late' }), given).catch(cleanUpAfterTimeout)],
     'options of manifests': [{ namespace: 'x' }, async (given) => clusterApi.manifests({}, given)],
     'a request to the engine': [{ now_ms: 0 }, async (given) => lifecycle.decide(given)],
     'options of a testbed': [{ speed: 5 }, async (given) => (await testbed.start(given)).stop()],

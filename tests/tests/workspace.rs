@@ -104,6 +104,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "lifecycle-driver",
             "maas-client",
             "palette-client",
+            "palette-maas",
             "sdk-transport",
             "testbed",
         ],
