@@ -94,7 +94,7 @@ fn counted(count: usize, noun: &str) -> String {
 /// # #[tokio::main]
 /// # async fn main() -> Result<(), Box<dyn std::error::Error>> {
 /// #     std::env::set_current_dir("../examples")?;
-/// #     let bed = testbed::Testbed::builder().speed(2000.0).healthy(true).start().await?;
+/// #     let bed = testbed::Testbed::builder().virtual_time(true).healthy(true).start().await?;
 /// #     let (now, timer) = (bed.clock(), bed.clock());
 /// #     let clock = sdk_transport::Clock::new(move || now.now(), move |duration| {
 /// #         let timer = timer.clone();
