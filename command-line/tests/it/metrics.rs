@@ -2,7 +2,7 @@
 
 use std::{
     io::{Read, Write},
-    net::{TcpListener, TcpStream},
+    net::TcpStream,
     process::Stdio,
     time::{Duration, Instant},
 };
@@ -11,7 +11,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::{cli_for, run, testbed_builder};
+use crate::support::{cli_for, run, testbed_builder, unused_port};
 
 /// Returns the raw HTTP response, or `None` if the server is not listening.
 pub(crate) fn http_get(port: u16, path: &str) -> Option<String> {
@@ -34,8 +34,7 @@ async fn start_testbed_with_pools_file() -> (Testbed, TempDir, u16) {
         "{name: lab, pools: [{name: storage, size: 2, image: ubuntu/jammy, machines: {}}]}";
     std::fs::write(folder.path().join("pools.yaml"), document).unwrap();
     let testbed = testbed.start().await.unwrap();
-    let free = TcpListener::bind("127.0.0.1:0").unwrap();
-    (testbed, folder, free.local_addr().unwrap().port())
+    (testbed, folder, unused_port())
 }
 
 #[tokio::test(flavor = "multi_thread")]

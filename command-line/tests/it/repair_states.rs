@@ -1,6 +1,5 @@
 //! Unhealthy, in-repair and stuck machines in `status`, `pools list`, the metrics and the alert rules.
 
-use std::net::TcpListener;
 use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
@@ -10,7 +9,7 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
 use crate::metrics::http_get;
-use crate::support::{cli_for, run, testbed_builder};
+use crate::support::{cli_for, run, testbed_builder, unused_port};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 const ALERT_RULES: &str = include_str!("../../../deploy/prometheus-alerts.yaml");
@@ -55,11 +54,8 @@ impl Lab {
     }
 
     fn spawn_watch(&self, arguments: &str) -> MetricsServer {
-        let address = TcpListener::bind("127.0.0.1:0")
-            .unwrap()
-            .local_addr()
-            .unwrap();
-        let arguments = format!("{arguments} --watch --yes --listen {address}");
+        let port = unused_port();
+        let arguments = format!("{arguments} --watch --yes --listen 127.0.0.1:{port}");
         let arguments: Vec<&str> = arguments.split(' ').collect();
         let mut command = cli_for(&self.testbed, self.folder.path(), &arguments);
         let child = command
@@ -67,10 +63,7 @@ impl Lab {
             .stderr(Stdio::null())
             .spawn()
             .unwrap();
-        MetricsServer {
-            child,
-            port: address.port(),
-        }
+        MetricsServer { child, port }
     }
 
     /// Waits until a watch has stored or removed the machine's incident.

@@ -1,7 +1,9 @@
 //! Runs the `palette-maas` binary, with pipes or in a pseudo-terminal.
 
+use std::net::TcpListener;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
+use std::sync::atomic::{AtomicU16, Ordering};
 use std::time::Duration;
 
 use tempfile::TempDir;
@@ -12,6 +14,18 @@ pub(crate) fn testbed_builder() -> TestbedBuilder {
     let mut timings = Timings::default();
     timings.deploy = Duration::from_secs(240);
     Testbed::builder().virtual_time(true).timings(timings)
+}
+
+/// Returns a port for `--listen`. It is below the ephemeral range, so no other test's socket can take it first.
+pub(crate) fn unused_port() -> u16 {
+    static TAKEN: AtomicU16 = AtomicU16::new(0);
+    let first = 20_000 + u16::try_from(std::process::id() % 100).unwrap() * 100;
+    loop {
+        let port = first + TAKEN.fetch_add(1, Ordering::Relaxed);
+        if TcpListener::bind(("127.0.0.1", port)).is_ok() {
+            return port;
+        }
+    }
 }
 
 /// Builds a CLI command that runs in `folder`, with no endpoints configured.
