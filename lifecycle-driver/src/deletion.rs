@@ -9,10 +9,12 @@ use lifecycle_core::{MachineStatus, Millis, duration_text};
 use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message, write_escaped};
 
+use crate::gate::Proposal;
 use crate::inventory::is_being_released;
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
+use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{ObservedMachine, Status, count};
 use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};
@@ -38,6 +40,12 @@ pub struct DeletionPreview {
 }
 
 impl DeletionPreview {
+    /// Returns the effect of a deletion, with the gate's verdict. A deletion's preview shows no limits.
+    pub(crate) fn of(proposal: &Proposal) -> Self {
+        let verdict = proposal.review(&OperationLimits::default());
+        Self::new(proposal.effect.to_saved_plan(), verdict.blockers)
+    }
+
     pub(crate) fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {
         let machines = agreement.lost.iter().chain(&agreement.unfinished);
         let machines = machines.filter(|it| it.kind == ResourceKind::Machine);

@@ -30,6 +30,7 @@ mod driver_methods;
 #[doc(hidden)]
 pub mod ffi;
 mod former_names;
+mod gate;
 mod holders;
 mod inventory;
 mod kubernetes;
@@ -56,8 +57,8 @@ pub use deletion::{DeletedCluster, DeletionPreview, Leftover};
 pub use document::{
     ClusterFile, ClusterFile as ClusterDocument, DocumentRef, GatewayFile as GatewayDocument,
 };
+pub use gate::protections::IN_MAINTENANCE;
 pub use holders::{HeldMachine, HolderKind, MachineHolders};
-pub use inventory::IN_MAINTENANCE;
 pub use inventory::reservations::RESERVED_MACHINE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 #[doc(hidden)]

@@ -227,13 +227,19 @@ impl AnyDriver {
             (Self::Pools(driver), _, AnyPreview::PoolsPreview(preview)) => {
                 driver.authorize_apply(&document.pools()?, preview).await
             }
-            (Self::Clusters(driver), _, AnyPreview::ProfilePreview(preview)) => {
-                driver.authorize_profile(preview)
+            (Self::Clusters(driver), _, AnyPreview::ProfilePreview(_)) => {
+                let assessed = driver.assess_profile(&document.profile()?).await?;
+                assessed
+                    .proposal
+                    .admit(self.limits(), options.into())
+                    .map(drop)
             }
             (Self::Clusters(driver), Described::Gateway(gateway), _) => {
-                driver
-                    .authorize_gateway(gateway, &document.positions, options)
-                    .await
+                let assessed = driver.assess_gateway(gateway, &document.positions).await?;
+                assessed
+                    .proposal
+                    .admit(self.limits(), options.into())
+                    .map(drop)
             }
             (Self::ClusterApi(driver), ..) => {
                 driver
@@ -242,7 +248,11 @@ impl AnyDriver {
             }
             _ => {
                 let driver = self.palette("a cluster document")?;
-                driver.authorize_apply(&document.cluster()?, options).await
+                let assessed = driver.assess(&document.cluster()?).await?;
+                assessed
+                    .proposal
+                    .admit(self.limits(), options.into())
+                    .map(drop)
             }
         }
     }

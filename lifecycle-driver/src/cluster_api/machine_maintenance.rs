@@ -17,8 +17,9 @@ use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHEC
 use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, pool_name};
 use super::rollout_stages::StagedChanges;
 use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::gate::protections::{IN_MAINTENANCE, reject_machines_in_maintenance};
+use crate::inventory::system_ids_in_maintenance;
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{IN_MAINTENANCE, reject_machines_in_maintenance, system_ids_in_maintenance};
 use crate::problem::ignore_error_kinds;
 use crate::status::count;
 use crate::{Change, Problem};

@@ -224,8 +224,10 @@ fn check_allocations(
     }
     let mut spec = document.plan();
     spec.managed_by = ManagedBy::ClusterApi;
-    let reserved = check_reservations(&spec, &inventory.reserved, |it| {
-        needed.taken.contains_key(&it.id)
+    let mut reserved = check_reservations(&spec, &inventory.reserved);
+    reserved.retain(|problem| {
+        let pool = problem.args.read(lifecycle_core::arg::POOL);
+        pool.is_some_and(|pool| needed.taken.contains_key(pool))
     });
     staged
         .blockers

@@ -154,11 +154,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .clone()
         .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
-    problems.extend(check_reservations(
-        &document.plan(),
-        &inventory.reserved,
-        |_| true,
-    ));
+    problems.extend(check_reservations(&document.plan(), &inventory.reserved));
     problems.extend(maas::ignored_constraint_warnings(document, machines));
 
     let control_plane = &document.control_plane;

@@ -413,6 +413,8 @@ pub(crate) struct MachineSummary {
     pub(crate) ip_addresses: Option<Vec<String>>,
     #[serde(default)]
     pub(crate) swap_size: Option<u64>,
+    #[serde(default)]
+    pub(crate) locked: bool,
 }
 
 impl MachineSummary {
@@ -479,27 +481,6 @@ pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), E
         format!("pool \"{pool}\" sets `in_memory`, which does not work reliably on MAAS {version}");
     Err(Error::refused("E_UNSUPPORTED", message)
         .with_hint("upgrade MAAS to 3.5.10, 3.6.3, 3.7.1 or later, or remove `in_memory`"))
-}
-
-/// The error code for an operation that is rejected because machines are in maintenance.
-pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
-
-/// Fails with [`IN_MAINTENANCE`] unless `hostnames` is empty. `consequence` says what cannot be done.
-pub(crate) fn reject_machines_in_maintenance(
-    mut hostnames: Vec<&str>,
-    consequence: &str,
-) -> Result<(), Error> {
-    hostnames.sort_unstable();
-    if hostnames.is_empty() {
-        return Ok(());
-    }
-    let end = sdk_transport::Suggestion::command(["pools", "maintenance", "NODE", "--end"]);
-    let hint = format!(
-        "when the maintenance is finished, remove the MAAS tag `maintenance` or run `{end}`"
-    );
-    Err(Error::refused(IN_MAINTENANCE, consequence)
-        .with_evidence("in maintenance", hostnames.join(", "))
-        .with_hint(hint))
 }
 
 pub(crate) async fn system_ids_in_maintenance(

@@ -17,14 +17,10 @@ fn may_be_allocated(machine: &Machine) -> bool {
     machine.status == MachineStatus::Ready || is_being_released(machine.status)
 }
 
-/// Returns an error for each pool that `allocates` machines and could be given a reserved one.
-pub(crate) fn check_reservations(
-    spec: &ClusterSpec,
-    machines: &[Machine],
-    allocates: impl Fn(&PoolSpec) -> bool,
-) -> Vec<Problem> {
+/// Returns an error for each pool that could be given a reserved machine, if it allocated one.
+pub(crate) fn check_reservations(spec: &ClusterSpec, machines: &[Machine]) -> Vec<Problem> {
     let pools = pools_with_paths(spec).into_iter();
-    let pools = pools.filter(|(_, pool)| pool.size > 0 && allocates(pool));
+    let pools = pools.filter(|(_, pool)| pool.size > 0);
     let problems = pools.filter_map(|(path, pool)| {
         let reserved = describe_reserved_machines(pool, spec.managed_by, machines);
         let message = format!(

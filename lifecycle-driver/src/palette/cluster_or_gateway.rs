@@ -7,8 +7,9 @@ use sdk_transport::Error;
 use super::Driver;
 use super::gateway::DEFAULT_MANIFEST;
 use super::gateway::install::{InstalledGateway, start_gateway_install};
-use super::gateway::preflight::{preflight_gateway, preview_gateway};
-use super::preview::{preflight_document, preview_apply};
+use super::gateway::preflight::preflight_gateway;
+use super::gateway::preview::assess_gateway;
+use super::preview::{assess_apply, preflight_document};
 use super::update::start_apply;
 use crate::document::{GatewayFile, UNKNOWN_POSITIONS};
 use crate::{AppliedCluster, ApplyOptions, ClusterPreview, DocumentRef, Operation, Preflight};
@@ -55,7 +56,7 @@ fn preview_cluster(
     driver: Driver,
     cluster: DocumentRef<'_>,
 ) -> BoxFuture<'_, Result<ClusterPreview, Error>> {
-    Box::pin(async move { preview_apply(&driver.context, cluster).await })
+    Box::pin(async move { Ok(assess_apply(&driver.context, cluster).await?.preview) })
 }
 
 macro_rules! gateway_document {
@@ -70,7 +71,9 @@ macro_rules! gateway_document {
 
             fn preview_with(self, driver: &Driver) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
                 let (context, $gateway) = (driver.context.clone(), self);
-                Box::pin(async move { preview_gateway(&context, self, $positions).await })
+                Box::pin(
+                    async move { Ok(assess_gateway(&context, self, $positions).await?.preview) },
+                )
             }
 
             fn apply_with(

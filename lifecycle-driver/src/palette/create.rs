@@ -5,7 +5,7 @@ use std::ops::ControlFlow;
 
 use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Plan, PreviewOptions, Request, admit, duration_text, preview};
+use lifecycle_core::{Code, Plan, PreviewOptions, Request, admit, duration_text, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
@@ -13,23 +13,24 @@ use super::cloud_account::{find_mismatch, new_account_credentials};
 use super::context::Context;
 use super::counted;
 use super::create_request::{cluster_create_options, validate_new_cluster};
-use super::guarded_requests::{saved_plan_for_create, saved_plan_for_new_cluster};
+use super::effects::{creation_effect, new_cluster_effect};
 use super::inventory::{PaletteInventory, list_cloud_accounts};
-use super::plan::{fail_if_plan_has_blockers, new_cluster_planning_input};
+use super::plan::{blocked_plan_error, new_cluster_planning_input};
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
 use super::profiles::ObservedProfiles;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::requests::{confirm_records, published_copy};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
+use super::repave::Approval;
 use super::sections::namespaces::describe_new_namespace;
 use super::sections::profile::addon_change;
 use super::sections::role_bindings::describe_new_grants;
 use super::stored_cluster::{find_cluster, find_gateway, is_palette_not_found_error};
 use crate::Change;
+use crate::gate::{Assessment, Consent, Permit, Proposal};
 use crate::inventory::cluster_moves::predict_moves;
-use crate::plan::safety_limits::Permit;
-use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_from_error};
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::reconcile::{Awaited, Reporter, Wait, retry};
@@ -88,30 +89,42 @@ impl CreationPlan {
             .filter(|it| it.is_upgrading())
     }
 
-    /// Makes every check that precedes the first request.
-    pub(crate) fn authorize(
+    /// Returns the gate's input, the engine's plan and the Palette inventory.
+    fn propose(
         self,
         context: &Context,
         document: &ClusterDocument,
-        despite_blockers: bool,
-    ) -> Result<(Plan, PaletteInventory, Permit), Error> {
-        self.preflight.into_result()?;
+        on_blockers: OnBlockers,
+    ) -> Result<(Proposal, Plan, PaletteInventory), Error> {
         let (rejection, plan, palette) = self.planned?;
-        rejection.map_or(Ok(()), Err)?;
+        let mut proposal = Proposal::new(new_cluster_effect(context, document, &palette));
+        proposal.add_findings(self.preflight.problems().cloned());
 
-        let permit = authorize_creation(context, document, &palette)?;
-        if !despite_blockers {
-            fail_if_plan_has_blockers(&plan)?;
+        // The three sources describe the same faults, so only the first one that has any is reported.
+        match rejection {
+            _ if !proposal.blockers.is_empty() => {}
+            Some(error) if error.code() != Code::Capacity.as_str() => proposal.reject(error),
+            _ if proposal.has_blockers() => {}
+            Some(shortage) => proposal.reject_unless_waived(shortage),
+            None if on_blockers == OnBlockers::Submit => {}
+            None => {
+                if let Some(error) = blocked_plan_error(&plan_blocking_problems(&plan)) {
+                    proposal.reject_unless_waived(error);
+                }
+            }
         }
-        Ok((plan, palette, permit))
+        Ok((proposal, plan, palette))
     }
 
-    pub(crate) fn preview(
+    pub(crate) fn assess(
         self,
         context: &Context,
         document: &ClusterDocument,
-    ) -> Result<ClusterPreview, Error> {
-        let (rejection, mut plan, palette) = self.planned?;
+    ) -> Result<Assessment<ClusterPreview>, Error> {
+        let problems = self.preflight.problems();
+        let warnings = problems.filter(|problem| !problem.is_error()).cloned();
+        let warnings = warnings.collect();
+        let (proposal, mut plan, palette) = self.propose(context, document, OnBlockers::Fail)?;
         plan.pack_values = palette
             .profiles
             .as_ref()
@@ -125,27 +138,14 @@ impl CreationPlan {
             .chain(access_change(document))
             .collect();
 
-        let problems = self.preflight.problems().cloned();
-        let (mut blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-        if blockers.is_empty()
-            && let Some(rejection) = rejection
-        {
-            blockers = problems_from_error(&rejection);
-        }
-        if blockers.is_empty() {
-            blockers = plan_blocking_problems(&plan);
-        }
-
-        Ok(ClusterPreview {
+        let preview = ClusterPreview {
             is_new: true,
             changes,
-            feasible: blockers.is_empty(),
-            blockers,
             warnings,
             plan,
-            agreement: Some(saved_plan_for_new_cluster(context, document, &palette)),
             ..ClusterPreview::empty(&document.name)
-        })
+        };
+        Ok(Assessment::of_cluster(preview, proposal, &context.limits))
     }
 }
 
@@ -163,16 +163,6 @@ fn access_change(document: &ClusterDocument) -> Option<Change> {
     })
 }
 
-fn authorize_creation(
-    context: &Context,
-    document: &ClusterDocument,
-    palette: &PaletteInventory,
-) -> Result<Permit, Error> {
-    let required = saved_plan_for_new_cluster(context, document, palette);
-    context.limits.check(&required, 0, None)?;
-    context.limits.authorize_request(&required, None)
-}
-
 pub(crate) fn start_cluster_creation(
     context: &Context,
     source: DocumentRef<'_>,
@@ -180,14 +170,14 @@ pub(crate) fn start_cluster_creation(
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
     Operation::start("create", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
-        let uid = submit_new_cluster(
+        let (uid, permit) = submit_new_cluster(
             &context,
             (&document, &positions).into(),
-            OnBlockers::Proceed,
+            OnBlockers::Submit,
             &report,
         )
         .await?;
-        let status = wait_for_creation(&context, &document, &uid, &report).await?;
+        let status = wait_for_creation(&context, &document, &uid, false, permit, &report).await?;
         Ok(CreatedCluster {
             name: document.name,
             uid,
@@ -205,10 +195,11 @@ pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Op
         submit_new_cluster(
             &context,
             (&document, &positions).into(),
-            OnBlockers::Proceed,
+            OnBlockers::Submit,
             &report,
         )
         .await
+        .map(|(uid, _)| uid)
     })
 }
 
@@ -221,13 +212,21 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
         let palette = palette?;
         let world = new_cluster_planning_input(context, maas, &palette)?;
         if matches!(palette.cluster, Ok(None)) {
-            let required = saved_plan_for_create(context, document);
+            let required = creation_effect(context, document).to_saved_plan();
             let moves = || predict_moves(document, &required, &[], &world.observed.machines);
             context.forecast.propose(moves);
         }
 
         let request = Request::create(document.plan());
-        let rejection = admit(&request, &world).err().map(plan_rejection_to_error);
+        let refusal = match admit(&request, &world).err() {
+            // The engine reports only its first objection, and a shortage can be ignored.
+            Some(shortage) if shortage.code == Code::Capacity => {
+                let queued = admit(&Request::create_or_queue(document.plan()), &world);
+                queued.err().or(Some(shortage))
+            }
+            refusal => refusal,
+        };
+        let rejection = refusal.map(plan_rejection_to_error);
         let plan = preview(
             &world,
             Some(&request),
@@ -238,19 +237,23 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
     CreationPlan { preflight, planned }
 }
 
-/// What a creation does if the engine's plan has blockers.
+/// What a creation does about a blocker that Palette can wait for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OnBlockers {
     Fail,
-    Proceed,
+    /// Start anyway, even with too few machines.
+    Wait,
+    /// Check the number of machines, but not the engine's plan, as `create` and `submit` do.
+    Submit,
 }
 
+/// Returns the UID of the new cluster, and the permit of the operation.
 pub(crate) async fn submit_new_cluster(
     context: &Context,
     source: DocumentRef<'_>,
     on_blockers: OnBlockers,
     report: &Reporter,
-) -> Result<String, Error> {
+) -> Result<(String, Permit), Error> {
     report.report_step(format!(
         "{} (cluster): running preflight checks",
         source.name()
@@ -264,10 +267,18 @@ pub(crate) async fn submit_new_cluster(
         report.warn(problem.clone());
     }
 
-    let despite_blockers = on_blockers == OnBlockers::Proceed;
-    let (plan, mut palette, permit) = creation.authorize(context, document, despite_blockers)?;
+    if creation.planned.is_err() {
+        // The preflight check explains better why a server cannot be read.
+        creation.preflight.clone().into_result()?;
+    }
+    let (proposal, plan, mut palette) = creation.propose(context, document, on_blockers)?;
+    let consent = Consent {
+        ignores_blockers: on_blockers == OnBlockers::Wait,
+        ..Consent::NONE
+    };
+    let permit = proposal.admit(&context.limits, consent)?;
     report.set_eta(plan.duration_p50_s);
-    let account = ensure_cloud_account(context, document, &palette, report).await?;
+    let account = ensure_cloud_account(context, document, &palette, permit, report).await?;
 
     if !palette
         .accounts
@@ -290,18 +301,20 @@ pub(crate) async fn submit_new_cluster(
 
     let result = send_create_cluster(context, document, &account, &palette, permit, report).await;
     if !matches!(&result, Err(error) if error.kind() == ErrorKind::NotFound) {
-        return result;
+        return Ok((result?, permit));
     }
     let accounts = list_cloud_accounts(&context.palette).await?;
     if accounts.iter().any(|it| it.metadata.uid == account) {
-        return result;
+        return Ok((result?, permit));
     }
     // The account was deleted together with another cluster that used it.
     palette.accounts = Ok(accounts);
-    let permit = authorize_creation(context, document, &palette)?;
-    let account = ensure_cloud_account(context, document, &palette, report).await?;
+    let required = new_cluster_effect(context, document, &palette).to_saved_plan();
+    context.limits.check_request(&required, None)?;
+    let account = ensure_cloud_account(context, document, &palette, permit, report).await?;
 
-    send_create_cluster(context, document, &account, &palette, permit, report).await
+    let uid = send_create_cluster(context, document, &account, &palette, permit, report).await?;
+    Ok((uid, permit))
 }
 
 /// Describes the wait for a gateway to run.
@@ -362,6 +375,7 @@ async fn ensure_cloud_account(
     context: &Context,
     document: &ClusterDocument,
     inventory: &PaletteInventory,
+    _: Permit,
     report: &Reporter,
 ) -> Result<String, Error> {
     let desired = document
@@ -529,9 +543,13 @@ pub(crate) async fn wait_for_creation(
     context: &Context,
     document: &ClusterDocument,
     uid: &str,
+    ignores_blockers: bool,
+    permit: Permit,
     report: &Reporter,
 ) -> Result<Status, Error> {
-    let mut reconciler = UpdateReconciler::for_creation(context, document.into(), uid);
+    let approval = Approval::for_creation(ignores_blockers);
+    let mut reconciler =
+        UpdateReconciler::for_creation(context, document.into(), uid, approval, permit);
     reconciler.run(report).await?;
     reconciler.watch.fail_if_packs_failed()?;
     Ok(reconciler.watch.last)

@@ -10,18 +10,16 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use super::awaited::CHECK_PALETTE;
 use super::context::Context;
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
-use super::guarded_requests::{
-    authorize_deletion, saved_plan_for_delete, saved_plan_for_leftover_cloud_accounts,
-};
+use super::effects::{cleanup_effect, deletion_effect, to_affected_resource};
 use super::inventory::list_cloud_accounts;
-use super::machine_maintenance::check_not_in_maintenance;
+use super::machine_maintenance::read_protections;
 use super::optional_routes::none_if_unavailable;
 use super::project::{
     find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
     try_scope_to_cluster_project,
 };
 use super::stored_cluster::{
-    ClusterMatch, ClusterState, StoredCluster, fetch_cluster, find_cluster, is_deletion_started,
+    ClusterMatch, ClusterState, StoredCluster, fetch_cluster, find_cluster,
     is_palette_not_found_error,
 };
 use super::watch::ClusterWatch;
@@ -29,14 +27,14 @@ use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, ERASE_ON_RELEASE_SETTING,
     Leftover, leftover_dns_names,
 };
+use crate::gate::{Consent, Permit, Progress, Proposal};
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
-use crate::plan::safety_limits::Permit;
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::{Awaited, Reporter};
 use crate::status::planning_input::EngineInput;
 use crate::status::{Status, count};
-use crate::{Created, EventKind, Operation, Resource, ResourceKind};
+use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
 
 /// The time without progress after which a deletion counts as stuck.
 const STUCK_AFTER_MS: Millis = 10 * 60_000;
@@ -121,33 +119,86 @@ pub(crate) async fn preview_deletion(
     let (scoped, found) = match find_cluster_or_fail(context, name).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
-            let required = saved_plan_for_leftover_cloud_accounts(&scoped, name, &accounts);
-            return Ok(DeletionPreview::new(required, Vec::new()));
+            return Ok(DeletionPreview::of(&propose_cleanup(
+                &scoped, name, &accounts,
+            )));
         }
         found => found?,
     };
-    let (stored, watch) = observe_before_deletion(&scoped, name, &found.uid).await?;
-    let (stored, before) = (stored.as_ref(), watch.last);
-    let account = stored.map(|stored| &*stored.account.uid);
-    let accounts = find_driver_created_cloud_accounts(&scoped, name, account).await?;
-    if before.repave_pending {
+    let planned = plan_deletion(&scoped, name, &found.uid, mode).await?;
+    if planned.watch.last.repave_pending {
         sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
     }
-    let admission = admit_deletion(&scoped, name, mode, Role::Other, stored, &before).map(drop);
-    let consequence = format!("cluster \"{name}\" cannot be deleted");
-    let maintenance = check_not_in_maintenance(&scoped, &before, &consequence).await;
-    let has_no_guests = fail_if_hosts_vms(&scoped, &before, &consequence).await;
-    let outcomes = [admission, maintenance, has_no_guests];
-    let blockers = outcomes.into_iter().filter_map(Result::err);
+
     // A blocked preview has no saved plan, which would name the scope.
     let scope = scoped.project.format_project_phrase().unwrap_or_default();
     let target = format!("{name} {scope}");
-    let blockers = blockers
-        .map(|error| Problem::from_error(&error).with_evidence("cluster", target.trim_end()))
-        .collect();
+    let mut preview = DeletionPreview::of(&planned.proposal);
+    for blocker in &mut preview.blockers {
+        *blocker = blocker.clone().with_evidence("cluster", target.trim_end());
+    }
+    Ok(preview)
+}
 
-    let required = saved_plan_for_delete(&scoped, name, &found.uid, &before, &accounts);
-    Ok(DeletionPreview::new(required, blockers))
+struct PlannedDeletion<'a> {
+    stored: Option<StoredCluster>,
+    watch: ClusterWatch<'a>,
+    /// The mode in which the engine admits the deletion.
+    mode: DeletionMode,
+    /// The cloud accounts that are deleted after the cluster.
+    accounts: Vec<Resource>,
+    proposal: Proposal,
+}
+
+async fn plan_deletion<'a>(
+    context: &'a Context,
+    name: &str,
+    uid: &str,
+    mut mode: DeletionMode,
+) -> Result<PlannedDeletion<'a>, Error> {
+    let (stored, watch) = observe_before_deletion(context, name, uid).await?;
+    let status = &watch.last;
+    let role = match mode {
+        DeletionMode::Force { .. } => fetch_user_role(context).await?,
+        _ => Role::Other,
+    };
+
+    let base = SavedPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
+    let mut proposal = Proposal::for_deletion(deletion_effect(base, status));
+    match admit_deletion(context, name, mode.clone(), role, stored.as_ref(), status) {
+        Ok(admitted) => mode = admitted,
+        Err(error) => proposal.reject(error),
+    }
+
+    // A forced deletion releases no machines.
+    if !matches!(mode, DeletionMode::Force { .. }) {
+        proposal.protections = read_protections(context, &proposal.effect, status).await?;
+        let hosts = proposal.effect.system_ids_at_risk();
+        let consequence = format!("cluster \"{name}\" cannot be deleted");
+        let checked = check_no_guest_vms(&context.maas, &hosts, &consequence, &context.forecast);
+        if let Err(error) = checked.await {
+            proposal.reject(error);
+        }
+    }
+
+    let account_uid = stored.as_ref().map(|stored| &*stored.account.uid);
+    let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
+    let deleted = &mut proposal.effect.base.lost;
+    deleted.extend(accounts.iter().map(to_affected_resource));
+
+    Ok(PlannedDeletion {
+        stored,
+        watch,
+        mode,
+        accounts,
+        proposal,
+    })
+}
+
+fn propose_cleanup(context: &Context, name: &str, accounts: &[Resource]) -> Proposal {
+    let mut proposal = Proposal::new(cleanup_effect(context, name, accounts));
+    proposal.progress = Progress::Cleanup;
+    proposal
 }
 
 /// The approval is left to the user, because it starts to replace nodes if the deletion then fails.
@@ -201,8 +252,7 @@ async fn run_deletion(
     };
 
     let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
-    let required = saved_plan_for_leftover_cloud_accounts(&scoped, name, &accounts);
-    let permit = scoped.limits.authorize_leftover_cleanup(&required)?;
+    let permit = propose_cleanup(&scoped, name, &accounts).admit(&scoped.limits, Consent::NONE)?;
 
     let mut leftovers = Vec::new();
     for account in &accounts {
@@ -242,35 +292,26 @@ async fn delete_existing_cluster(
     mode: DeletionMode,
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
-    let (stored, mut watch) = observe_before_deletion(context, name, &found.uid).await?;
+    let PlannedDeletion {
+        stored,
+        mut watch,
+        mode,
+        accounts,
+        proposal,
+    } = plan_deletion(context, name, &found.uid, mode).await?;
+    let permit = proposal.admit(&context.limits, Consent::NONE)?;
     let before = watch.last.clone();
     let is_forced = matches!(mode, DeletionMode::Force { .. });
-    let role = match mode {
-        DeletionMode::Force { .. } => fetch_user_role(context).await?,
-        _ => Role::Other,
-    };
-    let mode = admit_deletion(context, name, mode, role, stored.as_ref(), &before)?;
-
-    // A forced deletion releases no machines.
-    if !is_forced {
-        let consequence = format!("cluster \"{name}\" cannot be deleted");
-        check_not_in_maintenance(context, &before, &consequence).await?;
-        fail_if_hosts_vms(context, &before, &consequence).await?;
-    }
 
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created_resources(|created| {
         created.put(Resource::cluster(name, Some(found.uid.clone())));
     });
     watch.record_held_machines(report);
-    let account_uid = stored.as_ref().map(|stored| &*stored.account.uid);
-    let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
     for account in &accounts {
         report.update_created_resources(|created| created.put(account.clone()));
     }
 
-    let required = saved_plan_for_delete(context, name, &found.uid, &before, &accounts);
-    let permit = authorize_deletion(context, &required)?;
     if before.repave_pending && !is_forced {
         report.warn(pending_repave_warning(name));
     }
@@ -310,20 +351,6 @@ async fn delete_existing_cluster(
         dns_names: leftover_dns_names(&context.maas, name, &hosts, &before.nodes, report).await,
         objects: Vec::new(),
     })
-}
-
-/// Fails if the cluster's machines host other users' virtual machines, unless deletion has already started.
-async fn fail_if_hosts_vms(
-    context: &Context,
-    status: &Status,
-    consequence: &str,
-) -> Result<(), Error> {
-    if is_deletion_started(status) {
-        return Ok(());
-    }
-    let machines = status.unreleased_machines();
-    let hosts = machines.map(|machine| &*machine.system_id).collect();
-    check_no_guest_vms(&context.maas, &hosts, consequence, &context.forecast).await
 }
 
 async fn fetch_user_role(context: &Context) -> Result<Role, Error> {

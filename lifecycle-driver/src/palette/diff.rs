@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::{ClusterDocument, Rebuild, worker_pack_values};
-use lifecycle_core::{ClusterSpec, Code, Severity, Version, World};
+use lifecycle_core::{ClusterSpec, Code, Version, World};
 use palette_client::{ClusterHandle, Gateway, Pack, PackLayer};
 use sdk_transport::{Message, Suggestion};
 use serde_json::json;
@@ -18,10 +18,10 @@ use super::sections::node_pool_spec::NodePoolSpec;
 use super::sections::packs::same_normalized_values;
 use super::stored_cluster::{ClusterDetails, ClusterState, StoredCluster, build_warning};
 use super::stored_forms::{StoredForm, StoredForms};
+use crate::gate::{Effect, Permit, Protections};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::loss_limit::PoolSize;
-use crate::plan::safety_limits::Permit;
 use crate::plan::settings::PlannedSettings;
 use crate::reconcile::Reporter;
 use crate::status::{Status, count};
@@ -35,8 +35,8 @@ pub(crate) struct ClusterDiff {
     pub(crate) locations: Vec<BackupLocation>,
     pub(crate) changes: ChangeSet,
     pub(crate) status: Status,
-    /// Set if Palette would release a machine that is in maintenance.
-    pub(crate) maintenance_warning: Option<Problem>,
+    pub(crate) effect: Effect,
+    pub(crate) protections: Protections,
     /// The minimum and maximum size of each autoscaled pool.
     pub(crate) autoscaled: BTreeMap<String, (u32, u32)>,
 }
@@ -57,14 +57,6 @@ impl ClusterDiff {
 
     pub(crate) fn is_being_created(&self) -> bool {
         ClusterState::from_status(&self.status) == ClusterState::Creating
-    }
-
-    /// Returns the maintenance warning as an error for `apply`. It covers only changes that Palette has not started, so
-    /// an earlier approval makes no difference.
-    pub(crate) fn machine_in_maintenance_error(&self) -> Option<Problem> {
-        let mut problem = self.maintenance_warning.clone()?;
-        problem.severity = Severity::Error;
-        Some(problem)
     }
 
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
@@ -88,22 +80,10 @@ impl ClusterDiff {
         pools.collect()
     }
 
-    pub(crate) fn replaced_nodes(&self) -> Vec<String> {
-        let nodes = self.status.nodes.iter();
-        nodes
-            .filter(|node| self.changes.may_replace_pool(&node.pool) && !node.name.is_empty())
-            .map(|node| node.name.clone())
-            .collect()
-    }
-
     pub(crate) fn pools_needing_approval(&self) -> ReplacementTargets {
         let profile = self.profiles.cluster_profile().map(|it| &*it.metadata.uid);
-        // A cluster that is still being created will have nodes by the time it can be updated.
-        let is_being_created = self.is_being_created();
         ReplacementTargets::new(&self.target, profile, |pool| {
-            let mut nodes = self.status.pool(pool);
-            let has_nodes = is_being_created || nodes.any(|node| !node.name.is_empty());
-            self.changes.may_replace_pool(pool) && has_nodes
+            self.effect.replaces_nodes_of(pool)
         })
     }
 

@@ -23,8 +23,9 @@ use super::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
-use super::gateway::install::{InstalledGateway, authorize_gateway_install, start_gateway_install};
-use super::gateway::preflight::{fetch_gateway_status, preflight_gateway, preview_gateway};
+use super::gateway::install::{InstalledGateway, start_gateway_install};
+use super::gateway::preflight::{fetch_gateway_status, preflight_gateway};
+use super::gateway::preview::assess_gateway;
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
@@ -32,6 +33,7 @@ use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installer
 use super::machine_claims::list_local_nodes;
 use super::plan::{UpdatePreview, fetch_planning_input};
 use super::preflight::preflight_cluster;
+use super::preview::assess_apply;
 use super::{ClusterOrGateway, Driver};
 
 use super::profiles::export::Overrides;
@@ -39,13 +41,13 @@ use super::project::fetch_cluster_project_label;
 use super::repave::UpdateOptions;
 use super::scale::{Resize, start_gateway_resize, start_scale};
 use super::update::{
-    UpdatedCluster, authorize_apply, build_profile_update_request, preview_cluster_update,
-    start_update,
+    UpdatedCluster, build_profile_update_request, preview_cluster_update, start_update,
 };
 use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
 use crate::any::AnyDriver;
 use crate::driver_methods::{cluster_node_methods, polling_setters};
 use crate::ffi::start_operation_without_hooks;
+use crate::gate::Assessment;
 use crate::plan::steps;
 use crate::pools::{
     RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview, ServiceTargets,
@@ -325,10 +327,8 @@ impl Driver {
         size: u32,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
         Box::pin(async move {
-            Resize::observe(&self.context, cluster, pool, size)
-                .await?
-                .preview()
-                .await
+            let resize = Resize::observe(&self.context, cluster, pool, size).await?;
+            Ok(resize.assess().await?.preview)
         })
     }
 
@@ -583,7 +583,7 @@ impl Driver {
         gateway: &'a GatewayDocument,
         positions: &'a Positions,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        Box::pin(preview_gateway(&self.context, gateway, positions))
+        Box::pin(async { Ok(self.assess_gateway(gateway, positions).await?.preview) })
     }
 
     /// Installs a gateway, which takes about 40 minutes. Prefer [`Driver::apply`], which replaces no node without approval.
@@ -636,10 +636,8 @@ impl Driver {
         size: u32,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
         Box::pin(async move {
-            Resize::observe_gateway(&self.context, name, size)
-                .await?
-                .preview()
-                .await
+            let resize = Resize::observe_gateway(&self.context, name, size).await?;
+            Ok(resize.assess().await?.preview)
         })
     }
 
@@ -696,25 +694,19 @@ impl Driver {
         start_gateway_deletion(&self.context, name)
     }
 
-    pub(crate) fn authorize_apply<'a>(
+    pub(crate) fn assess<'a>(
         &'a self,
         cluster: &'a ClusterFile,
-        options: &'a ApplyOptions,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(
-            async move { authorize_apply(&self.context, cluster.into(), &options.into()).await },
-        )
+    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
+        assess_apply(&self.context, cluster.into())
     }
 
-    pub(crate) fn authorize_gateway<'a>(
+    pub(crate) fn assess_gateway<'a>(
         &'a self,
         gateway: &'a GatewayDocument,
         positions: &'a Positions,
-        options: &'a ApplyOptions,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(async move {
-            authorize_gateway_install(&self.context, gateway, positions, &options.into()).await
-        })
+    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
+        Box::pin(assess_gateway(&self.context, gateway, positions))
     }
 
     pub(crate) fn preview_delete_or_abort<'a>(

@@ -2,8 +2,6 @@
 //!
 //! Palette ignores maintenance. It may allocate a free machine, or release the machine of a removed node.
 
-use std::collections::BTreeSet;
-
 use async_trait::async_trait;
 use jiff::SignedDuration;
 use lifecycle_core::spec::ClusterDocument;
@@ -14,31 +12,27 @@ use serde_json::Value;
 
 use super::context::Context;
 use super::describe::fetch_kubeconfig;
-use super::diff::ChangeSet;
 use super::project::find_cluster_or_fail;
-use super::sections::node_pools::may_be_removed_by_scale_down;
 use super::sections::packs::parse_yaml_or_null;
-use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster, is_deletion_started};
+use super::stored_cluster::{ClusterState, fetch_cluster};
 use super::watch::poll_status_once;
 use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
-use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{reject_machines_in_maintenance, system_ids_in_maintenance};
+use crate::gate::{Effect, Protections};
+use crate::inventory::system_ids_in_maintenance;
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
-use crate::{ObservedMachine, ObservedNode, Problem, Status};
+use crate::{ObservedNode, Problem, Status};
 
-pub(crate) async fn check_not_in_maintenance(
+/// Reads which machines of a cluster are protected. Sends no request if the effect takes no machine down.
+pub(crate) async fn read_protections(
     context: &Context,
+    effect: &Effect,
     status: &Status,
-    consequence: &str,
-) -> Result<(), Error> {
-    // Palette continues a deletion regardless, so there is nothing left to protect.
-    if is_deletion_started(status) {
-        return Ok(());
+) -> Result<Protections, Error> {
+    if effect.machines_at_risk().next().is_none() {
+        return Ok(Protections::default());
     }
     let in_maintenance = system_ids_in_maintenance(&context.maas, &context.policy).await?;
-    let machines = status.unreleased_machines();
-    let affected = machines.filter(|it| in_maintenance.contains(&it.system_id));
-    reject_machines_in_maintenance(affected.map(|it| &*it.hostname).collect(), consequence)
+    Ok(Protections::new(in_maintenance, &status.machines))
 }
 
 pub(crate) fn warn_if_maintenance_machines_allocatable(
@@ -77,58 +71,6 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
         });
 
     pools.collect()
-}
-
-/// The machines that an update may release. The flag is true if a machine leaves without a replacement.
-pub(crate) struct OutgoingMachines<'l>(Vec<(&'l ObservedMachine, bool)>);
-
-impl<'l> OutgoingMachines<'l> {
-    pub(crate) fn new(
-        changes: &ChangeSet,
-        stored: &StoredCluster,
-        document: &ClusterDocument,
-        status: &'l Status,
-    ) -> Self {
-        let removed = changes.removed_pools();
-        let outgoing = status.unreleased_machines().filter_map(|machine| {
-            let pool = &machine.pool;
-            let current = stored.pool(pool);
-            let desired = document.workers.iter().find(|it| it.name == *pool);
-            let may_be_surplus = current.zip(desired).is_some_and(|(current, desired)| {
-                let mut nodes = status.nodes.iter();
-                let node = nodes.find(|it| it.runs_on(&machine.system_id, &machine.hostname));
-                let name = node.map_or(&machine.hostname, |it| &it.name);
-                may_be_removed_by_scale_down(desired, current.size, name)
-            });
-            let leaves = may_be_surplus || removed.contains(pool);
-            (leaves || changes.may_replace_pool(pool)).then_some((machine, leaves))
-        });
-        Self(outgoing.collect())
-    }
-
-    pub(crate) fn maintenance_warning(&self, in_maintenance: &BTreeSet<String>) -> Option<Problem> {
-        let machines = self.0.iter().map(|(machine, _)| machine);
-        let machines = machines.filter(|machine| in_maintenance.contains(&machine.system_id));
-        let hostnames = machines.map(|machine| &*machine.hostname).collect();
-        let refusal = reject_machines_in_maintenance(
-            hostnames,
-            "this change may release machines that are in maintenance",
-        );
-        Some(Problem::from_error(&refusal.err()?).into_warning())
-    }
-
-    pub(crate) fn check_for_hosted_vms(
-        &self,
-        guests: &Guests,
-        document: &ClusterDocument,
-    ) -> Option<Problem> {
-        let id = |(machine, _): &(&'l ObservedMachine, bool)| &*machine.system_id;
-        let all = self.0.iter();
-        let leaving = all
-            .clone()
-            .filter(|(_, leaves)| *leaves || !document.vm_hosts);
-        guests.check_vm_host_removal(leaving.map(id), all.map(id))
-    }
 }
 
 /// Palette's health check replaces a node that is not ready for this many seconds, unless it is configured otherwise.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    ClusterSpec, Code, Machine, Plan, Request, SubjectPath, Subnet, World, admit, arg,
+    ClusterSpec, Code, Machine, Plan, Refusal, Request, SubjectPath, Subnet, World, admit, arg,
     cluster_pool_key,
 };
 use palette_client::{Gateway, RepaveReason};
@@ -14,11 +14,12 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use super::account_key::check_account_key;
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
+use super::effects::Update;
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
 use super::inventory::{
     BackupLocation, PaletteInventory, add_planned_gateway, list_backup_locations, list_gateways,
 };
-use super::machine_maintenance::{OutgoingMachines, warn_if_maintenance_machines_allocatable};
+use super::machine_maintenance::warn_if_maintenance_machines_allocatable;
 use super::optional_routes::none_if_unavailable;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::lookup::{fetch_attached_profiles, resolve_profiles};
@@ -37,6 +38,7 @@ use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_cluster};
 use super::validation::overridable;
 use super::watch::poll_status_once;
 use super::zones::missing_zones_warnings;
+use crate::gate::Protections;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
@@ -57,6 +59,8 @@ pub(crate) struct UpdatePlan {
     /// The stages that run before `diff`, in order. See [`split_update_by_order`].
     pub(crate) stages: Vec<ClusterDiff>,
     pub(crate) outcome: Result<UpdatePreview, Error>,
+    /// The engine's refusal of a scale-up for lack of machines. Palette would accept it, and wait.
+    pub(crate) shortage: Option<Error>,
 }
 
 impl UpdatePlan {
@@ -82,7 +86,10 @@ pub(crate) async fn build_update_plan(
         let observed = Box::pin(observe_cluster(context, document, uid)).await?;
         let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
         let diff = diff_cluster(context, observed, document);
-        let outcome = validate_update(&diff, source);
+        let (outcome, shortage) = match validate_update(&diff, source) {
+            Ok((preview, shortage)) => (Ok(preview), shortage),
+            Err(error) => (Err(error), None),
+        };
         if attempts < MAX_PLANNING_ATTEMPTS
             && matches!(&outcome, Err(error) if error.code() == stale)
         {
@@ -98,6 +105,7 @@ pub(crate) async fn build_update_plan(
             diff,
             stages,
             outcome,
+            shortage,
         });
     }
 }
@@ -145,7 +153,11 @@ pub(super) fn validate_changes(
     }
 }
 
-fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<UpdatePreview, Error> {
+/// Returns the preview, and [`UpdatePlan::shortage`].
+fn validate_update(
+    diff: &ClusterDiff,
+    source: DocumentRef<'_>,
+) -> Result<(UpdatePreview, Option<Error>), Error> {
     let mut warnings = validate_changes(diff, source)?;
     if diff.is_being_created() && !diff.changes.steps.is_empty() {
         // The engine can update a cluster during creation, but Palette cannot.
@@ -160,13 +172,19 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
     }
 
     let request = Request::update(diff.target.clone());
-    let admission = admit(&request, &diff.world).map_err(plan_rejection_to_error)?;
-    warnings.extend(admission.warnings.into_iter().map(|mut finding| {
+    let (findings, shortage) = match admit(&request, &diff.world) {
+        Ok(admission) => (admission.warnings, None),
+        Err(refusal) if is_shortage_of_growing_pool(&refusal, diff) => {
+            (Vec::new(), Some(plan_rejection_to_error(refusal)))
+        }
+        Err(refusal) => return Err(plan_rejection_to_error(refusal)),
+    };
+    warnings.extend(findings.into_iter().map(|mut finding| {
         finding.path = document_path(&finding.path);
         locate(finding.into(), source)
     }));
 
-    Ok(UpdatePreview {
+    let preview = UpdatePreview {
         changes: diff.changes.to_changes(),
         needs_approval: false,
         warnings,
@@ -174,7 +192,18 @@ fn validate_update(diff: &ClusterDiff, source: DocumentRef<'_>) -> Result<Update
             pack_values: Some(diff.profiles.value_changes()),
             ..plan_update(&diff.world, diff.target.clone())
         },
-    })
+    };
+    Ok((preview, shortage))
+}
+
+/// The engine also reports a shortage for a rolling update with `on_no_spare: refuse`, which the user has asked for.
+fn is_shortage_of_growing_pool(refusal: &Refusal, diff: &ClusterDiff) -> bool {
+    let name = refusal.args.read(arg::POOL);
+    let Some(pool) = name.and_then(|name| diff.target.pool(name)) else {
+        return false;
+    };
+    let current = diff.stored.pool(&pool.id).map_or(0, |stored| stored.size);
+    refusal.code == Code::Capacity && pool.size > current
 }
 
 /// Tests the key of the cluster's cloud account. A rejected key is an error if the changes need it.
@@ -187,16 +216,14 @@ pub(super) async fn check_key_for_update(context: &Context, diff: &ClusterDiff) 
     })
 }
 
-pub(crate) fn fail_if_plan_has_blockers(plan: &Plan) -> Result<(), Error> {
-    let blockers = plan_blocking_problems(plan);
-    if blockers.is_empty() {
-        return Ok(());
-    }
-    Err(problems_to_error(&blockers).with_hint(message![
+/// Returns the error for blockers of the engine's plan, if there are any. Palette would start, and wait.
+pub(crate) fn blocked_plan_error(blockers: &[Problem]) -> Option<Error> {
+    let hint = message![
         "fix the cause, or use ",
         Suggestion::Option("ignore_blockers"),
         " to start anyway and let Palette wait"
-    ]))
+    ];
+    (!blockers.is_empty()).then(|| problems_to_error(blockers).with_hint(hint))
 }
 
 /// The data from MAAS and Palette about an existing cluster and the resources that its document names.
@@ -355,10 +382,26 @@ fn diff_cluster(
     let named = document.cluster_profile.as_ref();
     reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
 
-    let outgoing = OutgoingMachines::new(&changes, &stored, &scaled, &status);
-    let maintenance_warning = outgoing.maintenance_warning(&observed.in_maintenance);
-    let guest_problem = outgoing.check_for_hosted_vms(&observed.guests, &scaled);
+    let mut target = scaled.plan();
+    for pool in &mut target.workers {
+        // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
+        pool.skip_update &= !changes.may_replace_pool(&pool.id);
+    }
+
+    let update = Update {
+        document,
+        stored: &stored,
+        status: &status,
+        changes: &changes,
+        target: &target,
+    };
+    let effect = update.to_effect(context);
+    let guest_problem = observed.guests.check_effect(&effect, scaled.vm_hosts);
     changes.problems.extend(guest_problem);
+    let protections = Protections {
+        reservations: check_reservations(&target, &observed.reserved),
+        ..Protections::new(observed.in_maintenance, &status.machines)
+    };
 
     let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
     let allocatable =
@@ -377,17 +420,6 @@ fn diff_cluster(
         &observed.machines,
         is_new_worker,
     ));
-
-    let mut target = scaled.plan();
-    for pool in &mut target.workers {
-        // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
-        pool.skip_update &= !changes.may_replace_pool(&pool.id);
-    }
-    let reserved = check_reservations(&target, &observed.reserved, |pool| {
-        let grows = stored.pool(&pool.id).is_none_or(|it| it.size < pool.size);
-        grows || changes.may_replace_pool(&pool.id)
-    });
-    changes.problems.extend(reserved);
 
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.
@@ -408,9 +440,9 @@ fn diff_cluster(
         }?;
         Some((pool.name.clone(), bounds))
     });
-    changes.problems.extend(maintenance_warning.clone());
     ClusterDiff {
-        maintenance_warning,
+        effect,
+        protections,
         autoscaled: bounds.collect(),
         world,
         stored,

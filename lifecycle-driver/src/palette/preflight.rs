@@ -128,7 +128,7 @@ pub(crate) async fn run_preflight_checks(
 
         let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
         let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
-        let reserved = check_reservations(&document.plan(), &inventory.reserved, |_| true);
+        let reserved = check_reservations(&document.plan(), &inventory.reserved);
         let problems = [reserved, machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {

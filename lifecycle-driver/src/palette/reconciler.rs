@@ -9,7 +9,6 @@ use sdk_transport::{Error, ErrorKind, message};
 
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
-use super::guarded_requests::saved_plan_for_update;
 use super::plan::{UpdatePlan, build_update_plan, validate_changes};
 use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
@@ -22,12 +21,13 @@ use super::stored_cluster::{
     ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
 };
 use super::stored_forms::{ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict};
-use super::update_goal::{UpdateGoal, is_adding_nodes};
+use super::update_goal::UpdateGoal;
+use super::update_proposal::locate_protections;
 use super::watch::ClusterWatch;
+use crate::gate::Permit;
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::plan::planned_vs_actual::FiguresRecorder;
-use crate::plan::safety_limits::Permit;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::Status;
@@ -65,8 +65,9 @@ pub(crate) struct UpdateReconciler<'a> {
     sent: BTreeSet<String>,
     /// The fingerprints of the requests whose response was lost. Each is sent again if the next diff still needs it.
     unconfirmed: BTreeSet<String>,
-    /// The permit of the last requests, which also covers their repetition.
-    last_permit: Option<Permit>,
+    permit: Permit,
+    /// Whether changes have passed the checks and been sent, so that they may be repeated.
+    has_sent_changes: bool,
     read_back: ReadBack,
     /// Whether this operation created the cluster, which sent the whole document.
     is_created: bool,
@@ -95,14 +96,14 @@ pub(crate) struct UpdateObservation {
 
 pub(crate) enum UpdateStep {
     /// Approves a pending repave, or asks the user to.
-    HandleRepave(Permit),
+    HandleRepave,
     /// Sends changes, up to the first one that may need repave approval.
-    SendChanges(Box<ClusterDiff>, Permit),
+    SendChanges(Box<ClusterDiff>),
     /// Sends changes again that Palette has never shown.
-    RepeatChanges(Box<ClusterDiff>, Permit),
+    RepeatChanges(Box<ClusterDiff>),
     /// Records how Palette stores some settings. Contains all forms, and those that are new.
     RecordForms(StoredForms, StoredForms),
-    RemovePools(Box<ClusterDiff>, Permit),
+    RemovePools(Box<ClusterDiff>),
 }
 
 impl<'a> UpdateReconciler<'a> {
@@ -111,25 +112,16 @@ impl<'a> UpdateReconciler<'a> {
         source: DocumentRef<'a>,
         diff: &ClusterDiff,
         approval: Approval,
+        permit: Permit,
     ) -> Self {
         let status = &diff.status;
-        let mut goal = UpdateGoal::new(status);
-        goal.set_pool_sizes(&diff.target);
-        goal.autoscaled.clone_from(&diff.autoscaled);
-        goal.follows_unfinished_replacement = is_adding_nodes(status);
-        if diff.changes.steps.is_empty() {
-            // An earlier change may still be in progress.
-            goal.set_expected_changes(diff);
-            if diff.stored.approved.is_some() {
-                goal.mark_nodes_possibly_outdated(status);
-            }
-        }
+        let goal = UpdateGoal::for_update(diff);
 
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
 
         let document = source.document;
-        let planned = saved_plan_for_update(context, document, diff).machines_lost();
+        let planned = diff.effect.count_lost();
         let limit = context.limits.effective_max_lost(document.max_lost);
         let (in_use, pools) = (diff.count_nodes_in_use(), diff.pool_sizes());
 
@@ -140,7 +132,7 @@ impl<'a> UpdateReconciler<'a> {
                 true => BTreeSet::new(),
                 false => BTreeSet::from_iter(diff.stored.pool_names()),
             },
-            ..Self::from_parts(context, source, watch, goal, status)
+            ..Self::from_parts(context, source, watch, goal, status, permit)
         }
     }
 
@@ -148,8 +140,10 @@ impl<'a> UpdateReconciler<'a> {
         context: &'a Context,
         source: DocumentRef<'a>,
         diff: &ClusterDiff,
+        approval: Approval,
+        permit: Permit,
     ) -> Self {
-        let mut reconciler = Self::new(context, source, diff, Approval::default());
+        let mut reconciler = Self::new(context, source, diff, approval, permit);
         reconciler
             .goal
             .set_pool_sizes(&diff.stored.to_cluster_spec());
@@ -157,7 +151,13 @@ impl<'a> UpdateReconciler<'a> {
         reconciler
     }
 
-    pub(crate) fn for_creation(context: &'a Context, source: DocumentRef<'a>, uid: &str) -> Self {
+    pub(crate) fn for_creation(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        uid: &str,
+        approval: Approval,
+        permit: Permit,
+    ) -> Self {
         let status = Status {
             at_ms: context.now_ms(),
             ..Status::default()
@@ -168,10 +168,11 @@ impl<'a> UpdateReconciler<'a> {
         goal.set_pool_sizes(&plan);
         let watch = ClusterWatch::new(context, source.name(), uid, pools);
         Self {
+            approval,
             is_created: true,
             read_back: ReadBack::for_new_cluster(),
             last_write_ms: Some(status.at_ms),
-            ..Self::from_parts(context, source, watch, goal, &status)
+            ..Self::from_parts(context, source, watch, goal, &status, permit)
         }
     }
 
@@ -181,6 +182,7 @@ impl<'a> UpdateReconciler<'a> {
         watch: ClusterWatch<'a>,
         goal: UpdateGoal,
         status: &Status,
+        permit: Permit,
     ) -> Self {
         Self {
             recorder: FiguresRecorder::new(source.name(), status),
@@ -193,7 +195,8 @@ impl<'a> UpdateReconciler<'a> {
             goal,
             sent: BTreeSet::new(),
             unconfirmed: BTreeSet::new(),
-            last_permit: None,
+            permit,
+            has_sent_changes: false,
             read_back: ReadBack::default(),
             is_created: false,
             ends_when_created: false,
@@ -367,16 +370,18 @@ impl<'a> UpdateReconciler<'a> {
         awaited.caused_by(self.watch.rejected_key.as_ref())
     }
 
-    fn check_plan_and_approval(&self, final_diff: &ClusterDiff) -> Result<Permit, Error> {
+    /// Checks the remaining changes again before a request.
+    fn check_before_request(&self, final_diff: &ClusterDiff) -> Result<(), Error> {
         // Another client's change can make the update invalid after it has started.
         validate_changes(final_diff, self.source)?;
-        if self.approval.stops_for_maintenance()
-            && let Some(problem) = final_diff.machine_in_maintenance_error()
-        {
-            return Err(problems_to_error(&[problem]));
+        let tolerates_maintenance = self.approval.consent().tolerates_maintenance();
+        let protections = locate_protections(final_diff, self.source);
+        let problems = protections.check(&final_diff.effect, tolerates_maintenance);
+        if problems.iter().any(Problem::is_error) {
+            return Err(problems_to_error(&problems));
         }
 
-        let required = saved_plan_for_update(self.context, self.source.document, final_diff);
+        let required = final_diff.effect.to_saved_plan();
         let has_sent = !self.sent.is_empty() || !self.unconfirmed.is_empty();
         let has_started = self.is_created || has_sent || final_diff.resumes_approved_repave();
         self.losses
@@ -395,9 +400,8 @@ impl<'a> UpdateReconciler<'a> {
 
         let current = has_started.then(|| final_diff.pool_sizes());
         let limits = &self.context.limits;
-        let permit = limits.authorize_request(&required, current)?;
-        limits.check_nodes_by_name(&required, &self.unchanged_pools)?;
-        Ok(permit)
+        limits.check_request(&required, current.as_deref())?;
+        limits.check_nodes_by_name(&required, &self.unchanged_pools)
     }
 
     fn record_changed_pools(&mut self, requested: &ClusterDiff) {
@@ -413,7 +417,6 @@ impl<'a> UpdateReconciler<'a> {
     async fn send_changes(
         &mut self,
         current: &ClusterDiff,
-        permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
         let renewed =
@@ -425,10 +428,10 @@ impl<'a> UpdateReconciler<'a> {
         self.record_changed_pools(current);
         self.watch
             .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
-        self.last_permit = Some(permit);
+        self.has_sent_changes = true;
         self.read_back.record_request();
 
-        let sender = self.sender(current, permit, report);
+        let sender = self.sender(current, report);
         for step in &current.changes.steps {
             if step.request == UpdateRequest::RemovePool
                 || self.is_request_already_sent(&step.request, current)
@@ -454,12 +457,7 @@ impl<'a> UpdateReconciler<'a> {
         Ok(())
     }
 
-    fn sender<'s>(
-        &self,
-        diff: &'s ClusterDiff,
-        permit: Permit,
-        report: &'s Reporter,
-    ) -> UpdateSender<'s>
+    fn sender<'s>(&self, diff: &'s ClusterDiff, report: &'s Reporter) -> UpdateSender<'s>
     where
         'a: 's,
     {
@@ -468,7 +466,7 @@ impl<'a> UpdateReconciler<'a> {
             document: self.source.document,
             diff,
             report,
-            permit,
+            permit: self.permit,
         }
     }
 }
@@ -569,14 +567,14 @@ impl Reconciler for UpdateReconciler<'_> {
                 return Ok(Next::Wait);
             }
 
-            let permit = self.check_plan_and_approval(final_diff)?;
+            self.check_before_request(final_diff)?;
             self.goal.expect_pending_repave(final_diff);
             let mut repaved = final_diff.pool_sizes();
             repaved.retain(|it| final_diff.changes.is_in_pending_repave(&it.name));
             self.losses.record_request(&repaved);
             self.unchanged_pools
                 .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
-            return Ok(Next::Execute(UpdateStep::HandleRepave(permit)));
+            return Ok(Next::Execute(UpdateStep::HandleRepave));
         }
 
         let is_reached = self.goal.is_reached(status);
@@ -589,22 +587,22 @@ impl Reconciler for UpdateReconciler<'_> {
                 if !may_begin {
                     return Ok(Next::Wait);
                 }
-                let permit = self.check_plan_and_approval(final_diff)?;
+                self.check_before_request(final_diff)?;
                 let changes = Box::new(plan.into_diff_for_update_stage(stage));
-                return Ok(Next::Execute(UpdateStep::SendChanges(changes, permit)));
+                return Ok(Next::Execute(UpdateStep::SendChanges(changes)));
             }
             drifted = sent;
         }
 
         let mut forms = final_diff.changes.explained.clone();
         let verdict = self.judge_differences(final_diff, observation.is_drift_check_due);
-        match (verdict, self.last_permit) {
-            (Verdict::Accept(new), _) => {
+        match verdict {
+            Verdict::Accept(new) => {
                 forms.0.extend(new.0.clone());
                 return Ok(Next::Execute(UpdateStep::RecordForms(forms, new)));
             }
-            (Verdict::Repeat, Some(permit)) => {
-                let step = UpdateStep::RepeatChanges(Box::new(plan.diff), permit);
+            Verdict::Repeat if self.has_sent_changes => {
+                let step = UpdateStep::RepeatChanges(Box::new(plan.diff));
                 return Ok(Next::Execute(step));
             }
             // A form that explains nothing any more could hide a later change.
@@ -640,9 +638,9 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         // Pools are removed last, when their replacements are running.
-        let permit = self.check_plan_and_approval(final_diff)?;
+        self.check_before_request(final_diff)?;
         let final_diff = Box::new(plan.diff);
-        Ok(Next::Execute(UpdateStep::RemovePools(final_diff, permit)))
+        Ok(Next::Execute(UpdateStep::RemovePools(final_diff)))
     }
 
     async fn execute(&mut self, step: UpdateStep, report: &Reporter) -> Result<Requeue, Error> {
@@ -652,14 +650,14 @@ impl Reconciler for UpdateReconciler<'_> {
         self.next_drift_check_ms = observed_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
 
         match step {
-            UpdateStep::HandleRepave(permit) => {
+            UpdateStep::HandleRepave => {
                 let (name, uid, approval) = (self.source.name(), &self.watch.uid, &self.approval);
                 self.is_repave_handled = approve_pending_repave_if_allowed(
                     self.context,
                     name,
                     uid,
                     approval,
-                    permit,
+                    self.permit,
                     report,
                 )
                 .await?;
@@ -668,11 +666,11 @@ impl Reconciler for UpdateReconciler<'_> {
                     return Ok(Requeue::AfterInterval);
                 }
             }
-            UpdateStep::SendChanges(diff, permit) => {
-                self.send_changes(&diff, permit, report).await?;
+            UpdateStep::SendChanges(diff) => {
+                self.send_changes(&diff, report).await?;
             }
-            UpdateStep::RepeatChanges(diff, permit) => {
-                let sender = self.sender(&diff, permit, report);
+            UpdateStep::RepeatChanges(diff) => {
+                let sender = self.sender(&diff, report);
                 for step in &diff.changes.steps {
                     if matches!(step.change, Change::Pool { .. } | Change::Settings { .. }) {
                         send_update_request(&sender, &step.request).await?;
@@ -683,8 +681,8 @@ impl Reconciler for UpdateReconciler<'_> {
                 self.record_forms(all, &new, report).await;
                 return Ok(Requeue::Now);
             }
-            UpdateStep::RemovePools(diff, permit) => {
-                delete_removed_pools(self.context, &diff, permit, report).await?;
+            UpdateStep::RemovePools(diff) => {
+                delete_removed_pools(self.context, &diff, self.permit, report).await?;
                 self.goal.removed_pools.extend(diff.changes.removed_pools());
             }
         }

@@ -11,11 +11,11 @@ use super::optional_routes::none_if_unavailable;
 use super::profiles::CLUSTER_PROFILE;
 use super::profiles::requests::check_repave;
 use super::stored_cluster::{APPROVAL_ANNOTATION, cluster_to_status};
+use crate::gate::{Consent, Permit, Repave};
 use crate::plan::approval::{
-    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalNeeds, ApprovalPolicy, ReplacementTargets,
-    approval_needed_error, approval_not_saved_warning, describe_replacement,
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, ReplacementTargets,
+    approval_not_saved_warning, describe_replacement,
 };
-use crate::plan::safety_limits::Permit;
 use crate::reconcile::Reporter;
 use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
 
@@ -29,9 +29,29 @@ pub(crate) struct Approval {
 }
 
 impl Approval {
-    /// Returns whether a machine in maintenance stops the operation. Otherwise it causes only a warning.
-    pub(crate) fn stops_for_maintenance(&self) -> bool {
-        self.requested.unapproved != ApprovalPolicy::Proceed
+    /// `options` must include the approval that a saved plan gives.
+    pub(crate) fn new(diff: &ClusterDiff, options: &UpdateOptions) -> Self {
+        Self {
+            options: UpdateOptions {
+                approve_repave: options.approve_repave || diff.resumes_approved_repave(),
+                ..options.clone()
+            },
+            requested: options.clone(),
+            replacement: diff.pools_needing_approval(),
+            nodes: diff.effect.replaced_nodes(),
+        }
+    }
+
+    /// Returns the approval of a run that only waits for a new cluster.
+    pub(crate) fn for_creation(ignores_blockers: bool) -> Self {
+        Self {
+            options: UpdateOptions::default().ignore_blockers(ignores_blockers),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn consent(&self) -> Consent {
+        Consent::from(&self.requested)
     }
 
     /// Returns whether the approval is kept in a cluster annotation. This applies to `apply`, which asks before it
@@ -41,15 +61,13 @@ impl Approval {
     }
 }
 
-pub(crate) async fn needs_user_approval(
-    context: &Context,
-    diff: &ClusterDiff,
-) -> Result<bool, Error> {
-    let replacement = diff.pools_needing_approval();
-    if replacement.is_empty() {
-        return palette_requires_approval(context, diff).await;
+/// Returns what the diff itself says about approval. Whether Palette holds the change takes a request.
+pub(super) fn repave_of(diff: &ClusterDiff) -> Repave {
+    Repave {
+        is_approved_earlier: diff.resumes_approved_repave(),
+        is_held_by_palette: false,
+        is_profile_change_only: diff.changes.only_profile_replaces_nodes(),
     }
-    Ok(!diff.is_replacement_approved(&replacement))
 }
 
 /// Returns whether Palette will ask for repave approval. Only Palette can determine that for a new change.
@@ -96,42 +114,7 @@ pub(super) async fn fetch_repave_reasons(
     Ok(repave.map(|repave| repave.spec.reasons).unwrap_or_default())
 }
 
-/// Determines whether the operation may proceed, without changing anything. Fails with `APPROVAL_NEEDED` if not.
-pub(crate) async fn check_repave_approval(
-    context: &Context,
-    diff: &ClusterDiff,
-    options: &UpdateOptions,
-) -> Result<Approval, Error> {
-    let replacement = diff.pools_needing_approval();
-    let is_approved = options.approve_repave || diff.is_replacement_approved(&replacement);
-    let approval = Approval {
-        options: UpdateOptions {
-            approve_repave: is_approved,
-            ..options.clone()
-        },
-        requested: options.clone(),
-        replacement,
-        nodes: diff.replaced_nodes(),
-    };
-
-    if is_approved || options.unapproved == ApprovalPolicy::Proceed {
-        return Ok(approval);
-    }
-
-    let needs = ApprovalNeeds {
-        replaces_nodes: !approval.replacement.is_empty(),
-        is_profile_change_only: diff.changes.only_profile_replaces_nodes(),
-        palette_requires_approval: palette_requires_approval(context, diff).await?,
-    };
-    match options.unapproved.allows_change(needs) {
-        true => Ok(approval),
-        false => {
-            let (name, hint) = (&diff.stored.name, options.unapproved.how_to_approve_hint());
-            Err(approval_needed_error(name, &approval.nodes, hint))
-        }
-    }
-}
-
+/// Checks the approval during a run, if another client has made the update replace further pools.
 pub(crate) async fn recheck_approval_for_new_targets(
     context: &Context,
     diff: &ClusterDiff,
@@ -143,7 +126,16 @@ pub(crate) async fn recheck_approval_for_new_targets(
     if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
         return Ok(None);
     }
-    let renewed = check_repave_approval(context, diff, &approval.requested).await?;
+
+    let renewed = Approval::new(diff, &approval.requested);
+    let policy = renewed.options.unapproved;
+    if !renewed.options.approve_repave && policy != ApprovalPolicy::Proceed {
+        let repave = Repave {
+            is_held_by_palette: palette_requires_approval(context, diff).await?,
+            ..repave_of(diff)
+        };
+        repave.check(&diff.effect, policy)?;
+    }
     report_and_save_approval(context, diff, &renewed, report).await;
     Ok(Some(renewed))
 }
@@ -297,10 +289,17 @@ impl From<&ApplyOptions> for UpdateOptions {
         Self {
             approve_repave: options.approve_repave,
             despite_blockers: options.despite_blockers,
-            unapproved: match options.wait_for_approval {
-                true => ApprovalPolicy::WaitForPalette,
-                false => ApprovalPolicy::Fail,
-            },
+            unapproved: Consent::from(options).unapproved,
+        }
+    }
+}
+
+impl From<&UpdateOptions> for Consent {
+    fn from(options: &UpdateOptions) -> Self {
+        Self {
+            ignores_blockers: options.despite_blockers,
+            approves_repave: options.approve_repave,
+            unapproved: options.unapproved,
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Resizes a worker pool or a gateway. The only write is the pool as Palette returned it, with a new size.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
 use lifecycle_core::spec::fingerprint;
-use lifecycle_core::{Code, Request, admit, can_resize_gateway};
+use lifecycle_core::{Code, Plan, Request, admit, can_resize_gateway};
 use palette_client::NodePool;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::Mutex;
@@ -14,6 +14,7 @@ use super::awaited::Expectation;
 use super::context::Context;
 use super::gateway::resize::update_gateway_pool;
 use super::inventory::list_gateways;
+use super::machine_maintenance::read_protections;
 use super::project::find_cluster_or_fail;
 use super::sections::node_pool_spec::{autoscaling_bounds, gb_to_gib};
 use super::sections::paused_cluster_problem;
@@ -26,15 +27,13 @@ use super::watch::{
     ClusterWatch, are_old_machines_released, is_ready_and_staying, poll_status_once,
 };
 use crate::deletion::cluster_deleting_error;
+use crate::gate::{Assessment, Consent, Effect, PoolChange, Proposal, Target};
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{
-    list_candidate_machines, list_resource_pools, reject_machines_in_maintenance,
-    system_ids_in_maintenance,
-};
+use crate::inventory::{list_candidate_machines, list_resource_pools};
 use crate::plan::plan_update;
 use crate::plan::settings::PlannedSettings;
-use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
 use crate::status::count;
 use crate::status::planning_input::EngineInput;
@@ -161,50 +160,55 @@ impl Resize {
         })
     }
 
-    pub(crate) async fn preview(&self) -> Result<ClusterPreview, Error> {
+    pub(crate) async fn assess(&self) -> Result<Assessment<ClusterPreview>, Error> {
+        let context = &self.context;
         let mut preview = ClusterPreview::empty(&self.stored.name);
-        preview.project = self.context.project.name().map(str::to_owned);
-        preview.in_use = count(self.status.unreleased_machines());
+        preview.project = context.project.name().map(str::to_owned);
+        let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
+        let mut proposal = Proposal::new(self.to_effect(current));
+        proposal.in_use = count(self.status.unreleased_machines());
 
         if let Some(blocker) = &self.size_blocker {
-            preview.blockers.push(blocker.clone());
-            preview.feasible = false;
-            return Ok(preview);
+            proposal.blockers.push(blocker.clone());
+            return Ok(Assessment::of_cluster(preview, proposal, &context.limits));
         }
 
-        let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
+        if self.size < current {
+            let effect = &proposal.effect;
+            let hosts = effect.system_ids_at_risk();
+            let (protections, guests) = tokio::try_join!(
+                read_protections(context, effect, &self.status),
+                Guests::list_on_machines(&context.maas, &hosts)
+            )?;
+            proposal.blockers.extend(guests.check_effect(effect, false));
+            proposal.protections = protections;
+        }
+
         if current != self.size {
             preview.changes.push(Change::Pool {
                 pool: self.pool.clone(),
                 fields: vec![format!("size {current} → {}", self.size)],
                 replaces_nodes: false,
             });
-            preview
+            proposal
                 .blockers
                 .extend(paused_cluster_problem(&self.stored));
-            self.add_engine_plan(&mut preview).await?;
+            preview.plan = self.run_engine(&mut proposal).await?;
 
-            let key = Box::pin(check_account_key(&self.context, &self.stored.account)).await;
+            let key = Box::pin(check_account_key(context, &self.stored.account)).await;
             match key.map(|problem| problem.with_path("")) {
                 Some(problem) if problem.is_error() => {
-                    preview.blockers.push(overridable(&self.context, problem));
+                    proposal.blockers.push(overridable(context, problem));
                 }
                 warning => preview.warnings.extend(warning),
             }
         }
 
-        if self.size < current {
-            preview
-                .blockers
-                .extend(self.check_machines_may_leave().await?);
-        }
-
-        preview.feasible = preview.blockers.is_empty();
-        preview.agreement = preview.feasible.then(|| self.saved_plan());
-        Ok(preview)
+        Ok(Assessment::of_cluster(preview, proposal, &context.limits))
     }
 
-    async fn add_engine_plan(&self, preview: &mut ClusterPreview) -> Result<(), Error> {
+    /// Returns the engine's plan. Adds its blockers and the reserved machines to the proposal.
+    async fn run_engine(&self, proposal: &mut Proposal) -> Result<Plan, Error> {
         let (context, maas) = (&self.context, &self.context.maas);
         let (gateways, resource_pools) =
             tokio::try_join!(list_gateways(&context.palette), list_resource_pools(maas))?;
@@ -226,12 +230,9 @@ impl Resize {
             &context.forecast,
         )
         .await?;
-        let grows = spec.pool(&self.pool).is_some_and(|it| it.size < self.size);
-        let reserved = check_reservations(&target, &machines, |it| grows && it.id == self.pool);
         // The paths would refer to a document, which a resize does not have.
-        preview
-            .blockers
-            .extend(reserved.into_iter().map(|it| it.with_path("")));
+        let reserved = check_reservations(&target, &machines).into_iter();
+        proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
 
         // Listing a large region takes long enough for the engine to reject the status as stale.
         let status = poll_status_once(context, &self.stored.name, &self.stored).await?;
@@ -242,90 +243,47 @@ impl Resize {
             gateways: &gateways,
             ..EngineInput::default()
         });
+        let mut plan = Plan::default();
         match admit(&Request::update(target.clone()), &world) {
             // The resize waits until the cluster is running.
             Err(refusal) if refusal.code == Code::UpdateWhileProvisioning => {}
-            Err(refusal) => preview
-                .blockers
-                .push(Problem::from_error(&plan_rejection_to_error(refusal))),
+            Err(refusal) => proposal.reject(plan_rejection_to_error(refusal)),
             Ok(_) => {
-                preview.plan = plan_update(&world, target);
-                preview
-                    .blockers
-                    .extend(plan_blocking_problems(&preview.plan));
+                plan = plan_update(&world, target);
+                proposal.blockers.extend(plan_blocking_problems(&plan));
             }
         }
-        Ok(())
+        Ok(plan)
     }
 
-    /// Palette chooses which nodes to remove, so every machine of the pool must be free to leave.
-    async fn check_machines_may_leave(&self) -> Result<Vec<Problem>, Error> {
-        let Context { maas, policy, .. } = &self.context;
-        let machines: Vec<_> = self
-            .status
-            .unreleased_machines()
-            .filter(|it| it.pool == self.pool)
-            .collect();
-        let ids: BTreeSet<&str> = machines.iter().map(|it| &*it.system_id).collect();
-        let (in_maintenance, guests) = tokio::try_join!(
-            system_ids_in_maintenance(maas, policy),
-            Guests::list_on_machines(maas, &ids)
-        )?;
-
-        let protected = machines
-            .iter()
-            .filter(|it| in_maintenance.contains(&it.system_id));
-        let consequence = "this change may release machines that are in maintenance";
-        let maintenance = reject_machines_in_maintenance(
-            protected.map(|it| &*it.hostname).collect(),
-            consequence,
-        );
-        let maintenance = maintenance.err().map(|error| Problem::from_error(&error));
-
-        Ok(maintenance
-            .into_iter()
-            .chain(guests.check_vm_host_removal(ids, []))
-            .collect())
-    }
-
-    fn saved_plan(&self) -> SavedPlan {
+    /// Palette chooses which nodes to remove, so every machine of a shrinking pool is a candidate.
+    fn to_effect(&self, current: u32) -> Effect {
         let request = fingerprint(&(&self.pool, self.size));
-        let mut plan = SavedPlan::new(
-            Purpose::Apply,
-            &self.stored.name,
-            self.context.endpoints(),
-            request,
-        );
-        plan.uid = Some(self.stored.uid.clone());
-        if self
-            .stored
-            .pool(&self.pool)
-            .is_none_or(|it| it.size != self.size)
-        {
+        let endpoints = self.context.endpoints();
+        let mut base = SavedPlan::new(Purpose::Apply, &self.stored.name, endpoints, request);
+        base.uid = Some(self.stored.uid.clone());
+        if current != self.size {
             let mut settings = PlannedSettings::default();
             settings.set(format!("pools/{}/size", self.pool), self.size.to_string());
-            plan.add_settings(settings);
+            base.add_settings(settings);
         }
-        plan.add_pool(
-            &self.pool,
-            self.status.pool(&self.pool),
-            |_| false,
-            self.size,
-        );
-        plan.sort_and_compute_id()
+
+        let nodes = Target::of_nodes(self.status.pool(&self.pool), &self.status.machines);
+        let mut effect = Effect::new(base);
+        effect.add_pool(&PoolChange {
+            pool: &self.pool,
+            nodes: nodes.into_iter().map(|node| (node, None)).collect(),
+            requested: current,
+            size: self.size,
+            ..PoolChange::default()
+        });
+        effect
     }
 
     async fn run(&self, report: &Reporter) -> Result<AppliedCluster, Error> {
         let (context, name, pool) = (&self.context, &self.stored.name, &self.pool);
-        let preview = self.preview().await?;
-        if !preview.feasible {
-            return Err(problems_to_error(&preview.blockers));
-        }
-
-        context
-            .limits
-            .check(&self.saved_plan(), preview.in_use, None)?;
-        let permit = context.limits.authorize_request(&self.saved_plan(), None)?;
+        let Assessment { preview, proposal } = self.assess().await?;
+        let permit = proposal.admit(&context.limits, Consent::NONE)?;
 
         let mut watch = ClusterWatch::for_cluster(context, name, &self.stored);
         watch.poll_initial_status().await?;

@@ -11,12 +11,9 @@ use sdk_transport::text::OneLine;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::context::Context;
-use super::create::{OnBlockers, plan_creation, submit_new_cluster, wait_for_creation};
-use super::diff::{ClusterDiff, PendingRepave};
-use super::guarded_requests::saved_plan_for_update;
-use super::plan::{
-    UpdatePreview, build_update_plan, check_key_for_update, fail_if_plan_has_blockers,
-};
+use super::create::{OnBlockers, submit_new_cluster, wait_for_creation};
+use super::diff::ClusterDiff;
+use super::plan::{UpdatePreview, build_update_plan};
 use super::profiles::compare::ProfileComparison;
 use super::profiles::lookup::resolve_profiles;
 use super::profiles::requests::profile_options;
@@ -24,11 +21,13 @@ use super::profiles::{CLUSTER_PROFILE, ResolvedProfile};
 use super::project::{find_cluster_and_project, find_cluster_or_fail};
 use super::reconciler::UpdateReconciler;
 use super::repave::{
-    Approval, UpdateOptions, check_repave_approval, clear_approval, palette_requires_approval,
-    report_and_save_approval,
+    Approval, UpdateOptions, clear_approval, palette_requires_approval, report_and_save_approval,
 };
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
+use super::update_proposal::{ProposedUpdate, locate_protections};
 use crate::deletion::cluster_deleting_error;
+use crate::gate::verdict::judge;
+use crate::gate::{Consent, Permit};
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::text::{append_lines, append_reports};
 use crate::problem::problems_to_error;
@@ -44,9 +43,19 @@ pub(crate) fn preview_cluster_update<'a>(
     Box::pin(async move {
         let (scoped, found) = find_cluster_or_fail(context, &source.document.name).await?;
         let plan = build_update_plan(&scoped, source, &found.uid).await?;
+        let needs_approval = palette_requires_approval(&scoped, &plan.diff).await?;
+        let mut preview = plan.outcome?;
+        plan.shortage.map_or(Ok(()), Err)?;
+
+        let protections = locate_protections(&plan.diff, source);
+        let problems = protections.check(&plan.diff.effect, true);
+        if problems.iter().any(Problem::is_error) {
+            return Err(problems_to_error(&problems));
+        }
+        preview.warnings.extend(problems);
         Ok(UpdatePreview {
-            needs_approval: palette_requires_approval(&scoped, &plan.diff).await?,
-            ..plan.outcome?
+            needs_approval,
+            ..preview
         })
     })
 }
@@ -57,6 +66,7 @@ pub(crate) fn start_update(
     options: UpdateOptions,
 ) -> Operation<UpdatedCluster> {
     let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
+    let context = context.ignoring_validation(options.despite_blockers);
     Operation::start("update", context.clock.clone(), |report| async move {
         report.report_step(format!(
             "{} (cluster): reading current state",
@@ -68,21 +78,80 @@ pub(crate) fn start_update(
     })
 }
 
-pub(crate) async fn update_cluster(
+/// An update that the gate has let start.
+struct AdmittedUpdate {
+    diff: ClusterDiff,
+    /// An error if Palette is still creating the cluster.
+    outcome: Result<UpdatePreview, Error>,
+    permit: Permit,
+}
+
+/// Plans the update, and passes the gate. A wrong plan or a missing approval is reported even if the update must first
+/// wait for the cluster's creation.
+async fn admit_update(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+    options: &UpdateOptions,
+) -> Result<AdmittedUpdate, Error> {
+    let plan = build_update_plan(context, source, uid).await?;
+    let mut proposed = ProposedUpdate::new(plan, source);
+    let consent = Consent::from(options);
+
+    // Requests whose result could not change the verdict are skipped.
+    if !proposed.is_rejected() {
+        if proposed.diff.changes.needs_maas() && !consent.ignores_blockers {
+            proposed.check_key(context, source).await;
+        }
+        let is_approved = with_plan_approval(context, options).approve_repave;
+        if !is_approved && consent.unapproved != ApprovalPolicy::Proceed {
+            proposed.check_repave(context).await?;
+        }
+    }
+
+    let ProposedUpdate {
+        diff,
+        mut outcome,
+        proposal,
+    } = proposed;
+    let mut verdict = judge(&proposal, &context.limits, consent);
+    if let Ok(preview) = &mut outcome {
+        preview.warnings.append(&mut verdict.warnings);
+    }
+    Ok(AdmittedUpdate {
+        permit: verdict.into_permit(proposal)?,
+        diff,
+        outcome,
+    })
+}
+
+async fn update_cluster(
     context: &Context,
     source: DocumentRef<'_>,
     uid: &str,
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<UpdatedCluster, Error> {
-    let name = source.name();
-    let plan = build_update_plan(context, source, uid).await?;
-    let (diff, outcome) = (plan.diff, plan.outcome);
-    if outcome.as_ref().is_err_and(waits_for_creation) {
-        check_before_waiting(context, source.document, &diff, options).await?;
-    }
+    let admitted = admit_update(context, source, uid, options).await?;
+    run_update(context, source, admitted, options, report).await
+}
+
+async fn run_update(
+    context: &Context,
+    source: DocumentRef<'_>,
+    admitted: AdmittedUpdate,
+    options: &UpdateOptions,
+    report: &Reporter,
+) -> Result<UpdatedCluster, Error> {
+    let AdmittedUpdate {
+        diff,
+        outcome,
+        permit,
+    } = admitted;
     let preview = outcome?;
-    let approval = authorize_changes(context, source.document, &diff, &preview, options).await?;
+    let name = source.name();
+    let uid = &diff.uid().to_owned();
+    let approval = Approval::new(&diff, &with_plan_approval(context, options));
 
     for problem in preview.warnings.iter().cloned() {
         report.warn(problem);
@@ -101,7 +170,7 @@ pub(crate) async fn update_cluster(
     let nothing_differs = preview.changes.is_empty();
     let was_approved = diff.stored.approved.is_some();
     let needs_annotation = approval.is_stored_in_annotation();
-    let mut reconciler = UpdateReconciler::new(context, source, &diff, approval);
+    let mut reconciler = UpdateReconciler::new(context, source, &diff, approval, permit);
     let is_up_to_date = nothing_differs
         && reconciler.is_complete(&diff.status)
         && diff.status.unready_packs.is_empty();
@@ -135,118 +204,11 @@ pub(crate) async fn update_cluster(
     Ok(done(reconciler.watch.last, comparison))
 }
 
-fn waits_for_creation(error: &Error) -> bool {
-    error.code() == Code::UpdateWhileProvisioning.as_str()
-}
-
 /// A saved plan that lists nodes approves their replacement.
 fn with_plan_approval(context: &Context, options: &UpdateOptions) -> UpdateOptions {
     UpdateOptions {
         approve_repave: options.approve_repave || context.limits.plan_approves_replacement(),
         ..options.clone()
-    }
-}
-
-/// Reports a wrong plan or a missing approval now, before the caller waits for the creation to finish.
-async fn check_before_waiting(
-    context: &Context,
-    document: &ClusterDocument,
-    diff: &ClusterDiff,
-    options: &UpdateOptions,
-) -> Result<(), Error> {
-    let required = saved_plan_for_update(context, document, diff);
-    context.limits.check_saved_plan(&required)?;
-    context.limits.check_settings(&diff.changes.settings)?;
-    check_repave_approval(context, diff, &with_plan_approval(context, options)).await?;
-    Ok(())
-}
-
-/// Makes every check that precedes the first request of an update.
-async fn authorize_changes(
-    context: &Context,
-    document: &ClusterDocument,
-    diff: &ClusterDiff,
-    preview: &UpdatePreview,
-    options: &UpdateOptions,
-) -> Result<Approval, Error> {
-    let (limits, required) = (
-        &context.limits,
-        saved_plan_for_update(context, document, diff),
-    );
-    limits.check(&required, diff.count_nodes_in_use(), document.max_lost)?;
-    if options.unapproved != ApprovalPolicy::Proceed
-        && let Some(problem) = diff.machine_in_maintenance_error()
-    {
-        return Err(problems_to_error(&[problem]));
-    }
-
-    let is_resumed = diff.resumes_approved_repave();
-    let approves_pending_repave = matches!(
-        diff.changes.pending_repave,
-        PendingRepave::AwaitsApproval(_)
-    );
-    if !preview.changes.is_empty() || approves_pending_repave {
-        let pools = is_resumed.then(|| diff.pool_sizes());
-        if let Some(pools) = &pools {
-            limits.check_resumed_replacement(&required, pools, &diff.status)?;
-        }
-        limits.authorize_request(&required, pools)?;
-    }
-
-    // A replacement in progress may be using the spare machines, which is not a blocker.
-    let starts_change = !preview.changes.is_empty() && !is_resumed;
-    if starts_change && !options.despite_blockers {
-        fail_if_plan_has_blockers(&preview.plan)?;
-    }
-    if diff.changes.needs_maas()
-        && !options.despite_blockers
-        && let Some(problem) = check_key_for_update(context, diff)
-            .await
-            .filter(Problem::is_error)
-    {
-        return Err(problems_to_error(&[problem]));
-    }
-    check_repave_approval(context, diff, &with_plan_approval(context, options)).await
-}
-
-/// Fails if [`update_when_created`] would refuse to start. Makes no writes.
-pub(crate) async fn authorize_update(
-    context: &Context,
-    source: DocumentRef<'_>,
-    uid: &str,
-    options: &UpdateOptions,
-) -> Result<(), Error> {
-    let plan = build_update_plan(context, source, uid).await?;
-    let (document, diff) = (source.document, &plan.diff);
-    match plan.outcome {
-        Err(error) if waits_for_creation(&error) => {
-            check_before_waiting(context, document, diff, options).await
-        }
-        outcome => authorize_changes(context, document, diff, &outcome?, options)
-            .await
-            .map(drop),
-    }
-}
-
-/// Fails if [`start_apply`] would refuse to start. Makes no writes.
-pub(crate) async fn authorize_apply(
-    context: &Context,
-    source: DocumentRef<'_>,
-    options: &UpdateOptions,
-) -> Result<(), Error> {
-    let (context, found) = find_cluster_and_project(context, source.name()).await?;
-    match found {
-        Some(found) if found.state() == ClusterState::Deleting => {
-            Err(cluster_deleting_error(source.name()))
-        }
-        Some(found) => authorize_update(&context, source, &found.uid, options).await,
-        None => {
-            let context = context.ignoring_validation(options.despite_blockers);
-            let creation = plan_creation(&context, source).await;
-            creation
-                .authorize(&context, source.document, options.despite_blockers)
-                .map(drop)
-        }
     }
 }
 
@@ -309,13 +271,16 @@ async fn create_or_update_cluster(
 ) -> Result<AppliedCluster, Error> {
     let document = source.document;
     let on_blockers = if options.despite_blockers {
-        OnBlockers::Proceed
+        OnBlockers::Wait
     } else {
         OnBlockers::Fail
     };
     let error = match submit_new_cluster(context, source, on_blockers, report).await {
-        Ok(uid) => {
-            let status = wait_for_creation(context, document, &uid, report).await?;
+        Ok((uid, permit)) => {
+            let ignores_blockers = options.despite_blockers;
+            let status =
+                wait_for_creation(context, document, &uid, ignores_blockers, permit, report)
+                    .await?;
             return Ok(build_apply_result(&document.name, uid, status));
         }
         Err(error) => error,
@@ -377,12 +342,15 @@ pub(crate) async fn update_when_created(
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<UpdatedCluster, Error> {
-    match update_cluster(context, source, uid, options, report).await {
-        Err(error) if waits_for_creation(&error) => {}
-        result => return result,
+    let admitted = admit_update(context, source, uid, options).await?;
+    if admitted.outcome.is_ok() {
+        return run_update(context, source, admitted, options, report).await;
     }
-    let diff = build_update_plan(context, source, uid).await?.diff;
-    let mut reconciler = UpdateReconciler::for_resumed_creation(context, source, &diff);
+
+    let approval = Approval::for_creation(options.despite_blockers);
+    let AdmittedUpdate { diff, permit, .. } = admitted;
+    let mut reconciler =
+        UpdateReconciler::for_resumed_creation(context, source, &diff, approval, permit);
     reconciler.run(report).await?;
     update_cluster(context, source, uid, options, report).await
 }

@@ -32,6 +32,23 @@ pub(super) struct UpdateGoal {
 }
 
 impl UpdateGoal {
+    /// Returns the goal at the start of an update.
+    pub(crate) fn for_update(diff: &ClusterDiff) -> Self {
+        let status = &diff.status;
+        let mut goal = Self::new(status);
+        goal.set_pool_sizes(&diff.target);
+        goal.autoscaled.clone_from(&diff.autoscaled);
+        goal.follows_unfinished_replacement = is_adding_nodes(status);
+        if diff.changes.steps.is_empty() {
+            // An earlier change may still be in progress.
+            goal.set_expected_changes(diff);
+            if diff.stored.approved.is_some() {
+                goal.mark_nodes_possibly_outdated(status);
+            }
+        }
+        goal
+    }
+
     pub(super) fn new(before: &Status) -> Self {
         Self {
             since_ms: before.at_ms,

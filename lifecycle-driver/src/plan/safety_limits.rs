@@ -55,6 +55,49 @@ impl PoolSize {
     }
 }
 
+impl SavedPlan {
+    /// Describes the changes that this plan does not cover while an earlier request under it is in progress. Nodes that
+    /// have not joined yet, or that are already leaving, are checked only by their number.
+    pub(crate) fn describe_excess_during_rollout(
+        &self,
+        needed: &Self,
+        pools: &[PoolSize],
+    ) -> Vec<String> {
+        let mut excess: Vec<String> = pools
+            .iter()
+            .filter_map(|pool| pool.describe_excess_over_saved_plan(self))
+            .collect();
+        for pool in pools {
+            excess.extend(pool.describe_unlisted_nodes(self, needed));
+        }
+
+        let mut rest = needed.clone();
+        rest.lost.clear();
+        rest.chosen.clear();
+        if self.uid.is_none() {
+            rest.uid = None;
+        }
+        excess.extend(self.describe_unplanned_changes(&rest));
+        excess
+    }
+
+    /// Describes each node that `needed` removes from `pools`, and that this plan does not name.
+    ///
+    /// This is for pools that no request under the plan is changing. A new node in one of them, such as the replacement
+    /// of a failed node, is one that the user has not reviewed.
+    pub(crate) fn describe_unlisted_removals(
+        &self,
+        needed: &Self,
+        pools: &BTreeSet<String>,
+    ) -> Vec<String> {
+        let is_in_pools =
+            |node: &&AffectedResource| node.pool.as_ref().is_some_and(|pool| pools.contains(pool));
+        let removed = needed.lost.iter().filter(is_in_pools);
+        let unlisted = removed.filter(|node| !self.allows_releasing(node));
+        unlisted.map(AffectedResource::describe_removal).collect()
+    }
+}
+
 /// The saved plan and the `max_lost` limit that restrict a driver's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OperationLimits {
@@ -133,33 +176,49 @@ impl OperationLimits {
         needed: &SavedPlan,
         pools: Option<Vec<PoolSize>>,
     ) -> Result<Permit, Error> {
+        match pools {
+            Some(pools) => self.check_request(needed, Some(&pools))?,
+            None => self.check_request(needed, None)?,
+        }
+        Ok(Permit(()))
+    }
+
+    /// Checks during a run that its next request to Palette or Cluster API is within the saved plan.
+    ///
+    /// Pass `pools` if an earlier request under the same plan is in progress.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
+    pub(crate) fn check_request(
+        &self,
+        needed: &SavedPlan,
+        pools: Option<&[PoolSize]>,
+    ) -> Result<(), Error> {
+        match pools {
+            Some(pools) => self
+                .check_excess("changes that were already requested continue", |plan| {
+                    plan.describe_excess_during_rollout(needed, pools)
+                }),
+            None => self.check_excess("nothing was changed", |plan| {
+                plan.describe_unplanned_changes(needed)
+            }),
+        }
+    }
+
+    /// Fails with `PLAN_CHANGED` if there is a saved plan, and `describe` finds changes that it does not cover.
+    fn check_excess(
+        &self,
+        consequence: &str,
+        describe: impl FnOnce(&SavedPlan) -> Vec<String>,
+    ) -> Result<(), Error> {
         let Some(approved) = &self.agreement else {
-            return Ok(Permit(()));
+            return Ok(());
         };
-
-        let mut needed = needed.clone();
-        let mut consequence = "nothing was changed";
-        let mut excess = Vec::new();
-        if let Some(pools) = pools {
-            consequence = "changes that were already requested continue";
-            let describe = |pool: &PoolSize| pool.describe_excess_over_saved_plan(approved);
-            excess.extend(pools.iter().filter_map(describe));
-            for pool in &pools {
-                excess.extend(pool.describe_unlisted_nodes(approved, &needed));
-            }
-
-            needed.lost.clear();
-            needed.chosen.clear();
-            if approved.uid.is_none() {
-                needed.uid = None;
-            }
+        let excess = describe(approved);
+        if excess.is_empty() {
+            return Ok(());
         }
-
-        excess.extend(approved.describe_unplanned_changes(&needed));
-        match excess.is_empty() {
-            true => Ok(Permit(())),
-            false => Err(plan_changed_error(&approved.name, &excess, consequence)),
-        }
+        Err(plan_changed_error(&approved.name, &excess, consequence))
     }
 
     /// Checks by name the nodes that a resumed run is about to replace in pools that are at rest. No earlier request is
@@ -178,48 +237,23 @@ impl OperationLimits {
         self.check_nodes_by_name(needed, &pools.map(|it| it.name.clone()).collect())
     }
 
-    /// Checks that the saved plan names each node that `needed` removes from `pools`.
-    ///
-    /// This is for pools that no request under the plan has changed. A new node in one of them, such as the replacement
-    /// of a failed node, is one that the user has not reviewed.
+    /// Checks during a run that the saved plan names each node that `needed` removes from pools that the run has not
+    /// changed yet.
     pub(crate) fn check_nodes_by_name(
         &self,
         needed: &SavedPlan,
         pools: &BTreeSet<String>,
     ) -> Result<(), Error> {
-        let Some(approved) = &self.agreement else {
-            return Ok(());
-        };
-        let lost = needed
-            .lost
-            .iter()
-            .filter(|it| it.pool.as_ref().is_some_and(|pool| pools.contains(pool)));
-        let unplanned = lost.filter(|it| !approved.allows_releasing(it));
-        let excess = Vec::from_iter(unplanned.map(AffectedResource::describe_removal));
-        match excess.is_empty() {
-            true => Ok(()),
-            false => Err(plan_changed_error(
-                &approved.name,
-                &excess,
-                "no further change was requested",
-            )),
-        }
+        self.check_excess("no further change was requested", |plan| {
+            plan.describe_unlisted_removals(needed, pools)
+        })
     }
 
-    /// Checks the settings of a write that allocates and releases no machine.
+    /// Checks during a run the settings of a write that allocates and releases no machine.
     pub(crate) fn check_settings(&self, needed: &PlannedSettings) -> Result<(), Error> {
-        let Some(approved) = &self.agreement else {
-            return Ok(());
-        };
-        let excess = approved.describe_unplanned_settings(&needed.0);
-        match excess.is_empty() {
-            true => Ok(()),
-            false => Err(plan_changed_error(
-                &approved.name,
-                &excess,
-                "these settings were not changed",
-            )),
-        }
+        self.check_excess("these settings were not changed", |plan| {
+            plan.describe_unplanned_settings(&needed.0)
+        })
     }
 
     /// Returns whether the saved plan creates the resource, and `needed` is only what remains of that creation.

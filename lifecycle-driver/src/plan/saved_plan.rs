@@ -289,16 +289,6 @@ impl SavedPlan {
         u32::try_from(named).map_or(u32::MAX, |named| named.saturating_add(chosen))
     }
 
-    /// Allows the run to replace the `size` nodes that it creates in a pool. They have no names yet.
-    pub(crate) fn add_second_replacement(&mut self, pool: &str, size: u32) {
-        if size > 0 {
-            for counts in [&mut self.chosen, &mut self.taken] {
-                let count = counts.entry(pool.to_owned()).or_default();
-                *count = count.saturating_add(size);
-            }
-        }
-    }
-
     /// Returns the machines that may leave and join each pool.
     pub(crate) fn turnover(&self) -> BTreeMap<String, PoolTurnover> {
         let mut pools: BTreeMap<String, PoolTurnover> = BTreeMap::new();
@@ -396,7 +386,7 @@ impl SavedPlan {
         excess
     }
 
-    pub(super) fn describe_unplanned_settings(
+    pub(crate) fn describe_unplanned_settings(
         &self,
         needed: &BTreeMap<String, String>,
     ) -> Vec<String> {

@@ -146,6 +146,10 @@ pub struct ObservedMachine {
     pub since_ms: Millis,
     /// Whether the machine is released: it is free, or another user has allocated it since.
     pub back: bool,
+    /// Whether the machine is locked in MAAS.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub locked: bool,
 }
 
 impl Status {
@@ -346,6 +350,7 @@ impl ObservedMachine {
             label: machine.status_name,
             system_id: machine.system_id,
             hostname: machine.hostname,
+            locked: machine.locked,
         }
     }
 }

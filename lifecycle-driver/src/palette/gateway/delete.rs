@@ -9,11 +9,12 @@ use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use tokio::sync::Mutex;
 
 use crate::deletion::DeletedCluster;
+use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::context::Context;
 use crate::palette::delete::delete_and_wait;
-use crate::palette::guarded_requests::authorize_deletion;
+use crate::palette::effects::deletion_effect;
 use crate::palette::inventory::list_cloud_accounts;
-use crate::palette::machine_maintenance::check_not_in_maintenance;
+use crate::palette::machine_maintenance::read_protections;
 use crate::palette::stored_cluster::{ClusterState, fetch_cluster, is_deletion_started};
 use crate::palette::watch::{ClusterWatch, poll_status_once};
 use crate::problem::{none_if_not_found, plan_rejection_to_error};
@@ -40,33 +41,31 @@ pub(crate) async fn preview_gateway_deletion(
 ) -> Result<DeletionPreview, Error> {
     let scoped = context.for_tenant();
     let gateway = scoped.palette.gateways().find(name).await?;
-    let (required, blocker) = plan_gateway_deletion(&scoped, &gateway).await?;
-    let blockers = blocker.iter().map(Problem::from_error).collect();
-    Ok(DeletionPreview::new(required, blockers))
+    let proposal = propose_gateway_deletion(&scoped, &gateway).await?;
+    Ok(DeletionPreview::of(&proposal))
 }
 
-/// Returns the saved plan that deleting the gateway requires, and the blocker if there is one.
-async fn plan_gateway_deletion(
-    context: &Context,
-    gateway: &Gateway,
-) -> Result<(SavedPlan, Option<Error>), Error> {
+async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Result<Proposal, Error> {
     let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
-    let mut required = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
+    let base = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
     let mut clusters = context.palette.gateway(uid).clusters().await?.clone();
-    clusters.retain(|it| !context.forecast.is_cluster_deleted(&it.metadata.uid));
-    let refusal = check_gateway_unused(name, &clusters).err();
+    clusters.retain(|cluster| !context.forecast.is_cluster_deleted(&cluster.metadata.uid));
+    if let Err(error) = check_gateway_unused(name, &clusters) {
+        let mut proposal = Proposal::for_deletion(Effect::new(base));
+        proposal.reject(error);
+        return Ok(proposal);
+    }
+
     let cluster_uid = &gateway.spec.spectro_cluster_uid;
-    let has_machines = !cluster_uid.is_empty() && !gateway.spec.is_self_hosted;
-    if refusal.is_some() || !has_machines {
-        return Ok((required.sort_and_compute_id(), refusal));
+    if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
+        return Ok(Proposal::for_deletion(Effect::new(base)));
     }
 
     let stored = fetch_cluster(context, cluster_uid).await?;
-    let before = poll_status_once(context, name, &stored).await?;
-    required.add_removed_nodes(&before.nodes);
-    let consequence = format!("gateway \"{name}\" cannot be deleted");
-    let checked = check_not_in_maintenance(context, &before, &consequence).await;
-    Ok((required.sort_and_compute_id(), checked.err()))
+    let status = poll_status_once(context, name, &stored).await?;
+    let mut proposal = Proposal::for_deletion(deletion_effect(base, &status));
+    proposal.protections = read_protections(context, &proposal.effect, &status).await?;
+    Ok(proposal)
 }
 
 /// Applies the engine's rule. The error has the same kind as that of the client's own check.
@@ -95,11 +94,8 @@ async fn run_gateway_deletion(
 ) -> Result<DeletedCluster, Error> {
     report.report_step(format!("{name} (gateway): reading current state"));
     let gateway = context.palette.gateways().find(name).await?;
-    let (required, blocker) = plan_gateway_deletion(context, &gateway).await?;
-    if let Some(error) = blocker {
-        return Err(error);
-    }
-    let permit = authorize_deletion(context, &required)?;
+    let proposal = propose_gateway_deletion(context, &gateway).await?;
+    let permit = proposal.admit(&context.limits, Consent::NONE)?;
 
     let uid = gateway.metadata.uid;
     let handle = context.palette.gateway(&uid);

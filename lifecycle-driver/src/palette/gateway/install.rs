@@ -3,11 +3,12 @@
 use std::fmt;
 use std::ops::ControlFlow;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use call_definitions::data;
 use lifecycle_core::duration_text;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{GatewayDocument, fingerprint};
+use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use palette_client::{
     Gateway, GatewayAccountOptions, GatewayConfigOptions, GatewayHandle, ProfileOptions,
 };
@@ -16,14 +17,15 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message, write_escaped}
 use super::bootstrap::BootstrapCluster;
 use super::network::{check_installed_proxy, check_profile_supports, network_pack_overrides};
 use super::preflight::{gateway_node_count, preflight_gateway};
+use super::preview::propose_installation;
 use super::registration::Registration;
 use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
-    installed_gateway_to_cluster_document, to_cluster_document,
+    installed_gateway_to_cluster_document,
 };
+use crate::gate::{Permit, Progress};
 use crate::palette::context::Context;
 use crate::palette::create::{awaited_gateway, wait_for_creation, wait_until_readable};
-use crate::palette::guarded_requests::{bind_saved_plan_to_cluster, saved_plan_for_create};
 use crate::palette::inventory::list_gateways;
 use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::profiles::requests::published_copy;
@@ -32,7 +34,7 @@ use crate::palette::sections::node_pool_spec::gb_to_gib;
 use crate::palette::sections::packs::published_packs;
 use crate::palette::sections::schedules::to_os_patch_policy;
 use crate::palette::stored_cluster::{fetch_cluster, find_gateway};
-use crate::palette::update::{authorize_update, update_when_created};
+use crate::palette::update::update_when_created;
 use crate::plan::text::append_lines;
 use crate::problem::{ignore_error_kinds, problems_to_error};
 use crate::reconcile::{Awaited, Reporter, Wait, poll_until};
@@ -73,7 +75,9 @@ pub(crate) fn start_gateway_install(
     manifest: PathBuf,
     options: UpdateOptions,
 ) -> Operation<InstalledGateway> {
-    let context = context.with_machine_cache();
+    let context = context
+        .with_machine_cache()
+        .ignoring_validation(options.despite_blockers);
     let (gateway, positions) = (gateway.clone(), positions.clone());
     Operation::start(
         "install_gateway",
@@ -85,14 +89,16 @@ pub(crate) fn start_gateway_install(
     )
 }
 
-/// Makes the checks that precede a registration. Returns the existing gateway, and the plan and the bootstrap cluster
-/// for a new one.
-async fn check_installation(
+/// Passes the gate for the installation. The update of an installed gateway passes it separately.
+///
+/// Returns the existing gateway, and the bootstrap cluster for a new one.
+async fn admit_installation(
     context: &Context,
     document: &GatewayDocument,
     positions: &Positions,
-    warn: impl Fn(Problem),
-) -> Result<(Option<Gateway>, SavedPlan, Option<BootstrapCluster>), Error> {
+    options: &UpdateOptions,
+    report: &Reporter,
+) -> Result<(Option<Gateway>, Option<BootstrapCluster>, Permit), Error> {
     let found = match find_gateway(&context.palette, &document.name).await? {
         None => Box::pin(find_unnamed_gateway(context, &document.name)).await?,
         found => found,
@@ -101,36 +107,42 @@ async fn check_installation(
         Some(found) => gateway_node_count(context, found).await?,
         None => 0,
     };
+
+    let mut findings = Vec::new();
     if size != document.size {
         let preflight = Box::pin(preflight_gateway(context, document, positions)).await;
-        for problem in preflight.problems().filter(|problem| !problem.is_error()) {
-            warn(problem.clone());
-        }
-        preflight.into_result()?;
+        findings.extend(preflight.problems().cloned());
     }
-
-    let document_fingerprint = fingerprint(document);
-    let required = saved_plan_for_create(context, &to_cluster_document(document))
-        .with_document_hash(document_fingerprint);
-    context.limits.check(&required, 0, None)?;
-    if found
-        .as_ref()
-        .is_none_or(|it| it.spec.spectro_cluster_uid.is_empty())
-    {
-        // A saved plan for an update does not allow a registration.
-        context.limits.authorize_request(&required, None)?;
+    for warning in findings.iter().filter(|problem| !problem.is_error()) {
+        report.warn(warning.clone());
     }
 
     let bootstrap = match found {
-        Some(_) => None,
-        None => BootstrapCluster::from_context(context)?,
+        Some(_) => Ok(None),
+        None => BootstrapCluster::from_context(context),
     };
-    if let Some(bootstrap) = &bootstrap {
-        context
-            .limits
-            .check_settings(&bootstrap.planned_settings())?;
+    let usable = bootstrap.as_ref().ok().and_then(Option::as_ref);
+    let mut proposal = propose_installation(context, document, usable);
+    proposal.add_findings(findings);
+    let is_installed = found
+        .as_ref()
+        .is_some_and(|gateway| !gateway.spec.spectro_cluster_uid.is_empty());
+    if is_installed {
+        proposal.progress = Progress::Idle;
     }
-    Ok((found, required, bootstrap))
+
+    let permit = proposal.admit(&context.limits, options.into())?;
+    Ok((found, bootstrap?, permit))
+}
+
+/// Returns a context whose saved plan is for the cluster document that was derived from the gateway's.
+fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
+    let mut scoped = context.clone();
+    let approved = scoped.limits.agreement.as_deref().cloned();
+    let fingerprint = SavedPlan::for_apply(cluster, context.endpoints()).document;
+    scoped.limits.agreement =
+        approved.map(|approved| Arc::new(approved.with_document_hash(fingerprint)));
+    scoped
 }
 
 /// Finds a gateway whose installation was interrupted after it got its account, and before it got that account's name.
@@ -155,27 +167,6 @@ async fn find_unnamed_gateway(context: &Context, name: &str) -> Result<Option<Ga
     Ok(None)
 }
 
-/// Fails if [`start_gateway_install`] would refuse to start. Makes no writes.
-pub(crate) async fn authorize_gateway_install(
-    context: &Context,
-    document: &GatewayDocument,
-    positions: &Positions,
-    options: &UpdateOptions,
-) -> Result<(), Error> {
-    let context = gateway_context_or_error(context, document)?.for_tenant();
-    let (found, ..) = check_installation(&context, document, positions, drop).await?;
-    let cluster_uid = found.map(|it| it.spec.spectro_cluster_uid);
-    let Some(cluster_uid) = cluster_uid.filter(|it| !it.is_empty()) else {
-        return Ok(());
-    };
-
-    let mut stored = fetch_cluster(&context, &cluster_uid).await?;
-    let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
-    cluster.control_plane.size = document.size;
-    let scoped = bind_saved_plan_to_cluster(&context, &cluster);
-    authorize_update(&scoped, (&cluster, positions).into(), &cluster_uid, options).await
-}
-
 async fn run_gateway_install(
     context: &Context,
     document: &GatewayDocument,
@@ -186,9 +177,8 @@ async fn run_gateway_install(
 ) -> Result<InstalledGateway, Error> {
     let name = &document.name;
     report.report_step(format!("{name} (gateway): reading current state"));
-    let warn = |problem| report.warn(problem);
-    let (found, required, bootstrap) =
-        check_installation(context, document, positions, warn).await?;
+    let (found, bootstrap, permit) =
+        admit_installation(context, document, positions, options, report).await?;
 
     let mut gateway = match found {
         Some(gateway) => {
@@ -228,7 +218,6 @@ async fn run_gateway_install(
                 gateway = other.ok_or(error)?;
                 // A concurrent installation created the account first, so a second registration is redundant.
                 if gateway.metadata.uid != own_uid {
-                    let permit = context.limits.authorize_request(&required, None)?;
                     permit.delete_gateway(&handle).await?;
                     report.mark_resource_removed(&Resource::gateway(&own, Some(own_uid)));
                 }
@@ -264,7 +253,6 @@ async fn run_gateway_install(
         let packs = network_pack_overrides(&context.palette, document, published_packs(&profile))?;
         let copy = published_copy(&profile);
 
-        let permit = context.limits.authorize_request(&required, None)?;
         report
             .announce_step(format!("{name} (gateway): creating its cluster"))
             .await;
@@ -306,7 +294,16 @@ async fn run_gateway_install(
     if creates_cluster {
         // The installation request has no tags. Adding them replaces nodes, which this run's plan has not shown.
         cluster.control_plane.machines.tags = installed_tags;
-        wait_for_creation(context, &cluster, cluster_uid, report).await?;
+        let ignores_blockers = options.despite_blockers;
+        wait_for_creation(
+            context,
+            &cluster,
+            cluster_uid,
+            ignores_blockers,
+            permit,
+            report,
+        )
+        .await?;
     }
 
     cluster.control_plane.size = document.size;

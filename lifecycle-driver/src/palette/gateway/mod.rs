@@ -6,6 +6,7 @@ pub(super) mod install;
 mod installed_account;
 mod network;
 pub(super) mod preflight;
+pub(super) mod preview;
 mod registration;
 pub(super) mod resize;
 mod vendor_installer;

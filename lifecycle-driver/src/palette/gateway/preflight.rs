@@ -1,39 +1,38 @@
-//! Read-only gateway queries: preflight checks, preview and status.
+//! Read-only gateway queries: preflight checks and status.
 
 use std::time::Duration;
 
 use jiff::Timestamp;
 use jiff::fmt::rfc2822;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::spec::{ClusterDocument, GatewayDocument, fingerprint};
+use lifecycle_core::spec::{ClusterDocument, GatewayDocument};
 use lifecycle_core::{Code, ManagedBy, can_resize_gateway, duration_text};
 use palette_client::{Client, Gateway};
 use sdk_transport::{Error, ErrorKind, ResponseLog, RetryPolicy};
 use tokio::net::lookup_host;
 use url::Url;
 
-use super::bootstrap::{BootstrapCluster, check_bootstrap_cluster};
+use super::bootstrap::check_bootstrap_cluster;
 use super::installed_account::{check_installed_account, check_installed_key};
-use super::network::{check_installed_proxy, check_proxy};
+use super::network::check_proxy;
 use super::{
-    MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials,
-    installed_gateway_to_cluster_document, map_problem_path_to_gateway, to_cluster_document,
+    MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, map_problem_path_to_gateway,
+    to_cluster_document,
 };
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
 use crate::inventory::reservations::check_reservations;
 use crate::palette::context::Context;
 use crate::palette::counted;
-use crate::palette::guarded_requests::saved_plan_for_create;
+use crate::palette::effects::creation_effect;
 use crate::palette::inventory::format_palette_user;
 use crate::palette::preflight::{failed_maas_login_checks, failed_palette_login_checks};
-use crate::palette::preview::preview_existing_cluster;
 use crate::palette::sections::cluster_settings::check_managed_by_palette;
 use crate::palette::sections::node_pool_spec::gib_to_gb;
 use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
 use crate::palette::watch::poll_status_once;
 use crate::preflight::{is_ip_address_error_code, maas};
-use crate::{Check, CheckName, ClusterPreview, Preflight, Problem, Status, Unfinished};
+use crate::{Check, CheckName, Preflight, Problem, Status};
 
 /// With a larger clock skew, certificates and signed requests start to be rejected.
 const MAX_CLOCK_SKEW: Duration = Duration::from_secs(60);
@@ -147,12 +146,12 @@ fn check_gateway_machines(
         sent.control_plane.machines.tags.clear();
     }
     let machines = inventory.machines.as_deref().unwrap_or_default();
-    let required = saved_plan_for_create(context, &sent);
+    let required = creation_effect(context, &sent).to_saved_plan();
     context
         .forecast
         .propose(|| predict_moves(&sent, &required, &[], machines));
 
-    let reserved = check_reservations(&sent.plan(), &inventory.reserved, |_| true);
+    let reserved = check_reservations(&sent.plan(), &inventory.reserved);
     let check = maas::check_machines(cluster, inventory, &context.policy, context.now_ms());
     Check::new(
         check.name,
@@ -396,99 +395,6 @@ fn check_clock_skew(
             Check::new(CheckName::Clocks, summary, problems)
         }
     }
-}
-
-pub(crate) async fn preview_gateway(
-    context: &Context,
-    gateway: &GatewayDocument,
-    positions: &Positions,
-) -> Result<ClusterPreview, Error> {
-    let scoped = match context_for_gateway(context, gateway) {
-        Ok(scoped) => scoped.for_tenant(),
-        Err(problem) => {
-            return Ok(ClusterPreview {
-                blockers: vec![problem.with_position(positions)],
-                ..ClusterPreview::empty(&gateway.name)
-            });
-        }
-    };
-
-    let found = find_gateway(&scoped.palette, &gateway.name).await?;
-    let cluster_uid = found.as_ref().map(|it| &*it.spec.spectro_cluster_uid);
-    let cluster_uid = cluster_uid.unwrap_or_default();
-
-    let mut preview = ClusterPreview::empty(&gateway.name);
-    let mut size = 0;
-    if !cluster_uid.is_empty() {
-        let mut stored = fetch_cluster(&scoped, cluster_uid).await?;
-        size = stored.pools.iter().map(|pool| pool.size).sum();
-        let mut cluster = installed_gateway_to_cluster_document(gateway, stored.pools.pop());
-        cluster.control_plane.size = gateway.size;
-        let source = (&cluster, positions).into();
-        preview = preview_existing_cluster(&scoped, source, cluster_uid).await?;
-        preview
-            .warnings
-            .extend(check_installed_proxy(gateway, &stored).map(|it| it.with_position(positions)));
-        let ignored = Box::pin(check_installed_account(
-            &scoped,
-            gateway,
-            &stored.account.uid,
-        ))
-        .await;
-        preview.warnings.extend(
-            ignored
-                .into_iter()
-                .map(|warning| warning.with_position(positions)),
-        );
-        let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
-        problems.for_each(map_problem_path_to_gateway);
-    }
-
-    if size != gateway.size {
-        let preflight = Box::pin(preflight_gateway(&scoped, gateway, positions)).await;
-        let problems = preflight.problems().cloned();
-        let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-        // The run stops at a failed preflight check, before it reaches the blockers of the update.
-        if !blockers.is_empty() {
-            preview.blockers = blockers;
-        }
-
-        let is_repeated = |new: &Problem| {
-            let mut known = preview.warnings.iter();
-            !new.path.is_empty() && known.any(|it| (&it.code, &it.path) == (&new.code, &new.path))
-        };
-        let warnings = Vec::from_iter(warnings.into_iter().filter(|it| !is_repeated(it)));
-        preview.warnings.extend(warnings);
-    }
-
-    // A gateway without a cluster is still to be installed.
-    let required = match cluster_uid {
-        "" => Some(saved_plan_for_create(
-            &scoped,
-            &to_cluster_document(gateway),
-        )),
-        _ => preview.agreement.take(),
-    };
-
-    preview.is_new = found.is_none();
-    if found.is_some_and(|found| !found.is_running()) {
-        if size == 0 {
-            preview.unfinished = Some(Unfinished::Creation);
-        } else if preview.changes.is_empty() {
-            preview.unfinished.get_or_insert(Unfinished::Change);
-        }
-    }
-
-    preview.feasible = preview.blockers.is_empty();
-    let mut required = if preview.feasible { required } else { None };
-    if preview.is_new
-        && let Some(required) = &mut required
-        && let Some(bootstrap) = BootstrapCluster::from_context(context)?
-    {
-        required.add_settings(bootstrap.planned_settings());
-    }
-    preview.agreement = required.map(|required| required.with_document_hash(fingerprint(gateway)));
-    Ok(preview)
 }
 
 pub(crate) async fn fetch_gateway_status(context: &Context, name: &str) -> Result<Status, Error> {

@@ -6,10 +6,10 @@ use palette_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
+use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::inventory::list_gateways;
 use crate::palette::stored_cluster::{StoredCluster, fetch_cluster};
-use crate::plan::safety_limits::Permit;
 
 /// Sends the pool, or else the gateway's whole cloud configuration with that pool.
 pub(crate) async fn update_gateway_pool(

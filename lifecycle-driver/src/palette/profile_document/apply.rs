@@ -7,10 +7,11 @@ use super::file::ProfileFile;
 use super::plan::{ProfilePlan, plan_profile};
 use super::record::DocumentRecord;
 use super::requests::{create_request, updated_pack};
-use super::results::{AppliedProfile, ProfilePreview};
+use super::results::AppliedProfile;
 use super::stored::{RECORD_ANNOTATION, StoredProfile};
 use super::variables::to_request;
 use crate::Operation;
+use crate::gate::{Consent, Permit};
 use crate::palette::context::Context;
 use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::problem::problems_to_error;
@@ -68,22 +69,11 @@ pub(crate) fn start_profile_apply(
     )
 }
 
-/// Makes every check that precedes the first request.
-pub(super) fn authorize_profile(context: &Context, preview: &ProfilePreview) -> Result<(), Error> {
-    let required = preview.agreement.as_ref();
-    let required = required.ok_or_else(|| problems_to_error(&preview.blockers))?;
-    context.limits.check_saved_plan(required)?;
-    if preview.has_work() {
-        context.limits.authorize_request(required, None)?;
-    }
-    Ok(())
-}
-
 async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error> {
     let ProfilePlan {
         context, preview, ..
     } = plan;
-    authorize_profile(context, preview)?;
+    let permit = plan.to_proposal().admit(&context.limits, Consent::NONE)?;
     if let Some(stored) = &plan.stored
         && !preview.has_work()
     {
@@ -109,7 +99,7 @@ async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error>
     ));
 
     let uid = match &plan.stored {
-        Some(stored) => update_draft(plan, stored)
+        Some(stored) => update_draft(plan, stored, permit)
             .await
             .map(|()| stored.uid().to_owned())?,
         None => {
@@ -159,7 +149,7 @@ async fn record_stored_form(context: &Context, file: &ProfileFile) -> Result<(),
         .await
 }
 
-async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile) -> Result<(), Error> {
+async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile, _: Permit) -> Result<(), Error> {
     let (document, desired) = (&plan.document, &plan.desired);
     let handle = plan.context.palette.cluster_profile(stored.uid());
     if plan.changes_variables {

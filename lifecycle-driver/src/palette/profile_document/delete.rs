@@ -6,15 +6,15 @@ use sdk_transport::Error;
 use super::file::ProfileSelector;
 use super::results::DeletedProfile;
 use super::stored::{ProfileVersions, StoredProfile};
+use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::context::Context;
-use crate::palette::guarded_requests::authorize_deletion;
-use crate::problem::{none_if_not_found, problems_to_error};
+use crate::problem::none_if_not_found;
 use crate::{AffectedResource, DeletionPreview, Operation, ResourceKind, SavedPlan};
 
 async fn plan_deletion(
     context: &Context,
     mut selector: ProfileSelector,
-) -> Result<(Context, StoredProfile, DeletionPreview), Error> {
+) -> Result<(Context, StoredProfile, Proposal), Error> {
     // A repeated deletion must not go on to the tenant's profile of the same name.
     selector.scope.get_or_insert(ProfileScope::Project);
     let versions = ProfileVersions::fetch(context, &selector).await?;
@@ -39,18 +39,17 @@ async fn plan_deletion(
         uid,
     )];
 
-    let preview = DeletionPreview::new(
-        required.sort_and_compute_id(),
-        Vec::from_iter(stored.in_use_problem("delete")),
-    );
-    Ok((versions.context, stored, preview))
+    let mut proposal = Proposal::for_deletion(Effect::new(required));
+    proposal.blockers.extend(stored.in_use_problem("delete"));
+    Ok((versions.context, stored, proposal))
 }
 
 pub(crate) async fn preview_profile_deletion(
     context: &Context,
     selector: ProfileSelector,
 ) -> Result<DeletionPreview, Error> {
-    Ok(plan_deletion(context, selector).await?.2)
+    let (.., proposal) = plan_deletion(context, selector).await?;
+    Ok(DeletionPreview::of(&proposal))
 }
 
 pub(crate) fn start_profile_deletion(
@@ -62,14 +61,9 @@ pub(crate) fn start_profile_deletion(
         "delete_profile",
         context.clock.clone(),
         |report| async move {
-            let (context, StoredProfile { profile, .. }, preview) =
+            let (context, StoredProfile { profile, .. }, proposal) =
                 plan_deletion(&context, selector).await?;
-            authorize_deletion(
-                &context,
-                &preview
-                    .agreement
-                    .ok_or_else(|| problems_to_error(&preview.blockers))?,
-            )?;
+            proposal.admit(&context.limits, Consent::NONE)?;
 
             let (name, version, uid) = (
                 profile.metadata.name,

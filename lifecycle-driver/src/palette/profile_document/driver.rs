@@ -3,11 +3,12 @@
 use futures_util::future::BoxFuture;
 use sdk_transport::Error;
 
-use super::apply::{authorize_profile, start_profile_apply};
+use super::apply::start_profile_apply;
 use super::delete::{preview_profile_deletion, start_profile_deletion};
 use super::describe::export_profile;
 use super::plan::{check_profile, plan_profile};
 use super::{AppliedProfile, DeletedProfile, ProfileFile, ProfilePreview, ProfileSelector};
+use crate::gate::Assessment;
 use crate::{DeletionPreview, Driver, Operation, Preflight};
 
 impl Driver {
@@ -36,8 +37,17 @@ impl Driver {
         start_profile_apply(&self.context, profile)
     }
 
-    pub(crate) fn authorize_profile(&self, preview: &ProfilePreview) -> Result<(), Error> {
-        authorize_profile(&self.context, preview)
+    pub(crate) fn assess_profile<'a>(
+        &'a self,
+        profile: &'a ProfileFile,
+    ) -> BoxFuture<'a, Result<Assessment<ProfilePreview>, Error>> {
+        Box::pin(async move {
+            let plan = plan_profile(&self.context, profile).await?;
+            Ok(Assessment {
+                proposal: plan.to_proposal(),
+                preview: plan.preview,
+            })
+        })
     }
 
     /// Exports a cluster profile, such as `base@1.2.0`, as a document. Without a version, exports the highest.

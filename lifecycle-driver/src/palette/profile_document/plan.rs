@@ -14,6 +14,7 @@ use super::stored::{ProfileContent, ProfileVersions, StoredProfile};
 use super::validate::{
     validate_content, validate_edit, validate_identity, validate_texts, validate_with_palette,
 };
+use crate::gate::{Effect, Progress, Proposal};
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::inventory::format_palette_user;
 use crate::palette::optional_routes::not_reported;
@@ -37,6 +38,18 @@ pub(crate) struct ProfilePlan {
     /// A digest of the differences that no edit of the document explains, if all differences are of that kind.
     pub(super) drift_digest: Option<String>,
     pub(crate) preview: ProfilePreview,
+    effect: Effect,
+}
+
+impl ProfilePlan {
+    pub(super) fn to_proposal(&self) -> Proposal {
+        let mut proposal = Proposal::new(self.effect.clone());
+        proposal.blockers.clone_from(&self.preview.blockers);
+        if !self.preview.has_work() {
+            proposal.progress = Progress::Idle;
+        }
+        proposal
+    }
 }
 
 pub(crate) async fn plan_profile(
@@ -130,6 +143,8 @@ pub(crate) async fn plan_profile(
         agreement.add_settings(edited_settings(&diff));
     }
 
+    let effect = Effect::new(agreement);
+
     let changes_variables = diff.changes_variables() || published.is_none();
     let preview = ProfilePreview {
         name: document.name.clone(),
@@ -139,7 +154,7 @@ pub(crate) async fn plan_profile(
         compared_with: compared.map(|it| it.profile.spec.version.clone()),
         changes: diff.changes,
         pack_values: diff.pack_values,
-        agreement: blockers.is_empty().then(|| agreement.sort_and_compute_id()),
+        agreement: blockers.is_empty().then(|| effect.to_saved_plan()),
         blockers,
         warnings,
     };
@@ -152,6 +167,7 @@ pub(crate) async fn plan_profile(
         changes_variables,
         drift_digest,
         preview,
+        effect,
     })
 }
 

@@ -10,6 +10,7 @@ use super::node_pool_spec::{
     NodePoolSpec, desired_autoscaling_bounds, keep_order_if_same_items, pool_from_control_plane,
     pool_from_palette, pool_to_document, pools_from_document, reset_fields_palette_ignores,
 };
+use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::diff::{
     ChangeSet, ChangeStep, ClusterDiff, DiffSources, FieldComparison, ReplacedNodes, UpdateRequest,
@@ -20,7 +21,6 @@ use crate::palette::gateway::resize::update_gateway_pool;
 use crate::palette::stored_cluster::{StoredCluster, build_warning};
 use crate::plan::diff::diff_fields;
 use crate::plan::pointer::unescape_pointer;
-use crate::plan::safety_limits::Permit;
 use crate::plan::settings::{ADDED, REMOVED};
 use crate::problem::none_if_not_found;
 use crate::reconcile::Reporter;
@@ -205,19 +205,6 @@ fn select_nodes_to_remove<'a>(
         }
     }
     (removed, unknown)
-}
-
-/// Returns whether a scale-down may remove this node. Palette chooses freely unless `remove_first` names enough nodes.
-pub(crate) fn may_be_removed_by_scale_down(
-    desired: &WorkerPoolDocument,
-    from: u32,
-    hostname: &str,
-) -> bool {
-    let surplus = from.saturating_sub(desired.size) as usize;
-    // The document may use the FQDN that MAAS shows.
-    let named = desired.remove_first.iter().take(surplus);
-    let mut named = named.filter_map(|name| name.split('.').next());
-    surplus > desired.remove_first.len() || named.any(|name| name == hostname)
 }
 
 pub(crate) fn detect_removed_pools(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {

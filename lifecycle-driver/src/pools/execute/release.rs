@@ -12,7 +12,8 @@ use super::lease::Lease;
 use super::nodes::requests::uncordon;
 use super::protection::checks::prepare_release;
 use super::tick::Tick;
-use crate::inventory::{self, convert_machine_status};
+use crate::gate::protections::reject_machines_in_maintenance;
+use crate::inventory::convert_machine_status;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hook_runs::HookRuns;
@@ -168,7 +169,7 @@ pub(crate) async fn acquire_drain_lease(
         return Ok(false);
     }
     if now.is_in_maintenance {
-        inventory::reject_machines_in_maintenance(vec![&now.hostname], "cannot release it")?;
+        reject_machines_in_maintenance(vec![&now.hostname], "cannot release it")?;
     }
 
     let since = now.leaving.at_ms().unwrap_or(now_ms);

@@ -10,7 +10,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use super::nodes::workers::Workers;
 use super::unready::Unready;
 use crate::cluster_worker_access::ManagedWorkers;
-use crate::inventory::{self, convert_machine_status};
+use crate::gate::protections::reject_machines_in_maintenance;
+use crate::inventory::convert_machine_status;
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::UNCLEAR_MACHINE;
 use crate::pools::context::identity::Caller;
@@ -397,6 +398,7 @@ impl Snapshot {
                 pool: owner.pool.clone().unwrap_or_default(),
                 since_ms: self.at_ms,
                 back: false,
+                locked: machine.locked,
             });
             status.nodes.push(self.to_node_status(machine, owner));
 
@@ -542,7 +544,7 @@ impl Snapshot {
         let members = self.member_machines();
         let in_maintenance = members.filter(|it| it.is_in_maintenance);
         let hostnames = in_maintenance.map(|it| &*it.hostname).collect();
-        inventory::reject_machines_in_maintenance(hostnames, "cannot delete the machine pools")
+        reject_machines_in_maintenance(hostnames, "cannot delete the machine pools")
     }
 
     pub(crate) fn is_paused(&self) -> bool {

@@ -9,10 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::Owner;
 use maas_client::{NodeStatus, PowerState};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, ErrorKind};
 
 use super::member::Member;
 use crate::Problem;
+use crate::gate::protections::reject_locked_machines;
 use crate::pools::context::error_codes::OTHER_USER;
 
 /// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
@@ -241,20 +242,9 @@ pub(crate) fn check_unlocked<'a>(
     machines: impl IntoIterator<Item = &'a Member>,
     failure: &str,
 ) -> Result<(), Error> {
-    let locked: Vec<&Member> = machines.into_iter().filter(|it| it.locked).collect();
-    let are = match locked.len() {
-        0 => return Ok(()),
-        1 => "is",
-        _ => "are",
-    };
-    let names: Vec<&str> = locked.iter().map(|machine| &*machine.hostname).collect();
-    let message = format!("{failure}: {} {are} locked in MAAS", names.join(", "));
-    let mut hint = message!["unlock with "];
-    for (index, machine) in locked.iter().enumerate() {
-        let unlock = Suggestion::maas("machine", format!("unlock {}", machine.system_id));
-        hint = message![hint, if index == 0 { "`" } else { ", `" }, unlock, "`"];
-    }
-    Err(Error::new(ErrorKind::Forbidden, message).with_hint(hint))
+    let locked = machines.into_iter().filter(|machine| machine.locked);
+    let locked = locked.map(|machine| (&*machine.hostname, &*machine.system_id));
+    reject_locked_machines(locked, failure)
 }
 
 #[cfg(test)]

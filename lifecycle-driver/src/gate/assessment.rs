@@ -1,0 +1,42 @@
+//! Fills a preview from the gate's verdict, so that a plan shows what a run will be told.
+
+use sdk_transport::Error;
+
+use super::proposal::Proposal;
+use crate::ClusterPreview;
+use crate::plan::safety_limits::OperationLimits;
+
+/// A preview, and the proposal that it shows.
+pub(crate) struct Assessment<P> {
+    pub(crate) preview: P,
+    pub(crate) proposal: Proposal,
+}
+
+impl Assessment<ClusterPreview> {
+    /// Sets every field of the preview that follows from the effect or the verdict.
+    pub(crate) fn of_cluster(
+        mut preview: ClusterPreview,
+        proposal: Proposal,
+        limits: &OperationLimits,
+    ) -> Self {
+        let verdict = proposal.review(limits);
+        preview.feasible = verdict.is_feasible();
+        preview.needs_approval = verdict.needs_approval();
+        preview.replaces = proposal.effect.replaced_nodes();
+        preview.in_use = proposal.in_use;
+        preview.agreement = preview.feasible.then(|| proposal.effect.to_saved_plan());
+        preview.blockers = verdict.blockers;
+        preview.warnings.extend(verdict.limit_warning);
+        Self { preview, proposal }
+    }
+
+    /// Returns the assessment of a change that cannot even be planned.
+    pub(crate) fn rejected(name: &str, error: Error) -> Self {
+        let proposal = Proposal::rejected(name, error);
+        Self::of_cluster(
+            ClusterPreview::empty(name),
+            proposal,
+            &OperationLimits::default(),
+        )
+    }
+}

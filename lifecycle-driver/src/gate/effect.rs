@@ -1,0 +1,292 @@
+//! What an operation would do to machines. The printed plan, the saved plan and the gate all read this one value.
+
+use std::collections::BTreeSet;
+
+use crate::plan::saved_plan::{AffectedResource, SavedPlan};
+use crate::status::{ObservedMachine, count};
+use crate::{ObservedNode, ResourceKind};
+
+/// Why a machine goes down.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Cause {
+    /// A new node takes its place, because its settings or its zone change.
+    Replacement,
+    /// Its pool shrinks or is deleted.
+    Removal,
+    /// The back end has accepted an earlier request, and continues whether or not this operation starts.
+    EarlierRequest,
+}
+
+/// A machine that an operation may take down.
+#[derive(Clone, Debug)]
+pub(crate) struct Target {
+    /// Its entry in a saved plan.
+    pub(crate) resource: AffectedResource,
+    /// Absent for a node whose machine is unknown.
+    pub(crate) system_id: Option<String>,
+    pub(crate) hostname: String,
+    is_deleting: bool,
+}
+
+impl Target {
+    /// Returns the machines of these nodes. A node without a name never had a machine, and is omitted.
+    pub(crate) fn of_nodes<'a>(
+        nodes: impl IntoIterator<Item = &'a ObservedNode>,
+        machines: &[ObservedMachine],
+    ) -> Vec<Self> {
+        let named = nodes.into_iter().filter(|node| !node.name.is_empty());
+        named.map(|node| Self::of_node(node, machines)).collect()
+    }
+
+    pub(crate) fn of_node(node: &ObservedNode, machines: &[ObservedMachine]) -> Self {
+        let machine = machines
+            .iter()
+            .find(|machine| node.runs_on(&machine.system_id, &machine.hostname));
+        let system_id = match machine {
+            // Another user may have the machine by now.
+            Some(machine) if machine.back => None,
+            Some(machine) => Some(machine.system_id.clone()),
+            None => node.system_id.clone(),
+        };
+
+        Self {
+            resource: AffectedResource {
+                pool: Some(node.pool.clone()),
+                ..AffectedResource::new(ResourceKind::Machine, &node.name, &node.uid)
+            },
+            system_id,
+            hostname: machine
+                .map_or(&node.name, |machine| &machine.hostname)
+                .clone(),
+            is_deleting: node.is_deleting(),
+        }
+    }
+
+    fn pool(&self) -> &str {
+        self.resource.pool.as_deref().unwrap_or_default()
+    }
+}
+
+/// Machines that go down for one reason.
+#[derive(Clone, Debug)]
+pub(crate) struct Takedown {
+    pub(crate) cause: Cause,
+    pub(crate) machines: Vec<Target>,
+    /// How many of the machines the back end chooses. `None` if all of them go down.
+    pub(crate) chosen: Option<u32>,
+    /// Whether each machine that goes down gets a successor.
+    pub(crate) has_successors: bool,
+}
+
+/// The nodes of a pool, or of a part that the back end scales on its own, and the size that the operation requests.
+#[derive(Default)]
+pub(crate) struct PoolChange<'a> {
+    pub(crate) pool: &'a str,
+    /// Each node, with the cause of its replacement if it is replaced.
+    pub(crate) nodes: Vec<(Target, Option<Cause>)>,
+    /// The size that the back end has been asked for so far.
+    pub(crate) requested: u32,
+    pub(crate) size: u32,
+    /// The names of the nodes that the back end removes before any other.
+    pub(crate) removed_first: BTreeSet<String>,
+    /// The number of surplus nodes that another part of the pool gains.
+    pub(crate) moved: u32,
+}
+
+impl PoolChange<'_> {
+    const fn surplus(&self) -> u32 {
+        self.requested.saturating_sub(self.size)
+    }
+
+    /// The back end chooses freely, unless `removed_first` names enough nodes.
+    fn may_be_surplus(&self, node: &Target) -> bool {
+        let is_named = self.removed_first.contains(&node.resource.name);
+        self.surplus() > 0 && (is_named || count(self.removed_first.iter()) < self.surplus())
+    }
+
+    const fn cause_of_surplus(&self) -> Cause {
+        if self.surplus() == 0 {
+            Cause::EarlierRequest
+        } else if self.moved > 0 {
+            Cause::Replacement
+        } else {
+            Cause::Removal
+        }
+    }
+}
+
+/// The machines that an operation takes down and allocates.
+#[derive(Clone, Debug)]
+pub(crate) struct Effect {
+    /// The rest of the saved plan: its target, settings and allocations, and deleted resources other than machines.
+    pub(crate) base: SavedPlan,
+    takedowns: Vec<Takedown>,
+    /// The pools in which this operation replaces nodes.
+    replaced_pools: BTreeSet<String>,
+    /// The pools for which this operation, and not only an earlier request, makes the back end allocate machines.
+    allocating_pools: BTreeSet<String>,
+}
+
+impl Effect {
+    pub(crate) const fn new(base: SavedPlan) -> Self {
+        Self {
+            base,
+            takedowns: Vec::new(),
+            replaced_pools: BTreeSet::new(),
+            allocating_pools: BTreeSet::new(),
+        }
+    }
+
+    /// Adds machines that all go down.
+    pub(crate) fn add_machines(&mut self, machines: Vec<Target>, cause: Cause) {
+        self.add_takedown(Takedown {
+            cause,
+            machines,
+            chosen: None,
+            has_successors: false,
+        });
+    }
+
+    fn add_takedown(&mut self, takedown: Takedown) {
+        if takedown.cause == Cause::Replacement {
+            let pools = takedown.machines.iter().map(Target::pool);
+            self.replaced_pools.extend(pools.map(str::to_owned));
+        }
+        if !takedown.machines.is_empty() {
+            self.takedowns.push(takedown);
+        }
+    }
+
+    /// Adds the nodes that a pool replaces, loses and gains.
+    pub(crate) fn add_pool(&mut self, change: &PoolChange<'_>) {
+        let mut remaining = Vec::new();
+        let mut allocates = change.size > change.requested;
+        for (node, replacement) in &change.nodes {
+            let removal = (change.size == 0).then(|| change.cause_of_surplus());
+            let Some(cause) = replacement.or(removal) else {
+                remaining.push(node.clone());
+                continue;
+            };
+
+            allocates |= cause == Cause::Replacement && change.size > 0;
+            self.add_takedown(Takedown {
+                cause,
+                machines: vec![node.clone()],
+                chosen: None,
+                has_successors: change.size > 0 && !change.may_be_surplus(node),
+            });
+        }
+
+        if allocates {
+            self.allocating_pools.insert(change.pool.to_owned());
+        }
+        let staying = count(remaining.iter().filter(|node| !node.is_deleting));
+        self.add_allocations(change.pool, change.size.saturating_sub(staying));
+        self.add_surplus(change, remaining);
+    }
+
+    /// Adds the nodes that the back end chooses among `remaining`.
+    fn add_surplus(&mut self, change: &PoolChange<'_>, mut remaining: Vec<Target>) {
+        let chosen = count(remaining.iter()).saturating_sub(change.size);
+        if chosen == 0 {
+            return;
+        }
+        if change.surplus() > 0 {
+            remaining.retain(|node| node.is_deleting || change.may_be_surplus(node));
+        }
+
+        self.add_takedown(Takedown {
+            cause: change.cause_of_surplus(),
+            machines: remaining,
+            chosen: Some(chosen),
+            has_successors: change.moved >= chosen,
+        });
+    }
+
+    fn add_allocations(&mut self, pool: &str, machines: u32) {
+        if machines > 0 {
+            *self.base.taken.entry(pool.to_owned()).or_default() += machines;
+        }
+    }
+
+    /// Adds nodes that the operation creates and then replaces again. They have no names yet.
+    pub(crate) fn add_repeated_replacements(&mut self, pool: &str, nodes: u32) {
+        if nodes > 0 {
+            *self.base.chosen.entry(pool.to_owned()).or_default() += nodes;
+            self.add_allocations(pool, nodes);
+        }
+    }
+
+    /// Adds the replacement of nodes that do not exist yet, because the cluster is still being created.
+    pub(crate) fn expect_replacement(&mut self, pool: &str) {
+        self.replaced_pools.insert(pool.to_owned());
+        self.allocating_pools.insert(pool.to_owned());
+    }
+
+    pub(crate) fn replaces_nodes(&self) -> bool {
+        !self.replaced_pools.is_empty()
+    }
+
+    pub(crate) fn replaces_nodes_of(&self, pool: &str) -> bool {
+        self.replaced_pools.contains(pool)
+    }
+
+    pub(crate) fn allocates_for(&self, pool: &str) -> bool {
+        self.allocating_pools.contains(pool)
+    }
+
+    /// Returns the takedowns that happen only if this operation starts.
+    pub(crate) fn own_takedowns(&self) -> impl Iterator<Item = &Takedown> {
+        let takedowns = self.takedowns.iter();
+        takedowns.filter(|takedown| takedown.cause != Cause::EarlierRequest)
+    }
+
+    /// Returns every machine that this operation takes down, or lets the back end choose.
+    pub(crate) fn machines_at_risk(&self) -> impl Iterator<Item = &Target> {
+        self.own_takedowns().flat_map(|takedown| &takedown.machines)
+    }
+
+    pub(crate) fn system_ids_at_risk(&self) -> BTreeSet<&str> {
+        let machines = self.machines_at_risk();
+        machines
+            .filter_map(|machine| machine.system_id.as_deref())
+            .collect()
+    }
+
+    /// Returns the names of the nodes that this operation replaces. Where the back end chooses, returns all candidates.
+    pub(crate) fn replaced_nodes(&self) -> Vec<String> {
+        let replacements = self
+            .own_takedowns()
+            .filter(|takedown| takedown.cause == Cause::Replacement);
+        let machines = replacements.flat_map(|takedown| &takedown.machines);
+        machines.map(|node| node.resource.name.clone()).collect()
+    }
+
+    /// Returns the number of machines that count towards `max_lost`.
+    pub(crate) fn count_lost(&self) -> u32 {
+        let counts = self.takedowns.iter().map(|takedown| {
+            takedown
+                .chosen
+                .unwrap_or_else(|| count(takedown.machines.iter()))
+        });
+        let repeated = self.base.chosen.values().copied();
+        counts.chain(repeated).fold(0, u32::saturating_add)
+    }
+
+    pub(crate) fn to_saved_plan(&self) -> SavedPlan {
+        let mut plan = self.base.clone();
+        for takedown in &self.takedowns {
+            let machines = takedown.machines.iter();
+            match takedown.chosen {
+                Some(chosen) => {
+                    let pool = takedown.machines.first().map_or("", Target::pool);
+                    *plan.chosen.entry(pool.to_owned()).or_default() += chosen;
+                }
+                None => plan
+                    .lost
+                    .extend(machines.map(|machine| machine.resource.clone())),
+            }
+        }
+        plan.sort_and_compute_id()
+    }
+}

@@ -1,0 +1,163 @@
+//! The input of the gate: an operation's effect with the facts that the rules need, and what the caller has allowed.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::{Code, Pct};
+use sdk_transport::Error;
+
+use super::effect::Effect;
+use super::protections::Protections;
+use super::repave::Repave;
+use crate::plan::approval::ApprovalPolicy;
+use crate::plan::loss_limit::PoolSize;
+use crate::problem::problems_from_error;
+use crate::status::{Status, count};
+use crate::{ApplyOptions, Endpoints, Problem, Purpose, SavedPlan};
+
+/// How an operation relates to earlier work, which decides how it is compared with a saved plan.
+#[derive(Default)]
+pub(crate) enum Progress {
+    /// The saved plan must cover the whole effect.
+    #[default]
+    Fresh,
+    /// The operation sends no new request, and only waits.
+    Idle,
+    /// The back end is rolling out an earlier request of the same approved replacement.
+    Resumed {
+        pools: Vec<PoolSize>,
+        /// The replaced pools that no request is changing, whose nodes the saved plan must therefore name.
+        at_rest: BTreeSet<String>,
+    },
+    /// The cluster is still being created, so only the settings are known. The gate judges the rest afterwards.
+    AwaitsCreation,
+    /// The target no longer exists, and the operation removes what its deletion has left.
+    Cleanup,
+}
+
+impl Progress {
+    pub(crate) fn resumed(pools: Vec<PoolSize>, status: &Status) -> Self {
+        let is_at_rest = |pool: &&PoolSize| {
+            count(status.pool(&pool.name)) == pool.current
+                && status.pool(&pool.name).all(|node| node.ready)
+        };
+        let replaced = pools.iter().filter(|pool| pool.is_replaced);
+        let at_rest = replaced.filter(is_at_rest).map(|pool| pool.name.clone());
+        Self::Resumed {
+            at_rest: at_rest.collect(),
+            pools,
+        }
+    }
+}
+
+/// An operation that asks to start.
+pub(crate) struct Proposal {
+    pub(crate) effect: Effect,
+    pub(crate) progress: Progress,
+    /// Errors that stop the operation whatever its options.
+    pub(crate) blockers: Vec<Problem>,
+    /// Errors that `ignore_blockers` passes, because the back end can wait until they are resolved.
+    pub(crate) waivable: Vec<Problem>,
+    pub(crate) protections: Protections,
+    /// The number of machines in use, to which a percentage in `max_lost` refers.
+    pub(crate) in_use: u32,
+    /// The document's limit.
+    pub(crate) max_lost: Option<Pct>,
+    /// Absent if the back end has no approvals.
+    pub(crate) repave: Option<Repave>,
+    /// The first error that was added as such. It has details that a [`Problem`] cannot hold, such as when to retry.
+    pub(super) rejection: Option<Error>,
+}
+
+impl Proposal {
+    pub(crate) fn new(effect: Effect) -> Self {
+        Self {
+            effect,
+            progress: Progress::default(),
+            blockers: Vec::new(),
+            waivable: Vec::new(),
+            protections: Protections::default(),
+            in_use: 0,
+            max_lost: None,
+            repave: None,
+            rejection: None,
+        }
+    }
+
+    /// Returns the proposal of an operation that cannot even be planned.
+    pub(crate) fn rejected(name: &str, error: Error) -> Self {
+        let base = SavedPlan::new(Purpose::Apply, name, Endpoints::default(), String::new());
+        let mut proposal = Self::new(Effect::new(base));
+        proposal.reject(error);
+        proposal
+    }
+
+    /// Returns the proposal of a deletion, which takes down all machines in use.
+    pub(crate) fn for_deletion(effect: Effect) -> Self {
+        Self {
+            in_use: effect.count_lost(),
+            ..Self::new(effect)
+        }
+    }
+
+    /// Adds the problems of an error as blockers.
+    pub(crate) fn reject(&mut self, error: Error) {
+        self.blockers.extend(problems_from_error(&error));
+        self.rejection.get_or_insert(error);
+    }
+
+    /// Adds the problems of an error as blockers that `ignore_blockers` passes.
+    pub(crate) fn reject_unless_waived(&mut self, error: Error) {
+        self.waivable.extend(problems_from_error(&error));
+        self.rejection.get_or_insert(error);
+    }
+
+    /// Adds the errors among the findings of a preflight check. `ignore_blockers` passes a shortage of machines.
+    pub(crate) fn add_findings(&mut self, problems: impl IntoIterator<Item = Problem>) {
+        for problem in problems.into_iter().filter(Problem::is_error) {
+            if problem.code == Code::Capacity.as_str() {
+                self.waivable.push(problem);
+            } else {
+                self.blockers.push(problem);
+            }
+        }
+    }
+
+    pub(crate) fn has_blockers(&self) -> bool {
+        !self.blockers.is_empty() || !self.waivable.is_empty()
+    }
+}
+
+/// What the caller of an operation has allowed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Consent {
+    pub(crate) ignores_blockers: bool,
+    pub(crate) approves_repave: bool,
+    /// With [`ApprovalPolicy::Proceed`], the call itself is the approval, and maintenance gives only a warning.
+    pub(crate) unapproved: ApprovalPolicy,
+}
+
+impl Consent {
+    pub(crate) const NONE: Self = Self {
+        ignores_blockers: false,
+        approves_repave: false,
+        unapproved: ApprovalPolicy::Fail,
+    };
+
+    pub(crate) fn tolerates_maintenance(self) -> bool {
+        self.unapproved == ApprovalPolicy::Proceed
+    }
+}
+
+impl From<&ApplyOptions> for Consent {
+    fn from(options: &ApplyOptions) -> Self {
+        Self {
+            ignores_blockers: options.despite_blockers,
+            approves_repave: options.approve_repave,
+            unapproved: if options.wait_for_approval {
+                ApprovalPolicy::WaitForPalette
+            } else {
+                ApprovalPolicy::Fail
+            },
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! Judges a proposal against every rule that precedes an operation's first write, and issues the permit.
+
+use sdk_transport::Error;
+
+use super::proposal::{Consent, Progress, Proposal};
+use crate::Problem;
+use crate::plan::safety_limits::OperationLimits;
+use crate::plan::saved_plan::{SavedPlan, plan_changed_error};
+use crate::problem::{problems_from_error, problems_to_error};
+
+/// Proof that the gate has let an operation start. Only this module can create it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Permit(());
+
+/// The gate's objections to a proposal, in the order in which they are reported.
+pub(crate) struct Verdict {
+    /// The back end's errors, and the protected machines that the operation could affect.
+    pub(crate) blockers: Vec<Problem>,
+    /// Set if the saved plan is for another operation, target or document.
+    wrong_plan: Option<Error>,
+    too_many_lost: Option<Error>,
+    /// The changes that the saved plan does not cover.
+    unplanned: Vec<String>,
+    missing_approval: Option<Error>,
+    /// Objections that do not stop this caller.
+    pub(crate) warnings: Vec<Problem>,
+    /// The warning with which a preview announces `too_many_lost`. The plan stays valid, because a call can raise the limit.
+    pub(crate) limit_warning: Option<Problem>,
+}
+
+/// The gate.
+pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Consent) -> Verdict {
+    let effect = &proposal.effect;
+
+    let mut problems = proposal.blockers.clone();
+    let protections = &proposal.protections;
+    problems.extend(protections.check(effect, consent.tolerates_maintenance()));
+    if !consent.ignores_blockers {
+        problems.extend(proposal.waivable.iter().cloned());
+    }
+    let (blockers, warnings) = problems.into_iter().partition(Problem::is_error);
+
+    let saved = limits.agreement.as_deref();
+    let (wrong_plan, unplanned) = saved.map_or_else(Default::default, |saved| {
+        let needed = effect.to_saved_plan();
+        let wrong_plan = saved.check_made_for_operation(&needed).err();
+        (
+            wrong_plan,
+            find_unplanned(saved, needed, &proposal.progress),
+        )
+    });
+
+    let limit = limits.effective_max_lost(proposal.max_lost);
+    // The nodes of a cluster that is still being created cannot be counted yet.
+    let limit = limit.filter(|_| !matches!(proposal.progress, Progress::AwaitsCreation));
+    let check_limit = |consequence| {
+        let lost = effect.count_lost();
+        let checked = limit
+            .as_ref()?
+            .check(&effect.base.name, lost, proposal.in_use, consequence);
+        checked.err()
+    };
+
+    let is_approved = consent.approves_repave || limits.plan_approves_replacement();
+    let repave = proposal.repave.filter(|_| !is_approved);
+
+    Verdict {
+        blockers,
+        wrong_plan,
+        too_many_lost: check_limit("nothing was changed"),
+        unplanned,
+        missing_approval: repave.and_then(|repave| repave.check(effect, consent.unapproved).err()),
+        warnings,
+        limit_warning: check_limit("applying this plan will fail")
+            .map(|error| Problem::from_error(&error).into_warning()),
+    }
+}
+
+/// Describes each change in `needed` that the saved plan does not cover.
+fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress) -> Vec<String> {
+    match progress {
+        Progress::Fresh => saved.describe_unplanned_changes(&needed),
+        Progress::Idle => Vec::new(),
+        Progress::Resumed { pools, at_rest } => {
+            let unlisted = saved.describe_unlisted_removals(&needed, at_rest);
+            if unlisted.is_empty() {
+                saved.describe_excess_during_rollout(&needed, pools)
+            } else {
+                unlisted
+            }
+        }
+        Progress::AwaitsCreation => {
+            let settings = needed.settings();
+            settings.map_or_else(Vec::new, |settings| {
+                saved.describe_unplanned_settings(settings)
+            })
+        }
+        Progress::Cleanup => {
+            needed.uid.clone_from(&saved.uid);
+            saved.describe_unplanned_changes(&needed)
+        }
+    }
+}
+
+impl Verdict {
+    pub(crate) fn is_feasible(&self) -> bool {
+        self.blockers.is_empty()
+    }
+
+    pub(crate) const fn needs_approval(&self) -> bool {
+        self.missing_approval.is_some()
+    }
+
+    /// Returns the permit, or the first objection.
+    pub(crate) fn into_permit(self, proposal: Proposal) -> Result<Permit, Error> {
+        if !self.is_feasible() {
+            let original = proposal
+                .rejection
+                .filter(|error| problems_from_error(error) == self.blockers);
+            return Err(original.unwrap_or_else(|| problems_to_error(&self.blockers)));
+        }
+
+        let consequence = match proposal.progress {
+            Progress::Resumed { .. } => "changes that were already requested continue",
+            _ => "nothing was changed",
+        };
+        let unplanned = (!self.unplanned.is_empty())
+            .then(|| plan_changed_error(&proposal.effect.base.name, &self.unplanned, consequence));
+
+        let objections = [
+            self.wrong_plan,
+            self.too_many_lost,
+            unplanned,
+            self.missing_approval,
+        ];
+        let first = objections.into_iter().flatten().next();
+        first.map_or(Ok(Permit(())), Err)
+    }
+}
+
+impl Proposal {
+    /// Returns the verdict that a preview shows: that of a call without options and without a saved plan.
+    pub(crate) fn review(&self, limits: &OperationLimits) -> Verdict {
+        let limits = OperationLimits {
+            agreement: None,
+            ..limits.clone()
+        };
+        judge(self, &limits, Consent::NONE)
+    }
+
+    /// Returns the permit to start the operation.
+    ///
+    /// # Errors
+    /// All blockers together. Without blockers, the first of a wrong saved plan, `TOO_MANY_LOST`, `PLAN_CHANGED` and
+    /// `APPROVAL_NEEDED`.
+    pub(crate) fn admit(self, limits: &OperationLimits, consent: Consent) -> Result<Permit, Error> {
+        judge(&self, limits, consent).into_permit(self)
+    }
+}
