@@ -6,13 +6,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::spec::ClusterDocument;
 use serde_json::{Map, Value};
 
-use crate::names::{POOL_LABEL, short_content_hash};
+use crate::names::{APPROVED_ANNOTATION, POOL_LABEL, short_content_hash};
 use crate::objects::{kind_of, name_of, string_at};
 use crate::read::adopted_objects;
 use crate::{Options, generate_objects};
 
-/// Annotation in which `kubectl` stores the last applied configuration.
-const LAST_APPLIED_ANNOTATION: &str = "kubectl.kubernetes.io/last-applied-configuration";
+/// Annotations in which tools and controllers keep their own state.
+const STATE_ANNOTATIONS: [&str; 4] = [
+    "kubectl.kubernetes.io/last-applied-configuration",
+    "machinedeployment.clusters.x-k8s.io/revision",
+    "cluster.x-k8s.io/conversion-data",
+    APPROVED_ANNOTATION,
+];
 
 /// An existing object of the cluster.
 pub(crate) struct AdoptedObject {
@@ -85,7 +90,30 @@ pub(crate) fn update_adopted_objects(
     for object in &mut objects {
         rename_references(&mut object["spec"], &names);
     }
+    label_machines_with_health_check(&mut objects, &desired);
     Some(objects)
+}
+
+/// Adds the label by which a pool's MachineHealthCheck selects its machines. Labels propagate without a replacement.
+fn label_machines_with_health_check(objects: &mut [Value], generated: &[Value]) {
+    let checks = generated
+        .iter()
+        .filter(|object| kind_of(object) == "MachineHealthCheck");
+    let pools: Vec<&Value> = checks
+        .map(|check| &check["spec"]["selector"]["matchLabels"][POOL_LABEL])
+        .collect();
+
+    for (object, generated) in objects.iter_mut().zip(generated) {
+        let template = match kind_of(generated) {
+            "KubeadmControlPlane" => "machineTemplate",
+            "MachineDeployment" => "template",
+            _ => continue,
+        };
+        let pool = &generated["metadata"]["labels"][POOL_LABEL];
+        if pools.contains(&pool) {
+            object["spec"][template]["metadata"]["labels"][POOL_LABEL] = pool.clone();
+        }
+    }
 }
 
 impl AdoptedObject {
@@ -99,10 +127,17 @@ impl AdoptedObject {
 
         let mut object = desired.clone();
         object["spec"] = merged("/spec");
+        // The autoscaler owns the size of its pools.
+        if desired["spec"].get("replicas").is_none()
+            && let Some(spec) = object["spec"].as_object_mut()
+        {
+            spec.remove("replicas");
+        }
+
         for field in ["labels", "annotations"] {
             let mut own = merged(&format!("/metadata/{field}"));
             if let Some(own) = own.as_object_mut() {
-                own.remove(LAST_APPLIED_ANNOTATION);
+                own.retain(|name, _| !STATE_ANNOTATIONS.contains(&name.as_str()));
             }
             match own.as_object().is_some_and(|own| !own.is_empty()) {
                 true => object["metadata"][field] = own,

@@ -212,10 +212,7 @@ impl<'v> ClusterObjects<'v> {
             let prefix = format!("{}-", name_of(cluster));
             let marked = label_value(deployment, POOL_LABEL);
             let name = marked.unwrap_or_else(|| own.strip_prefix(&prefix).unwrap_or(own));
-            match pools
-                .iter_mut()
-                .find(|pool| marked.is_some() && pool.name == name)
-            {
+            match pools.iter_mut().find(|pool| pool.name == name) {
                 Some(pool) => pool.groups.push(group),
                 None => pools.push(PoolDeployments {
                     name: name.to_owned(),

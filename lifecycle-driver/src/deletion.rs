@@ -9,12 +9,13 @@ use lifecycle_core::{MachineStatus, Millis, duration_text};
 use maas_client::DnsResource;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message, write_escaped};
 
-use crate::gate::Proposal;
+use crate::gate::{Effect, Progress, Proposal};
 use crate::inventory::is_being_released;
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::safety_limits::OperationLimits;
+use crate::problem::problems_to_error;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{ObservedMachine, Status, count};
 use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};
@@ -44,6 +45,19 @@ impl DeletionPreview {
     pub(crate) fn of(proposal: &Proposal) -> Self {
         let verdict = proposal.review(&OperationLimits::default());
         Self::new(proposal.effect.to_saved_plan(), verdict.blockers)
+    }
+
+    /// Returns the gate's input for the verdict on several deletions. The blockers include the protected machines.
+    pub(crate) fn into_proposal(self, name: &str) -> Proposal {
+        let Some(needed) = self.agreement else {
+            return Proposal::rejected(name, problems_to_error(&self.blockers));
+        };
+        let is_gone = needed.uid.is_none();
+        let mut proposal = Proposal::new(Effect::new(needed));
+        if is_gone {
+            proposal.progress = Progress::Cleanup;
+        }
+        proposal
     }
 
     pub(crate) fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {

@@ -58,7 +58,8 @@ fn use_paths(text: &str, reexports: bool) -> Vec<String> {
     let mut paths = Vec::new();
     for (at, _) in text.match_indices("use ") {
         let line = text[..at].rsplit('\n').next().unwrap();
-        if line.is_empty() != reexports && (line.is_empty() || line.starts_with("pub")) {
+        let is_reexport = line.starts_with("pub") && line.ends_with(' ');
+        if (reexports && is_reexport) || (!reexports && line.is_empty()) {
             expand_use_tree(text[at + 4..].split(';').next().unwrap(), "", &mut paths);
         }
     }

@@ -242,9 +242,9 @@ impl AnyDriver {
                     .map(drop)
             }
             (Self::ClusterApi(driver), ..) => {
-                driver
-                    .authorize_apply(&inline_addon_files(document)?, options)
-                    .await
+                let assessed = driver.assess(&document.cluster()?).await?;
+                let consent = crate::gate::Consent::without_waiting(options);
+                assessed.proposal.admit(self.limits(), consent).map(drop)
             }
             _ => {
                 let driver = self.palette("a cluster document")?;

@@ -10,10 +10,11 @@ use lifecycle_core::{Millis, Policy};
 use sdk_transport::{Clock, Error, ErrorKind};
 use serde_json::{Value, json};
 
-use super::object::{CLUSTER, Kind, MACHINE, Object, REQUIRED_APIS};
+use super::object::{CLUSTER, DELETE_FIRST_ANNOTATION, Kind, MACHINE, Object, REQUIRED_APIS};
+use crate::gate::Permit;
 use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
-use crate::plan::safety_limits::{OperationLimits, Permit};
+use crate::plan::safety_limits::OperationLimits;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::{Reporter, retry_with_limit};
 use crate::region::LocalClusters;
@@ -124,7 +125,7 @@ impl Context {
         let path = format!("{path}/{}?{query}", object.name());
         let call = self.api.build_apply_call(&path, &object.0);
         let response = self.api.fetch_json(&call?).await;
-        response.map_err(|error| add_object_name_to_error(&error, object, &self.namespace))
+        response.map_err(|error| add_object_name_to_error(&error, object))
     }
 
     /// Applies an object, and retries while its webhook is unavailable. Without a permit, this is a dry run.
@@ -142,8 +143,12 @@ impl Context {
     }
 
     /// Makes Cluster API delete this Machine first when its pool scales down.
-    pub(super) async fn mark_machine_for_deletion(&self, machine: &str) -> Result<(), Error> {
-        let chosen = json!({"cluster.x-k8s.io/delete-machine": "yes"});
+    pub(super) async fn mark_machine_for_deletion(
+        &self,
+        machine: &str,
+        _: Permit,
+    ) -> Result<(), Error> {
+        let chosen = json!({DELETE_FIRST_ANNOTATION: "yes"});
         let result = self.set_annotations("kubernetes.remove_first", &MACHINE, machine, chosen);
         none_if_not_found(result.await).map(drop)
     }
@@ -153,6 +158,7 @@ impl Context {
         &self,
         cluster: &str,
         approval: Option<&str>,
+        _: Permit,
     ) -> Result<(), Error> {
         let approval = json!({APPROVED_ANNOTATION: approval});
         self.set_annotations("kubernetes.note_approval", &CLUSTER, cluster, approval)
@@ -227,7 +233,7 @@ impl Context {
     }
 
     /// Creates the namespace if it is missing, and returns whether it did.
-    pub(super) async fn ensure_namespace(&self) -> Result<bool, Error> {
+    pub(super) async fn ensure_namespace(&self, _: Permit) -> Result<bool, Error> {
         let name = &self.namespace;
         let path = format!("/api/v1/namespaces/{name}");
         let found: Option<Object> = match self.api.get("kubernetes.get", &path).await {
@@ -260,7 +266,7 @@ fn is_webhook_unavailable(error: &Error) -> bool {
 }
 
 /// Adds the object's name to an error and, for a conflict, the managers of the conflicting fields.
-fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> Error {
+fn add_object_name_to_error(error: &Error, object: &Object) -> Error {
     let label = format!("{} \"{}\"", object.kind(), object.name());
     let mut conflicts = Vec::new();
     for (field, messages) in error.fields() {
@@ -288,23 +294,11 @@ fn add_object_name_to_error(error: &Error, object: &Object, namespace: &str) -> 
     let fields: Vec<&str> = conflicts.iter().map(|(field, _)| &**field).collect();
     let message = format!("cannot apply {label}: another field manager owns the changed fields");
 
-    let manifests =
-        sdk_transport::Suggestion::command(["manifests", "FILE", "--namespace", namespace]);
-    let manager = format!("--field-manager={FIELD_MANAGER}");
-    let apply = sdk_transport::Suggestion::kubectl([
-        "apply",
-        "--server-side",
-        "--force-conflicts",
-        &manager,
-        "-f",
-        "-",
-    ]);
-    let hint =
-        format!("make the change with that tool, or take ownership with `{manifests} | {apply}`");
-
     Error::new(ErrorKind::StateConflict, message)
         .with_evidence("fields", fields.join(", "))
         .with_evidence("owned by", owners)
-        .with_hint(hint)
+        .with_hint(
+            "make the change with that tool, or plan again to see how to take over its fields",
+        )
         .with_details(json!({ "conflicts": conflicts }))
 }

@@ -6,7 +6,7 @@ use lifecycle_core::Code;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::context::{Context, FIELD_MANAGER};
-use super::machine_maintenance::{check_not_in_maintenance, clear_remediation_holds};
+use super::machine_maintenance::{clear_remediation_holds, read_protections};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
 use super::observe::{
     ClusterState, Snapshot, flatten_message, observe_existing_cluster, read_cluster_status,
@@ -15,16 +15,13 @@ use super::watch::{ClusterWatcher, machine_as_created_resource};
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
 };
+use crate::gate::{Cause, Consent, Effect, Permit, Proposal, Target};
 use crate::inventory::vm_hosts::check_no_guest_vms;
-use crate::plan::endpoints::Endpoints;
-use crate::plan::safety_limits::Permit;
 use crate::plan::saved_plan::SavedPlan;
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
 use crate::status::machine_tracking::AllocationTracker;
-use crate::{
-    DeletedCluster, DeletionPreview, Leftover, Operation, Problem, Resource, ResourceKind, Status,
-};
+use crate::{DeletedCluster, DeletionPreview, Leftover, Operation, Resource, ResourceKind, Status};
 
 /// Field managers of GitOps tools, which would recreate the cluster.
 const GITOPS_MANAGERS: [(&str, &str); 4] = [
@@ -43,26 +40,44 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
-    let before = read_cluster_status(ctx, observed, &Status::default()).await?;
-    let held = before.unreleased_machines();
-    let held = held.map(|machine| &*machine.system_id).collect();
-    let consequence = format!("cluster \"{name}\" cannot be deleted");
-    let outcomes = [
-        check_cluster_deletable(ctx, name, cluster, observed).await,
-        check_not_in_maintenance(ctx, observed, &held, &consequence).await,
-        check_no_guest_vms(&ctx.maas, &held, &consequence, &ctx.forecast).await,
-    ];
+    let proposal = propose_deletion(ctx, observed, cluster).await?;
+    Ok(DeletionPreview::of(&proposal))
+}
 
-    let blockers = if cluster.is_deleting() {
-        // Cluster API continues a deletion regardless, and `delete` only waits for it.
-        Vec::new()
-    } else {
-        let errors = outcomes.into_iter().filter_map(Result::err);
-        errors.map(|error| Problem::from_error(&error)).collect()
-    };
-    let required =
-        build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
-    Ok(DeletionPreview::new(required, blockers))
+async fn propose_deletion(
+    ctx: &Context,
+    observed: &Snapshot,
+    cluster: &Object,
+) -> Result<Proposal, Error> {
+    let name = cluster.name();
+    let place = ctx.management_cluster_id().await?;
+    let mut effect = Effect::new(SavedPlan::for_delete(
+        ResourceKind::Cluster,
+        name,
+        cluster.uid(),
+        place,
+    ));
+    let machines = Target::of_nodes(&observed.nodes_with_maas_machine(), &[]);
+
+    // Cluster API continues a deletion regardless, and `delete` only waits for it.
+    if cluster.is_deleting() {
+        effect.add_machines(machines, Cause::EarlierRequest);
+        return Ok(Proposal::for_deletion(effect));
+    }
+
+    effect.add_machines(machines, Cause::Removal);
+    let mut proposal = Proposal::for_deletion(effect);
+    if let Err(error) = check_cluster_deletable(ctx, name, cluster, observed).await {
+        proposal.reject(error);
+    }
+
+    proposal.protections = read_protections(ctx, &proposal.effect, observed).await?;
+    let hosts = proposal.effect.system_ids_at_risk();
+    let consequence = format!("cluster \"{name}\" cannot be deleted");
+    if let Err(error) = check_no_guest_vms(&ctx.maas, &hosts, &consequence, &ctx.forecast).await {
+        proposal.reject(error);
+    }
+    Ok(proposal)
 }
 
 async fn delete_cluster(
@@ -72,24 +87,9 @@ async fn delete_cluster(
 ) -> Result<DeletedCluster, Error> {
     report.report_step(format!("{name} (cluster): reading current state"));
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
-    if !cluster.is_deleting() {
-        check_cluster_deletable(ctx, name, cluster, observed).await?;
-    }
-
+    let proposal = propose_deletion(ctx, observed, cluster).await?;
+    let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
     let before = read_cluster_status(ctx, observed, &Status::default()).await?;
-    if !cluster.is_deleting() {
-        let held = before.unreleased_machines();
-        let held = held.map(|machine| &*machine.system_id).collect();
-        let consequence = format!("cluster \"{name}\" cannot be deleted");
-        check_not_in_maintenance(ctx, observed, &held, &consequence).await?;
-        check_no_guest_vms(&ctx.maas, &held, &consequence, &ctx.forecast).await?;
-    }
-
-    let required =
-        build_deletion_saved_plan(observed, name, cluster, ctx.management_cluster_id().await?);
-    ctx.limits
-        .check(&required, required.machines_lost(), None)?;
-    let permit = ctx.limits.authorize_request(&required, None)?;
 
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
@@ -99,7 +99,7 @@ async fn delete_cluster(
     report
         .announce_step(format!("{name} (cluster): deleting"))
         .await;
-    clear_remediation_holds(ctx, observed).await?;
+    clear_remediation_holds(ctx, observed, permit).await?;
     report.set_resume_hint(format!(
         "Cluster API is still deleting cluster \"{name}\"; run {} again to wait for it",
         Suggestion::Delete
@@ -251,15 +251,4 @@ impl DeletionBackend for ClusterDeletion<'_> {
     fn timeout_error(&self) -> Error {
         self.watch.timeout_error()
     }
-}
-
-fn build_deletion_saved_plan(
-    observed: &Snapshot,
-    name: &str,
-    cluster: &Object,
-    place: Endpoints,
-) -> SavedPlan {
-    let mut required = SavedPlan::for_delete(ResourceKind::Cluster, name, cluster.uid(), place);
-    required.add_removed_nodes(&observed.nodes_with_maas_machine());
-    required.sort_and_compute_id()
 }

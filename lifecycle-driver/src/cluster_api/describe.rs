@@ -48,6 +48,10 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
         let problems: Vec<Problem> = refused.findings.into_iter().map(Problem::from).collect();
         problems_to_error(&problems)
     })?;
+    for finding in described.warnings {
+        let problem = Problem::from(finding).hint("applying the unchanged document keeps it");
+        warn(&problem.to_string());
+    }
     Ok(described.document)
 }
 

@@ -7,19 +7,13 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{Field, Replaces};
 use serde_json::Value;
 
-use super::object::{Object, TEMPLATE_REFS};
+use super::object::{Object, ObjectDiff, ObjectKey, TEMPLATE_REFS, is_node_pool_object};
 use super::observe::{has_on_delete_strategy, pool_name};
+use super::scaling::Scaling;
 use crate::plan::diff::{Change, diff_fields};
 use crate::plan::pointer::unescape_pointer;
 
 pub(super) type Templates = BTreeMap<String, Object>;
-
-/// An object before and after a dry run.
-#[derive(Clone, Debug)]
-pub(super) struct ObjectDiff {
-    pub(super) before: Option<Object>,
-    pub(super) after: Object,
-}
 
 impl ObjectDiff {
     pub(super) fn has_changes(&self) -> bool {
@@ -98,7 +92,7 @@ fn change_replaces_machines(field: &str) -> bool {
 }
 
 /// JSON pointers of cluster-wide fields.
-const CLUSTER_FIELDS: [(&str, &str); 8] = [
+const CLUSTER_FIELDS: [(&str, &str); 6] = [
     ("/spec/clusterNetwork", "network"),
     (
         "/spec/failureDomains",
@@ -108,12 +102,13 @@ const CLUSTER_FIELDS: [(&str, &str); 8] = [
     ("/metadata/annotations", "description and tags"),
     ("/data", "addons"),
     ("/spec/resources", "addons"),
-    ("/spec/checks", "max_unhealthy"),
-    ("/spec/remediation", "max_unhealthy"),
 ];
 
-fn is_node_pool_object(object: &Object) -> bool {
-    matches!(object.kind(), "KubeadmControlPlane" | "MachineDeployment")
+/// The only field of a document that a MachineHealthCheck holds.
+const MAX_UNHEALTHY: &str = "max_unhealthy";
+
+fn is_health_check(object: &Object) -> bool {
+    object.kind() == "MachineHealthCheck"
 }
 
 pub(super) fn is_template_object(object: &Object) -> bool {
@@ -196,21 +191,20 @@ pub(super) fn pools_leaving_on_delete_strategy(pairs: &[ObjectDiff]) -> BTreeSet
     owners.map(|pair| pair.after.name().to_owned()).collect()
 }
 
-/// Returns the names of the pool objects whose machines are replaced. A pool has one object for each zone.
+/// Returns the pool objects whose machines are replaced. A pool has one object for each zone.
 pub(super) fn pools_needing_rollout(
     pairs: &[ObjectDiff],
     surplus: &[Object],
     templates: &Templates,
-) -> BTreeSet<String> {
+) -> BTreeSet<ObjectKey> {
     let owners = pairs.iter().filter(|pair| is_node_pool_object(&pair.after));
     let pools: BTreeSet<&str> = owners.clone().map(|pair| pool_name(&pair.after)).collect();
     let replaced = owners.filter(|pair| diff_pool(pair, templates).1);
-    let replaced = replaced.map(|pair| pair.after.name());
+    let replaced = replaced.map(|pair| &pair.after);
     // Removing a whole pool is not a replacement.
     let leaving = surplus.iter().filter(|it| is_node_pool_object(it));
     let leaving = leaving.filter(|it| pools.contains(pool_name(it)));
-    let all = replaced.chain(leaving.map(Object::name));
-    all.map(str::to_owned).collect()
+    replaced.chain(leaving).map(Object::kind_and_name).collect()
 }
 
 /// `surplus` has the objects that the document no longer contains.
@@ -218,6 +212,7 @@ pub(super) fn list_cluster_changes(
     pairs: &[ObjectDiff],
     surplus: &[Object],
     templates: &Templates,
+    scaling: &Scaling,
 ) -> Vec<Change> {
     let mut changes = Vec::new();
     let mut settings = BTreeSet::new();
@@ -234,6 +229,7 @@ pub(super) fn list_cluster_changes(
             let mut known = CLUSTER_FIELDS.iter();
             let known = known.find(|(start, _)| difference.path.starts_with(start));
             settings.insert(match known {
+                _ if is_health_check(&pair.after) => MAX_UNHEALTHY.to_owned(),
                 Some((_, name)) => (*name).to_owned(),
                 None => format!("{} {}", pair.after.kind(), pair.after.name()),
             });
@@ -247,7 +243,7 @@ pub(super) fn list_cluster_changes(
         if pairs.iter().all(|pair| pair.before.is_none()) && !loses_zone {
             changes.push(Change::NewPool {
                 pool: (*pool).to_owned(),
-                size: pairs.iter().map(|pair| pair.after.desired_replicas()).sum(),
+                size: scaling.desired_size(pool),
             });
             continue;
         }
@@ -260,8 +256,8 @@ pub(super) fn list_cluster_changes(
         }
         if loses_zone || pairs.iter().any(|pair| pair.before.is_none()) {
             fields.insert("availability_zones".to_owned());
-            replaces_nodes = true;
         }
+        replaces_nodes |= loses_zone || scaling.moves_nodes_of(pool);
 
         if !fields.is_empty() {
             changes.push(Change::Pool {
@@ -278,9 +274,11 @@ pub(super) fn list_cluster_changes(
         let pool = labels.and_then(|labels| labels.get(POOL_LABEL)?.as_str());
         pool.is_some_and(|pool| pools.contains_key(pool))
     };
-    let is_health_check = |object: &&Object| object.kind() == "MachineHealthCheck";
-    if surplus.iter().filter(is_health_check).any(selected) {
-        settings.insert("max_unhealthy".to_owned());
+    if surplus
+        .iter()
+        .any(|object| is_health_check(object) && selected(object))
+    {
+        settings.insert(MAX_UNHEALTHY.to_owned());
     }
 
     let mut gone: BTreeSet<&str> = surplus_owners().map(pool_name).collect();
@@ -309,7 +307,11 @@ struct DocumentDiff {
     cluster: Vec<String>,
 }
 
-fn objects_to_document(objects: &[Object]) -> Option<(Value, BTreeMap<String, Value>)> {
+/// Returns the cluster-wide fields and the pools. An autoscaled pool gets its `size` from `size_of`, not from its bounds.
+fn objects_to_document(
+    objects: &[Object],
+    size_of: impl Fn(&str) -> u32,
+) -> Option<(Value, BTreeMap<String, Value>)> {
     let objects: Vec<Value> = objects.iter().map(|object| object.0.clone()).collect();
     let described = document(&objects).ok()?;
     let mut whole = serde_json::to_value(described.document).ok()?;
@@ -317,7 +319,13 @@ fn objects_to_document(objects: &[Object]) -> Option<(Value, BTreeMap<String, Va
     let workers = whole["workers"].take();
     let pools = workers.as_array().into_iter().flatten().cloned();
     let pools = pools.chain([control_plane]);
-    let named = pools.filter_map(|pool| Some((pool["name"].as_str()?.to_owned(), pool)));
+    let named = pools.filter_map(|mut pool| {
+        let name = pool["name"].as_str()?.to_owned();
+        if !pool["max_size"].is_null() {
+            pool["size"] = size_of(&name).into();
+        }
+        Some((name, pool))
+    });
     let named = named.collect();
     Some((whole, named))
 }
@@ -338,9 +346,10 @@ fn describe_changed_fields(now: &Value, wanted: &Value) -> Vec<String> {
 }
 
 impl DocumentDiff {
-    fn between(now: &[Object], wanted: &[Object]) -> Option<Self> {
-        let ((now, now_pools), (wanted, wanted_pools)) =
-            (objects_to_document(now)?, objects_to_document(wanted)?);
+    fn between(now: &[Object], wanted: &[Object], scaling: &Scaling) -> Option<Self> {
+        let (now, now_pools) = objects_to_document(now, |pool| scaling.current_size(pool))?;
+        let (wanted, wanted_pools) =
+            objects_to_document(wanted, |pool| scaling.desired_size(pool))?;
         let pools = wanted_pools.into_iter().filter_map(|(name, pool)| {
             let fields = describe_changed_fields(now_pools.get(&name)?, &pool);
             Some((name, fields))
@@ -352,11 +361,39 @@ impl DocumentDiff {
     }
 }
 
+/// Describes the fields of a document that differ between two versions of a cluster's objects, which have equal sizes.
+pub(super) fn describe_differences(now: &[Object], wanted: &[Object]) -> Vec<String> {
+    let diff = DocumentDiff::between(now, wanted, &Scaling::default()).unwrap_or_default();
+    let of_pools = diff.pools.iter().flat_map(|(pool, fields)| {
+        fields
+            .iter()
+            .map(move |field| format!("{field} of pool \"{pool}\""))
+    });
+    diff.cluster.iter().cloned().chain(of_pools).collect()
+}
+
 /// Replaces the field lists of `changes` with a diff of documents, if the objects can be converted to documents.
-pub(super) fn rewrite_as_field_diffs(changes: &mut [Change], now: &[Object], wanted: &[Object]) {
-    let Some(mut diff) = DocumentDiff::between(now, wanted) else {
+pub(super) fn rewrite_as_field_diffs(
+    changes: &mut Vec<Change>,
+    now: &[Object],
+    wanted: &[Object],
+    scaling: &Scaling,
+) {
+    let Some(mut diff) = DocumentDiff::between(now, wanted, scaling) else {
         return;
     };
+
+    // A pool's health check also changes when the pool is added or resized.
+    let mut pool_fields = diff.pools.values().flatten();
+    if changes.len() > 1 && !pool_fields.any(|field| field.starts_with(MAX_UNHEALTHY)) {
+        changes.retain_mut(|change| {
+            let Change::Settings { fields, .. } = change else {
+                return true;
+            };
+            fields.retain(|field| field != MAX_UNHEALTHY);
+            !fields.is_empty()
+        });
+    }
 
     let mut node_fields = Vec::new();
     for change in changes.iter_mut() {

@@ -1,11 +1,10 @@
 //! Protects machines in maintenance, which Cluster API does not know about. Holds stop the controllers from replacing a
-//! worker that is being serviced, and checks reject changes that would release a protected machine.
+//! worker that is being serviced.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use async_trait::async_trait;
 use cluster_api::drain_rule::DrainRule;
-use lifecycle_core::spec::ClusterDocument;
 use maas_client::NodeStatus;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, ErrorKind};
@@ -14,15 +13,14 @@ use serde_json::{Value, json};
 use super::context::Context;
 use super::describe::read_kubeconfig;
 use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
-use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, pool_name};
-use super::rollout_stages::StagedChanges;
+use super::observe::{
+    Snapshot, observe_cluster, observe_existing_cluster, pool_name, read_cluster_status,
+};
 use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
-use crate::gate::protections::{IN_MAINTENANCE, reject_machines_in_maintenance};
+use crate::gate::{Consent, Effect, Permit, Proposal, Protections};
 use crate::inventory::system_ids_in_maintenance;
-use crate::inventory::vm_hosts::Guests;
 use crate::problem::ignore_error_kinds;
-use crate::status::count;
-use crate::{Change, Problem};
+use crate::{Endpoints, Purpose, SavedPlan, Status};
 
 /// The provider ignores a MaasMachine with this annotation, whatever its value.
 const PAUSED: &str = "cluster.x-k8s.io/paused";
@@ -107,6 +105,7 @@ fn describe_active_rollout(observed: &Snapshot) -> Option<String> {
 pub(super) async fn clear_remediation_holds(
     ctx: &Context,
     observed: &Snapshot,
+    _: Permit,
 ) -> Result<(), Error> {
     for machine in &observed.machines {
         let maas_machine = observed.maas_machine(machine);
@@ -213,7 +212,9 @@ impl ClusterManager for Context {
         let Some((machine, _)) = observed.find_by_system_id(system_id) else {
             return Ok(());
         };
-        let permit = self.limits.authorize_manual_replacement(cluster)?;
+        self.limits.check_manual_replacement(cluster)?;
+        let base = SavedPlan::new(Purpose::Apply, cluster, Endpoints::default(), String::new());
+        let permit = Proposal::new(Effect::new(base)).admit(&self.limits, Consent::NONE)?;
         self.delete(machine, permit).await
     }
 
@@ -236,78 +237,18 @@ impl ClusterManager for Context {
     }
 }
 
-/// Fails with `Refused` if one of these machines is in maintenance. `consequence` completes the message.
-pub(super) async fn check_not_in_maintenance(
+/// Reads which machines of a cluster are protected. Sends no request if the effect takes no machine down.
+pub(super) async fn read_protections(
     ctx: &Context,
+    effect: &Effect,
     observed: &Snapshot,
-    system_ids: &BTreeSet<&str>,
-    consequence: &str,
-) -> Result<(), Error> {
-    if system_ids.is_empty() {
-        return Ok(());
+) -> Result<Protections, Error> {
+    if effect.machines_at_risk().next().is_none() {
+        return Ok(Protections::default());
     }
     let in_maintenance = system_ids_in_maintenance(&ctx.maas, &ctx.policy).await?;
-    let machines = observed.maas_machines.iter().filter(|machine| {
-        let id = machine.str_at("/spec/systemID");
-        system_ids.contains(id) && in_maintenance.contains(id)
-    });
-    let hostnames = machines.map(|machine| machine.str_at("/status/hostname"));
-    reject_machines_in_maintenance(hostnames.collect(), consequence)
-}
-
-/// Returns a problem if a change may release a machine that is in maintenance or hosts virtual machines.
-pub(super) async fn check_release_spares_protected_machines(
-    ctx: &Context,
-    document: &ClusterDocument,
-    staged: &StagedChanges,
-) -> Result<Vec<Problem>, Error> {
-    let observed = &staged.observed;
-    let shrinking = shrinking_pools(document, staged);
-    let (mut released, mut leaving) = (BTreeSet::new(), BTreeSet::new());
-    for machine in &observed.machines {
-        let is_named = staged.leaving.iter().any(|it| it.machine == machine.name());
-        let leaves = is_named || shrinking.contains(pool_name(machine));
-        let is_released = leaves || staged.replaces_node(&observed.to_node(machine));
-        if is_released && let Some(maas_machine) = observed.maas_machine(machine) {
-            let id = maas_machine.str_at("/spec/systemID");
-            released.insert(id);
-            if leaves || !document.vm_hosts {
-                leaving.insert(id);
-            }
-        }
-    }
-
-    let consequence = "this change may release machines that are in maintenance";
-    let in_maintenance = match check_not_in_maintenance(ctx, observed, &released, consequence).await
-    {
-        Err(error) if error.code() == IN_MAINTENANCE => Some(Problem::from_error(&error)),
-        checked => checked.map(|()| None)?,
-    };
-
-    let guests = Guests::list_on_machines(&ctx.maas, &released).await?;
-    let guests = guests.check_vm_host_removal(leaving, released);
-    Ok(in_maintenance.into_iter().chain(guests).collect())
-}
-
-/// Returns the pools in which Cluster API chooses the machines to delete: removed pools, and pools that shrink by more
-/// than `remove_first` lists.
-fn shrinking_pools<'w>(
-    document: &'w ClusterDocument,
-    staged: &'w StagedChanges,
-) -> BTreeSet<&'w str> {
-    let removed = staged.changes.iter().filter_map(|change| match change {
-        Change::RemovedPool { pool, .. } => Some(&**pool),
-        _ => None,
-    });
-    let smaller = document.workers.iter().filter(|pool| {
-        let now = staged.observed.deployments.iter();
-        let now = now.filter(|it| pool_name(it) == pool.name);
-        let now: u32 = now.filter_map(|it| it.number_at("/spec/replicas")).sum();
-        let named = staged.leaving.iter().filter(|it| it.pool == pool.name);
-        // With an autoscaler, `size` is only the initial size.
-        pool.max_size.is_none() && now.saturating_sub(pool.size) > count(named)
-    });
-    removed.chain(smaller.map(|pool| &*pool.name)).collect()
+    let status = read_cluster_status(ctx, observed, &Status::default()).await?;
+    Ok(Protections::new(in_maintenance, &status.machines))
 }
 
 #[cfg(test)]

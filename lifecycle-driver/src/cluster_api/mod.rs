@@ -3,11 +3,12 @@
 //! `observe` reads a cluster, `plan` compares it with a document, and `reconciler` applies the resulting `stages`.
 //! All state is in the cluster's objects, so any process can resume an operation that another one started.
 
-mod authorization;
 mod context;
 mod delete;
 mod describe;
 mod diff;
+mod effects;
+mod field_ownership;
 mod machine_claims;
 mod machine_maintenance;
 mod object;
@@ -17,8 +18,11 @@ mod preflight;
 mod preview;
 mod reconciler;
 mod rollout_stages;
+mod scaling;
 mod settings;
 mod stall_detection;
+mod takeover;
+mod waits;
 mod watch;
 mod worker_machines;
 
@@ -38,6 +42,7 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
 use self::context::Context;
+use crate::gate::Assessment;
 use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
 use crate::plan::safety_limits::OperationLimits;
@@ -170,7 +175,9 @@ impl ClusterApiDriver {
         &self,
         document: impl Into<DocumentRef<'a>>,
     ) -> Result<ClusterPreview, Error> {
-        preview::preview_apply(&self.context, document.into()).await
+        Ok(preview::assess_apply(&self.context, document.into())
+            .await?
+            .preview)
     }
 
     /// Creates or updates the cluster that a document describes, or resumes an interrupted run. Safe to repeat.
@@ -195,19 +202,16 @@ impl ClusterApiDriver {
         reconciler::start_apply(&self.context, document.into(), options.clone())
     }
 
-    pub(crate) fn authorize_apply<'a>(
+    pub(crate) fn assess<'a>(
         &'a self,
         cluster: &'a ClusterFile,
-        options: &'a ApplyOptions,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(authorization::authorize_apply(
-            &self.context,
-            cluster.into(),
-            options,
-        ))
+    ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
+        preview::assess_apply(&self.context, cluster.into())
     }
 
     /// Returns the document of an existing cluster. Applying that document changes nothing.
+    ///
+    /// Emits a warning for each setting of the cluster that a document cannot express.
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound); [`Refused`](sdk_transport::ErrorKind::Refused) if no document

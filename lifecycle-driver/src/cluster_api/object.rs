@@ -7,9 +7,22 @@ use sdk_transport::{Error, ErrorKind};
 use serde::Deserialize;
 use serde_json::Value;
 
+/// Cluster API deletes a Machine with this annotation first when its owner scales down.
+pub(super) const DELETE_FIRST_ANNOTATION: &str = "cluster.x-k8s.io/delete-machine";
+
+/// The kind and the name of an object.
+pub(super) type ObjectKey = (String, String);
+
 #[derive(Clone, Debug, Default, PartialEq, Deserialize)]
 #[serde(transparent)]
 pub(super) struct Object(pub(super) Value);
+
+/// An object before and after a dry run.
+#[derive(Clone, Debug)]
+pub(super) struct ObjectDiff {
+    pub(super) before: Option<Object>,
+    pub(super) after: Object,
+}
 
 /// An entry of `status.conditions`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +71,7 @@ impl Object {
         self.kind() == "Secret" && self.str_at("/type") != "addons.cluster.x-k8s.io/resource-set"
     }
 
-    pub(super) fn kind_and_name(&self) -> (String, String) {
+    pub(super) fn kind_and_name(&self) -> ObjectKey {
         (self.kind().to_owned(), self.name().to_owned())
     }
 
@@ -140,6 +153,10 @@ pub(super) fn is_worker_pool(object: &Object) -> bool {
 
 pub(super) fn is_control_plane(object: &Object) -> bool {
     object.kind() == "KubeadmControlPlane"
+}
+
+pub(super) fn is_node_pool_object(object: &Object) -> bool {
+    is_control_plane(object) || is_worker_pool(object)
 }
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_api::{APPROVED_ANNOTATION, POOL_LABEL};
-use lifecycle_core::Millis;
+use lifecycle_core::{Millis, Version};
 use maas_client::MachineFilter;
 use sdk_transport::{Error, ErrorKind};
 
-use super::context::Context;
+use super::context::{CLUSTER_NAME_LABEL, Context};
 use super::object::{
     CLUSTER, CONTROL_PLANE, CONTROL_PLANE_TEMPLATE_REF, MAAS_MACHINE, MACHINE, MACHINE_DEPLOYMENT,
-    Object, WORKER_TEMPLATE_REF, is_control_plane,
+    Object, ObjectKey, WORKER_TEMPLATE_REF, is_control_plane, is_worker_pool,
 };
 use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
@@ -22,6 +22,9 @@ use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
 pub(super) const DEPLOYMENT_LABEL: &str = "cluster.x-k8s.io/deployment-name";
 /// The annotation that names the template from which an object was created.
 pub(super) const CLONED_FROM: &str = "cluster.x-k8s.io/cloned-from-name";
+
+/// The time within which a new control plane adds its next node, once the previous one is ready.
+const NEXT_NODE_DELAY_MS: Millis = 60_000;
 
 /// Cluster conditions whose changes become events.
 const REPORTED_CONDITIONS: [&str; 4] = [
@@ -87,14 +90,39 @@ pub(super) fn has_on_delete_strategy(owner: &Object) -> bool {
 pub(super) fn pool_name(object: &Object) -> &str {
     let is_member = object.label("cluster.x-k8s.io/control-plane").is_some();
     let control_plane = (is_member || is_control_plane(object)).then_some("control-plane");
-    let pool = object.label(POOL_LABEL).or(control_plane);
-    pool.or(object.label(DEPLOYMENT_LABEL))
-        .unwrap_or(object.name())
+    if let Some(pool) = object.label(POOL_LABEL).or(control_plane) {
+        return pool;
+    }
+
+    // `describe` names a pool that another tool has created after its MachineDeployment, without the cluster's name.
+    let own_name = is_worker_pool(object).then(|| object.name());
+    let Some(deployment) = own_name.or(object.label(DEPLOYMENT_LABEL)) else {
+        return object.name();
+    };
+    let cluster = object.label(CLUSTER_NAME_LABEL);
+    let cluster = cluster.unwrap_or(object.str_at("/spec/clusterName"));
+    let rest = deployment.strip_prefix(cluster);
+    rest.and_then(|rest| rest.strip_prefix('-'))
+        .unwrap_or(deployment)
 }
 
-fn owning_pool_names(machine: &Object) -> impl Iterator<Item = &str> {
-    let labels = [DEPLOYMENT_LABEL, "cluster.x-k8s.io/control-plane-name"];
-    labels.into_iter().filter_map(|label| machine.label(label))
+/// Returns the Kubernetes version of a Machine, or the one that an owner gives to its Machines.
+pub(super) fn machine_version(object: &Object) -> Option<Version> {
+    let pointer = if is_worker_pool(object) {
+        "/spec/template/spec/version"
+    } else {
+        "/spec/version"
+    };
+    object.str_at(pointer).parse().ok()
+}
+
+pub(super) fn is_owned_by(machine: &Object, (kind, name): &ObjectKey) -> bool {
+    let label = if kind == CONTROL_PLANE.name() {
+        "cluster.x-k8s.io/control-plane-name"
+    } else {
+        DEPLOYMENT_LABEL
+    };
+    machine.label(label) == Some(name)
 }
 
 pub(super) fn flatten_message(message: &str) -> String {
@@ -116,7 +144,37 @@ impl Snapshot {
         self.control_plane.iter().chain(&self.deployments)
     }
 
-    pub(super) fn is_control_plane_rolled_out(&self) -> bool {
+    pub(super) fn owner(&self, key: &ObjectKey) -> Option<&Object> {
+        let mut owners = self.node_pool_objects();
+        owners.find(|owner| owner.kind() == key.0 && owner.name() == key.1)
+    }
+
+    pub(super) fn machines_of<'a>(
+        &'a self,
+        owner: &'a ObjectKey,
+    ) -> impl Iterator<Item = &'a Object> {
+        self.machines
+            .iter()
+            .filter(|machine| is_owned_by(machine, owner))
+    }
+
+    /// Returns whether a Machine has an older Kubernetes version than its owner requests.
+    pub(super) fn has_older_version(&self, machine: &Object) -> bool {
+        let mut owners = self.node_pool_objects();
+        let owner = owners.find(|owner| is_owned_by(machine, &owner.kind_and_name()));
+        let versions = machine_version(machine).zip(owner.and_then(machine_version));
+        versions.is_some_and(|(current, requested)| current < requested)
+    }
+
+    /// Returns the oldest version that the control plane's Machines run, or the requested one if it has none.
+    pub(super) fn kubernetes_version(&self) -> Option<Version> {
+        let control_plane = self.control_plane.as_ref()?;
+        let key = control_plane.kind_and_name();
+        let oldest = self.machines_of(&key).filter_map(machine_version).min();
+        oldest.or_else(|| machine_version(control_plane))
+    }
+
+    fn is_control_plane_rolled_out(&self) -> bool {
         let control_plane = self.control_plane.as_ref();
         control_plane.is_some_and(|pool| self.is_pool_updated(pool))
     }
@@ -131,9 +189,7 @@ impl Snapshot {
     }
 
     /// Replica counts lag behind a change, so this also compares each machine with its pool.
-    fn is_pool_updated(&self, owner: &Object) -> bool {
-        let owned_by =
-            |machine: &&Object| owning_pool_names(machine).any(|name| name == owner.name());
+    pub(super) fn is_pool_updated(&self, owner: &Object) -> bool {
         let (version, template) = match is_control_plane(owner) {
             true => ("/spec/version", CONTROL_PLANE_TEMPLATE_REF),
             false => ("/spec/template/spec/version", WORKER_TEMPLATE_REF),
@@ -144,7 +200,8 @@ impl Snapshot {
             machine.str_at("/spec/version") == version
                 && maas_machine.and_then(|it| it.annotation(CLONED_FROM)) == Some(template)
         };
-        let mut machines = self.machines.iter().filter(owned_by);
+        let key = owner.kind_and_name();
+        let mut machines = self.machines_of(&key);
         pool_status_is_rolled_out(owner)
             && (has_on_delete_strategy(owner) || machines.all(matches_owner))
     }
@@ -161,16 +218,55 @@ impl Snapshot {
         let Some(cluster) = &self.cluster else {
             return ClusterState::Deleted;
         };
-        let replaces = |machine: &Object| machine.is_deleting() || machine.is_machine_outdated();
         if cluster.is_deleting() {
             ClusterState::Deleting
         } else if self.is_rollout_complete() {
             ClusterState::Running
-        } else if self.machines.iter().any(replaces) {
-            ClusterState::Updating
-        } else {
+        } else if !self.is_replacing_machines() && self.is_being_created(cluster) {
             ClusterState::Provisioning
+        } else {
+            ClusterState::Updating
         }
+    }
+
+    pub(super) fn is_replacing_machines(&self) -> bool {
+        let mut machines = self.machines.iter();
+        machines.any(|machine| machine.is_deleting() || machine.is_machine_outdated())
+    }
+
+    /// Cluster API does not record that a cluster has once been complete, so this reads the times of its conditions.
+    fn is_being_created(&self, cluster: &Object) -> bool {
+        let initialized = cluster.condition("ControlPlaneInitialized");
+        let Some(initialized) = initialized.filter(|condition| condition.status == "True") else {
+            return true;
+        };
+
+        let was_never_available = cluster.condition("Available").is_some_and(|available| {
+            let times = available.since_ms.zip(initialized.since_ms);
+            available.status != "True"
+                && times.is_some_and(|(since, initialized)| since <= initialized)
+        });
+        was_never_available || self.is_adding_first_control_plane_nodes()
+    }
+
+    /// A cluster can be available before its control plane has all its nodes, which join one directly after another.
+    fn is_adding_first_control_plane_nodes(&self) -> bool {
+        let control_plane = self.control_plane.as_ref();
+        let unchanged =
+            control_plane.filter(|owner| owner.number_at("/metadata/generation") == Some(1));
+        let Some(key) = unchanged.map(Object::kind_and_name) else {
+            return false;
+        };
+
+        let (ready, joining): (Vec<&Object>, Vec<&Object>) = self
+            .machines_of(&key)
+            .partition(|machine| machine.is_condition_true("Ready"));
+        let ready_times = ready
+            .iter()
+            .filter_map(|machine| machine.condition("Ready")?.since_ms);
+        let created_times = joining.iter().filter_map(|machine| machine.created_ms());
+        let times = ready_times.max().zip(created_times.max());
+        times.is_some_and(|(ready, created)| (created - ready).abs() <= NEXT_NODE_DELAY_MS)
     }
 
     /// Returns `None` before the control plane is initialized and during deletion.
@@ -204,7 +300,7 @@ impl Snapshot {
         conditions.collect()
     }
 
-    fn machine(&self, uid: &str) -> Option<&Object> {
+    pub(super) fn machine(&self, uid: &str) -> Option<&Object> {
         self.machines.iter().find(|it| it.uid() == uid)
     }
 
@@ -220,11 +316,6 @@ impl Snapshot {
                 .is_some_and(|name| owners.contains(name))
         };
         machines.filter(is_owned).collect()
-    }
-
-    pub(super) fn is_machine_in_pools(&self, uid: &str, owners: &BTreeSet<String>) -> bool {
-        let mut names = self.machine(uid).into_iter().flat_map(owning_pool_names);
-        names.any(|name| owners.contains(name))
     }
 
     /// Gives the control plane its new pool name. That is only a label, whose change replaces no machine.
@@ -353,14 +444,7 @@ impl Snapshot {
             at_ms,
             state: Some(self.state().as_str().to_owned()),
             health: self.health(),
-            kubernetes_version: self
-                .node_pool_objects()
-                .find(|it| is_control_plane(it))
-                .map(|it| {
-                    it.str_at("/spec/version")
-                        .trim_start_matches('v')
-                        .to_owned()
-                }),
+            kubernetes_version: self.kubernetes_version().map(|version| version.to_string()),
             conditions: self.conditions(),
             deletion_started_ms: leaving,
             nodes: self.nodes(),
@@ -460,6 +544,17 @@ pub(super) async fn read_cluster_status(
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;
 
     let mut status = observed.to_status(at_ms);
+    // A creation that has been seen lasts until the cluster runs.
+    let was_being_created = [ClusterState::Deleted, ClusterState::Provisioning]
+        .iter()
+        .any(|state| before.state.as_deref() == Some(state.as_str()));
+    if was_being_created
+        && observed.state() == ClusterState::Updating
+        && !observed.is_replacing_machines()
+    {
+        status.state = Some(ClusterState::Provisioning.as_str().to_owned());
+    }
+
     add_cluster_repairs(&mut status, &machines);
     let machines = machines.into_iter().map(|machine| {
         let status = convert_machine_status(machine.status);
@@ -527,8 +622,11 @@ mod tests {
         for (observed, state, is_settled) in [
             (snapshot!("creating"), "Provisioning", false),
             (snapshot!("created"), "Running", true),
-            (snapshot!("no-machine-fits"), "Provisioning", false),
-            (snapshot!("image-missing"), "Provisioning", false),
+            (snapshot!("provider-deploying"), "Provisioning", false),
+            // A running cluster has got a new pool, or is replacing a node that has gone.
+            (snapshot!("no-machine-fits"), "Updating", false),
+            (snapshot!("image-missing"), "Updating", false),
+            (snapshot!("provider-bound-to-a-zone"), "Updating", false),
             (snapshot!("rolling"), "Updating", false),
             (snapshot!("upgrading"), "Updating", false),
             (snapshot!("upgraded"), "Running", true),
@@ -538,6 +636,16 @@ mod tests {
             assert_eq!(observed.state().as_str(), state);
             assert_eq!(observed.is_rollout_complete(), is_settled);
         }
+    }
+
+    #[test]
+    fn kubernetes_version_is_the_oldest_that_the_control_plane_runs() {
+        let version = |observed: &Snapshot| observed.kubernetes_version().unwrap();
+        let upgrading = snapshot!("upgrading");
+        let requested = machine_version(upgrading.control_plane.as_ref().unwrap()).unwrap();
+        assert_eq!(version(&upgrading), version(&snapshot!("created")));
+        assert!(version(&upgrading) < requested);
+        assert_eq!(version(&snapshot!("upgraded")), requested);
     }
 
     #[test]

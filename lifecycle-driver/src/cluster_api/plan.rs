@@ -6,30 +6,37 @@ use cluster_api::{Options, Refused, manifests};
 use futures_util::future::{join_all, try_join_all};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::{Code, Finding, ManagedBy, Severity, Version};
+use lifecycle_core::{Code, Finding, ManagedBy, Severity};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use super::context::{CLUSTER_NAME_LABEL, Context, FIELD_MANAGER};
 use super::diff::{
-    ObjectDiff, Templates, list_cluster_changes, pools_leaving_on_delete_strategy,
-    pools_needing_rollout, rewrite_as_field_diffs,
+    Templates, list_cluster_changes, pools_leaving_on_delete_strategy, pools_needing_rollout,
+    rewrite_as_field_diffs,
 };
-use super::machine_maintenance::check_release_spares_protected_machines;
+use super::field_ownership::{explain_rejection, keep_selectors};
+use super::machine_maintenance::read_protections;
 use super::object::{
     CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
-    MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool,
+    MACHINE_TEMPLATE, Object, ObjectDiff, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool,
     template_refs,
 };
-use super::observe::{ClusterState, Snapshot, observe_cluster, pool_name};
+use super::observe::{ClusterState, Snapshot, machine_version, observe_cluster, pool_name};
 use super::preflight;
 use super::rollout_stages::{
     StagedChanges, build_rollout_stages, is_capacity_problem, minor_upgrade_steps,
-    multi_step_upgrade_warning, select_scale_down_targets,
+    multi_step_upgrade_warning,
 };
+use super::scaling::{Scaling, select_scale_down_targets};
 use super::settings::planned_settings;
+use super::takeover::{
+    check_control_plane_name, has_foreign_objects, has_other_references, may_be_unrelated,
+    name_taken_problem, warn_about_kept_settings,
+};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::inventory::reservations::check_reservations;
+use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, list_images};
 use crate::manifests::with_addons;
 use crate::problem::{locate_findings, problems_to_error};
@@ -50,15 +57,18 @@ fn render_objects(
     for pool in &mut document.workers {
         pool.remove_first.clear();
     }
-    let earlier = earlier.iter().map(|object| object.0.clone());
-    let options = Options::new().namespace(namespace).earlier(earlier);
+    let existing = earlier.iter().map(|object| object.0.clone());
+    let options = Options::new().namespace(namespace).earlier(existing);
     let rendered = manifests(&document, &options)?;
     let objects = rendered.objects.into_iter().map(|mut object| {
         object["metadata"]["labels"][CLUSTER_NAME_LABEL] = json!(document.name);
         Object(object)
     });
+    let mut objects: Vec<Object> = objects.collect();
+    keep_selectors(&mut objects, earlier);
+
     let warnings = rendered.warnings.into_iter().map(Problem::from);
-    Ok((objects.collect(), warnings.collect()))
+    Ok((objects, warnings.collect()))
 }
 
 /// Returns the reasons why a document has no manifests. The addons are not checked.
@@ -87,7 +97,8 @@ pub(super) async fn plan_changes(
     let (document, positions) = (with_addons(source.document, "")?, source.positions);
     let name = &document.name;
     let refused = |it: Refused| problems_to_error(&locate_findings(it.findings, positions));
-    let (_, mut warnings) = render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
+    let (generated, mut warnings) =
+        render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
 
     ctx.check_cluster_api_crds().await?;
     let (observed, (preflight, inventory), images) = tokio::join!(
@@ -102,18 +113,30 @@ pub(super) async fn plan_changes(
         return Err(crate::deletion::cluster_deleting_error(name));
     }
 
-    let earlier = fetch_pools_and_templates(ctx, &observed).await?;
-    observed.rename_control_plane(&document.control_plane.name);
+    let mut earlier = fetch_pools_and_templates(ctx, &observed).await?;
+    let others = list_cluster_objects(ctx, &observed).await?;
+    let settings = others
+        .iter()
+        .filter(|other| !is_worker_pool(other) && !other.is_credential_secret());
+    let mut existing: Vec<Object> = observed.cluster.iter().chain(settings).cloned().collect();
+    existing.extend_from_slice(&earlier);
+    if has_foreign_objects(&observed) {
+        earlier.clone_from(&existing);
+    }
     let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
 
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
         maas_preflight_problems(&preflight, observed.cluster.is_none())
             .partition(Problem::is_error);
     warnings.extend(more);
-    blockers.extend(check_cluster_name_conflict(ctx, &observed, &objects, name));
+    let name_taken = name_taken_problem(name, &ctx.namespace);
+    if has_other_references(&observed, &objects) {
+        blockers.push(name_taken.clone());
+    }
+    blockers.extend(check_control_plane_name(&observed, &document));
+    observed.rename_control_plane(&document.control_plane.name);
 
-    let version = observed.control_plane.as_ref();
-    let version = version.and_then(|it| it.str_at("/spec/version").parse::<Version>().ok());
+    let version = observed.control_plane.as_ref().and_then(machine_version);
     let steps = minor_upgrade_steps(&document, version, &images).unwrap_or_else(|problem| {
         blockers.push(*problem);
         vec![document.clone()]
@@ -124,78 +147,36 @@ pub(super) async fn plan_changes(
         step_objects.push((step, objects));
     }
 
-    let others = list_cluster_objects(ctx, &observed).await?;
     let surplus = objects_to_prune(&objects, &others, &mut warnings);
-    let (leaving, unknown) = select_scale_down_targets(&document, &objects, &observed);
-    warnings.extend(unknown);
-
     let mut staged = StagedChanges {
         observed,
-        leaving,
         surplus,
-        warnings: add_line_numbers(warnings, positions),
+        warnings,
         multi_step_warning: multi_step_upgrade_warning(&steps)
-            .map(|it| it.with_position(positions)),
+            .map(|warning| warning.with_position(positions)),
         intermediate_versions: count(steps.iter()) - 1,
-        blockers: add_line_numbers(blockers, positions),
+        blockers,
         ..StagedChanges::default()
     };
 
     if staged.blockers.iter().all(is_capacity_problem) {
-        // The API server rejects an upgrade by more than one minor version.
-        let first = step_objects.first().map_or(&[][..], |(_, objects)| objects);
-        let first = first.iter().find(|it| is_control_plane(it));
-        let candidates = objects.iter().map(|it| match first {
-            Some(first) if is_control_plane(it) => first,
-            _ => it,
-        });
-        let pairs = dry_run_objects(ctx, name, candidates, &mut staged, report).await?;
-        let known: Vec<Object> = step_objects.iter().flat_map(|(_, it)| it.clone()).collect();
-        let templates = fetch_templates(ctx, &pairs, &known).await?;
-
-        staged.changes = list_cluster_changes(&pairs, &staged.surplus, &templates);
-        staged.settings = planned_settings(&pairs, &staged.surplus, &step_objects, &templates);
-        staged.replaced_owners = pools_needing_rollout(&pairs, &staged.surplus, &templates);
-
-        let switched = pools_leaving_on_delete_strategy(&pairs);
-        let outdated = staged.observed.outdated_machines(&switched);
-        let pools: BTreeSet<&str> = outdated.iter().copied().map(pool_name).collect();
-        for change in &mut staged.changes {
-            if let Change::Pool {
-                pool,
-                replaces_nodes,
-                ..
-            } = change
-            {
-                *replaces_nodes |= pools.contains(&**pool);
-            }
-        }
-        staged.overdue_machines = outdated.iter().map(|it| it.uid().to_owned()).collect();
-
-        let cluster = staged.observed.cluster.iter().cloned();
-        let others = others.into_iter().filter(|other| !is_worker_pool(other));
-        let others = others.filter(|other| !other.is_credential_secret());
-        let now: Vec<Object> = cluster.chain(earlier).chain(others).collect();
-        rewrite_as_field_diffs(&mut staged.changes, &now, &objects);
-
-        let differing = pairs.iter().filter(|pair| pair.has_changes());
-        staged.differing = differing.map(|pair| pair.after.kind_and_name()).collect();
-        for target in &staged.leaving {
-            target.add_to_pool_change(&mut staged.changes);
+        compare_with_dry_run(ctx, &mut staged, &step_objects, &existing, report).await?;
+    }
+    if may_be_unrelated(&staged.observed, &generated) {
+        if staged.changes.is_empty() && staged.blockers.is_empty() {
+            // Applying the Cluster records the takeover.
+            staged
+                .differing
+                .insert(("Cluster".to_owned(), name.clone()));
+        } else {
+            staged.blockers = vec![name_taken];
         }
     }
-
-    for problem in check_release_spares_protected_machines(ctx, &document, &staged).await? {
-        match problem.is_error() {
-            true => staged.blockers.push(problem),
-            false => staged.warnings.push(problem),
-        }
-    }
+    staged.blockers = add_line_numbers(staged.blockers, positions);
+    staged.warnings = add_line_numbers(staged.warnings, positions);
 
     staged.stages = build_rollout_stages(step_objects, &staged);
-    if let Some(inventory) = &inventory {
-        check_allocations(ctx, source, inventory, &mut staged);
-    }
+    read_affected_machines(ctx, source, inventory.as_ref(), &mut staged).await?;
     if !staged.allocates_machines() {
         let unfit = Code::MachineUnfit.as_str();
         staged.warnings.retain(|warning| warning.code != unfit);
@@ -204,34 +185,107 @@ pub(super) async fn plan_changes(
     Ok(staged)
 }
 
-/// Blocks an update that could allocate a reserved machine, and tells the later documents which machines it takes.
-fn check_allocations(
+/// Fills in what applying the objects would change. `steps` has the document and the objects of each minor version.
+async fn compare_with_dry_run(
+    ctx: &Context,
+    staged: &mut StagedChanges,
+    steps: &[(&ClusterDocument, Vec<Object>)],
+    existing: &[Object],
+    report: Option<&Reporter>,
+) -> Result<(), Error> {
+    let Some(((_, first), (document, objects))) = steps.first().zip(steps.last()) else {
+        return Ok(());
+    };
+
+    // The API server rejects an upgrade by more than one minor version.
+    let control_plane = first.iter().find(|object| is_control_plane(object));
+    let candidates = objects.iter().map(|object| match control_plane {
+        Some(control_plane) if is_control_plane(object) => control_plane,
+        _ => object,
+    });
+    let pairs = dry_run_objects(ctx, &document.name, candidates, staged, report).await?;
+    let known: Vec<Object> = steps
+        .iter()
+        .flat_map(|(_, objects)| objects.clone())
+        .collect();
+    let templates = fetch_templates(ctx, &pairs, &known).await?;
+
+    staged.scaling = Scaling::new(&staged.observed, objects, &pairs, &staged.surplus);
+    staged.changes = list_cluster_changes(&pairs, &staged.surplus, &templates, &staged.scaling);
+    staged.settings = planned_settings(&pairs, &staged.surplus, steps, &templates);
+    staged.replaced_owners = pools_needing_rollout(&pairs, &staged.surplus, &templates);
+
+    let switched = pools_leaving_on_delete_strategy(&pairs);
+    let outdated = staged.observed.outdated_machines(&switched);
+    let pools: BTreeSet<&str> = outdated.iter().copied().map(pool_name).collect();
+    for change in &mut staged.changes {
+        if let Change::Pool {
+            pool,
+            replaces_nodes,
+            ..
+        } = change
+        {
+            *replaces_nodes |= pools.contains(&**pool);
+        }
+    }
+    staged.overdue_machines = outdated
+        .iter()
+        .map(|machine| machine.uid().to_owned())
+        .collect();
+
+    rewrite_as_field_diffs(&mut staged.changes, existing, objects, &staged.scaling);
+    let differing = pairs.iter().filter(|pair| pair.has_changes());
+    staged.differing = differing.map(|pair| pair.after.kind_and_name()).collect();
+    if steps.len() == 1 {
+        staged
+            .warnings
+            .extend(warn_about_kept_settings(&pairs, objects));
+    }
+
+    let (leaving, unknown) = select_scale_down_targets(document, &staged.scaling, &staged.observed);
+    for target in &leaving {
+        target.add_to_pool_change(&mut staged.changes);
+    }
+    staged.leaving = leaving;
+    staged.warnings.extend(unknown);
+    Ok(())
+}
+
+/// Reads what the gate must know about the machines that the changes could take down or allocate, and tells the later
+/// documents of a set which machines they take.
+async fn read_affected_machines(
     ctx: &Context,
     source: DocumentRef<'_>,
-    inventory: &MaasInventory,
+    inventory: Option<&MaasInventory>,
     staged: &mut StagedChanges,
-) {
+) -> Result<(), Error> {
     let document = source.document;
-    let needed = staged.to_saved_plan(document, Endpoints::default());
-    let machines = inventory.machines.as_deref().unwrap_or_default();
-    let nodes = staged.observed.nodes_with_maas_machine();
-    ctx.forecast
-        .propose(|| predict_moves(document, &needed, &nodes, machines));
+    let effect = staged.to_effect(document, Endpoints::default());
+    staged.protections = read_protections(ctx, &effect, &staged.observed).await?;
+
+    let guests = Guests::list_on_machines(&ctx.maas, &effect.system_ids_at_risk()).await?;
+    match guests.check_effect(&effect, document.vm_hosts) {
+        Some(problem) if problem.is_error() => staged.blockers.push(problem),
+        warning => staged.warnings.extend(warning),
+    }
+
+    let Some(inventory) = inventory else {
+        return Ok(());
+    };
+    ctx.forecast.propose(|| {
+        let machines = inventory.machines.as_deref().unwrap_or_default();
+        let nodes = staged.observed.nodes_with_maas_machine();
+        predict_moves(document, &effect.to_saved_plan(), &nodes, machines)
+    });
 
     // The preflight check covers a new cluster.
-    if staged.observed.cluster.is_none() || staged.changes.is_empty() {
-        return;
+    if staged.observed.cluster.is_some() {
+        let mut spec = document.plan();
+        spec.managed_by = ManagedBy::ClusterApi;
+        let reserved = check_reservations(&spec, &inventory.reserved);
+        staged.protections.reservations = add_line_numbers(reserved, source.positions);
     }
-    let mut spec = document.plan();
-    spec.managed_by = ManagedBy::ClusterApi;
-    let mut reserved = check_reservations(&spec, &inventory.reserved);
-    reserved.retain(|problem| {
-        let pool = problem.args.read(lifecycle_core::arg::POOL);
-        pool.is_some_and(|pool| needed.taken.contains_key(pool))
-    });
-    staged
-        .blockers
-        .extend(add_line_numbers(reserved, source.positions));
+    Ok(())
 }
 
 async fn fetch_pools_and_templates(
@@ -256,29 +310,6 @@ async fn fetch_pools_and_templates(
     objects.extend(named.into_iter().flatten());
     objects.extend(observed.node_pool_objects().cloned());
     Ok(objects)
-}
-
-/// Rejects a cluster of the same name that was created in another way: it would lose its control plane.
-fn check_cluster_name_conflict(
-    ctx: &Context,
-    observed: &Snapshot,
-    objects: &[Object],
-    name: &str,
-) -> Option<Problem> {
-    let existing = observed.cluster.as_ref()?;
-    let wanted = objects.iter().find(|it| it.kind() == "Cluster")?;
-    let references = ["/spec/controlPlaneRef", "/spec/infrastructureRef"];
-    let differs = references.iter().any(|reference| {
-        let [name, kind] = ["name", "kind"].map(|part| format!("{reference}/{part}"));
-        let differs = |pointer: &str| existing.str_at(pointer) != wanted.str_at(pointer);
-        !existing.str_at(&name).is_empty() && (differs(&name) || differs(&kind))
-    });
-    let message = format!(
-        "cluster \"{name}\" already exists in namespace \"{}\" and was not created by palette-maas",
-        ctx.namespace
-    );
-    let problem = Problem::new(Code::NameTaken, "/name", message);
-    differs.then(|| problem.hint("use another cluster name or another namespace"))
 }
 
 /// Rejects an object of another cluster. Pool `a-b` of cluster `edge` gets the same names as pool `b` of `edge-a`.
@@ -333,7 +364,9 @@ async fn dry_run_objects<'o>(
                 | ErrorKind::StateConflict
                 | ErrorKind::Forbidden
                 | ErrorKind::ServerError => {
-                    staged.blockers.push(Problem::from_error(&error));
+                    staged
+                        .blockers
+                        .push(explain_rejection(&error, before.as_ref()));
                     continue;
                 }
                 _ => return Err(error),

@@ -8,82 +8,64 @@ use lifecycle_core::{ClusterSpec, ManagedBy, Plan, PoolSpec, PreviewOptions, Req
 use sdk_transport::{Error, ErrorKind};
 
 use super::context::Context;
-use super::object::Object;
 use super::observe::{ClusterState, Snapshot, pool_name};
 use super::plan::plan_changes;
 use super::preflight;
 use super::rollout_stages::{StagedChanges, is_capacity_problem};
+use crate::gate::Assessment;
 use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
 use crate::plan::preview::workload_downtime_s;
-use crate::problem::problems_from_error;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
-use crate::status::{count, pools_by_system_id};
+use crate::status::pools_by_system_id;
 use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
-pub(super) fn preview_apply<'a>(
+pub(super) fn assess_apply<'a>(
     ctx: &'a Context,
     source: DocumentRef<'a>,
-) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
     Box::pin(async move {
         let document = source.document;
-        let mut preview = ClusterPreview::empty(source.name());
         let staged = match plan_changes(ctx, source, None).await {
             Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::StateConflict) => {
-                preview.blockers = problems_from_error(&error);
-                return Ok(preview);
+                return Ok(Assessment::rejected(source.name(), error));
             }
             staged => staged?,
         };
+        let proposal = staged.to_proposal(document, ctx.management_cluster_id().await?);
 
-        let (replacement, _) = staged.nodes_needing_approval(document);
-        preview.needs_approval = !replacement.is_empty()
-            && !replacement.is_approved_by(staged.observed.approval_annotation());
-
-        if staged.blockers.is_empty() {
+        let mut preview = ClusterPreview::empty(source.name());
+        if proposal.review(&ctx.limits).is_feasible() {
             let plan = simulate_rollout(ctx, document, &staged).await?;
             // Cluster API starts despite a shortage, and waits for machines.
             let missing = plan.blockers.iter().cloned().map(Problem::from);
             let missing = missing.map(Problem::into_warning);
             preview.warnings = missing.filter(is_capacity_problem).collect();
-            preview.plan = Some(plan).filter(|it| it.feasible).unwrap_or_default();
+            preview.plan = Some(plan).filter(|plan| plan.feasible).unwrap_or_default();
             preview.without_workers_s = workload_downtime_s(document, &preview.plan);
         }
 
-        let nodes = staged.observed.nodes().into_iter();
-        // An earlier rollout may still be in progress. `apply` waits for it.
-        let outdated = staged.observed.outdated_nodes();
-        preview.replaces = nodes
-            .filter(|node| staged.replaces_node(node) || outdated.contains(&node.name))
-            .map(|node| node.name)
-            .collect();
-
-        preview.is_new = staged.observed.cluster.is_none();
-        preview.unfinished = match staged.observed.state() {
+        let observed = &staged.observed;
+        preview.is_new = observed.cluster.is_none();
+        preview.unfinished = match observed.state() {
             ClusterState::Provisioning => Some(Unfinished::Creation),
             ClusterState::Updating => Some(Unfinished::Change),
             _ => None,
         };
-        preview.feasible = staged.blockers.is_empty();
-        preview.in_use = count(staged.observed.nodes_with_maas_machine().iter());
-        if preview.feasible {
-            preview.agreement =
-                Some(staged.to_saved_plan(document, ctx.management_cluster_id().await?));
-        }
         if !preview.is_new {
             preview.changes = staged.changes;
         }
-
-        preview.blockers = staged.blockers;
         preview.warnings.extend(staged.warnings);
         preview.warnings.extend(staged.multi_step_warning);
-        let needed = preview.agreement.as_ref();
-        let too_many = ctx
-            .limits
-            .limit_warning(needed, preview.in_use, document.max_lost);
-        preview.warnings.extend(too_many);
-        preview.warn_if_node_rejoins(document, &staged.observed.nodes());
-        Ok(preview)
+
+        let mut assessed = Assessment::of_cluster(preview, proposal, &ctx.limits);
+        let preview = &mut assessed.preview;
+        // An earlier rollout may still be in progress. `apply` waits for it.
+        let mut outdated = observed.outdated_nodes();
+        outdated.retain(|name| !preview.replaces.contains(name));
+        preview.replaces.extend(outdated);
+        preview.warn_if_node_rejoins(document, &observed.nodes());
+        Ok(assessed)
     })
 }
 
@@ -97,19 +79,9 @@ pub(super) async fn simulate_rollout(
     // No Palette gateway is involved.
     target.pcg_id = None;
     target.managed_by = ManagedBy::ClusterApi;
-    for (pool, written) in target.workers.iter_mut().zip(&document.workers) {
-        // An autoscaled pool keeps its size within the new bounds.
-        let deployments = staged
-            .observed
-            .deployments
-            .iter()
-            .filter(|it| pool_name(it) == pool.id);
-        let current = deployments
-            .map(Object::desired_replicas)
-            .reduce(u32::saturating_add);
-        if let Some(((min, max), current)) = written.bounds().zip(current) {
-            pool.size = current.max(min).min(max);
-        }
+    for pool in &mut target.workers {
+        // The size of an autoscaled pool is not the one in the document.
+        pool.size = staged.scaling.desired_size(&pool.id);
     }
 
     // Preflight has verified that these resource pools exist.
@@ -148,7 +120,8 @@ pub(super) async fn simulate_rollout(
         {
             node.zone = Some(zone.to_owned());
             // A change can replace only some zones of a pool.
-            if !staged.replaces_node(seen) {
+            let machine = observed.machine(&seen.uid);
+            if !machine.is_some_and(|machine| staged.replaces_machine(machine)) {
                 node.revision = target.pool(&node.pool).map(|it| it.revision.clone());
             }
         }
@@ -218,9 +191,9 @@ pub(super) fn preflight_document<'a>(
     Box::pin(async move {
         let ((maas_checks, _), preview) = tokio::join!(
             preflight::check_inventory(&ctx.maas, source.document, source.positions, &ctx.forecast),
-            preview_apply(ctx, source),
+            assess_apply(ctx, source),
         );
-        match preview {
+        match preview.map(|assessed| assessed.preview) {
             Err(error) if maas_checks.ok && is_unreachable_error(&error) => {
                 add_skipped_plan_check(maas_checks, &error)
             }

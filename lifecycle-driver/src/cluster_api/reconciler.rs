@@ -3,29 +3,32 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::Millis;
+use lifecycle_core::spec::ClusterDocument;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
-use super::authorization::{approval_missing_error, authorize_changes, needed_plan};
 use super::context::{Context, FIELD_MANAGER};
+use super::effects::replacement_targets;
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
-    MACHINE_TEMPLATE, Object, is_worker_pool, template_refs,
+    MACHINE_TEMPLATE, Object, is_node_pool_object, is_worker_pool, template_refs,
 };
 use super::observe::{CLONED_FROM, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
 use super::preview::simulate_rollout;
-use super::rollout_stages::{Stage, StagedChanges, is_capacity_problem};
+use super::rollout_stages::{Stage, StagedChanges};
+use super::waits::Awaited;
 use super::watch::ClusterWatcher;
 use crate::deletion::cluster_deleting_error;
+use crate::gate::{Consent, Effect, Permit, Progress, Repave};
 use crate::plan::approval::{
-    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, approval_not_saved_warning, describe_replacement,
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, approval_not_saved_warning,
+    describe_replacement,
 };
 use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
-use crate::plan::safety_limits::Permit;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
-use crate::status::{Status, count};
+use crate::status::Status;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
@@ -41,14 +44,15 @@ struct ApplyReconciler<'a> {
     staged: Option<StagedChanges>,
     /// Whether this run creates the cluster.
     is_creation: bool,
-    is_control_plane_only: bool,
+    /// What must settle before the remaining changes are computed again.
+    awaited: Awaited,
     /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,
     settled_polls: u32,
     required_polls: u32,
     /// The approved [`ReplacementTargets`](crate::plan::approval::ReplacementTargets), as text.
     approved: String,
-    place: Endpoints,
+    permit: Permit,
     losses: ClusterLosses,
     /// The pools that no stage of this update has changed. Empty if it resumes an approved one.
     unchanged_pools: BTreeSet<String>,
@@ -59,9 +63,9 @@ struct ApplyReconciler<'a> {
 
 enum Step {
     /// A stage, with the Machines to mark for deletion first.
-    Apply(Stage, Vec<String>, Permit),
+    Apply(Stage, Vec<String>),
     /// Objects that the document no longer contains.
-    Remove(Vec<Object>, Permit),
+    Remove(Vec<Object>),
 }
 
 impl<'a> ApplyReconciler<'a> {
@@ -70,6 +74,7 @@ impl<'a> ApplyReconciler<'a> {
         source: DocumentRef<'a>,
         staged: StagedChanges,
         before: Status,
+        permit: Permit,
     ) -> Self {
         let mut watch = ClusterWatcher::new(ctx, source.name(), before);
         let version = source.document.kubernetes_version;
@@ -84,12 +89,12 @@ impl<'a> ApplyReconciler<'a> {
             first: Some(staged.observed.clone()),
             is_creation: staged.observed.cluster.is_none(),
             staged: Some(staged),
-            is_control_plane_only: false,
+            awaited: Awaited::Cluster,
             is_interrupted: false,
             settled_polls: 0,
             required_polls: 1,
             approved: String::new(),
-            place: Endpoints::default(),
+            permit,
             losses: ClusterLosses::default(),
             unchanged_pools: BTreeSet::new(),
             applied: BTreeSet::new(),
@@ -97,28 +102,70 @@ impl<'a> ApplyReconciler<'a> {
         }
     }
 
-    fn check_plan_and_approval(&self, staged: &StagedChanges) -> Result<Permit, Error> {
+    /// Checks the remaining changes again before a request. Another client may have added to them.
+    fn check_before_request(&self, staged: &StagedChanges) -> Result<(), Error> {
         let document = self.source.document;
-        let needed = needed_plan(self.ctx, document, staged, self.place.clone());
-        let (replacement, _) = staged.nodes_needing_approval(document);
-        let has_started = !self.stages.is_empty()
-            || replacement.is_approved_by(staged.observed.approval_annotation());
-        let sizes = staged.pool_sizes(document);
-        self.losses.check(&needed.name, &sizes)?;
+        let proposal = staged.to_proposal(document, Endpoints::default());
+        let effect = &proposal.effect;
+        if !replacement_targets(document, effect).is_approved_by(Some(&self.approved)) {
+            Repave::default().check(effect, ApprovalPolicy::Fail)?;
+        }
+
+        let sizes = staged.pool_sizes();
+        self.losses.check(self.source.name(), &sizes)?;
+
         let limits = &self.ctx.limits;
-        let permit = limits.authorize_request(&needed, has_started.then_some(sizes))?;
-        limits.check_nodes_by_name(&needed, &self.unchanged_pools)?;
-        Ok(permit)
+        let mut needed = effect.to_saved_plan();
+        if limits.resumes_creation(&needed) {
+            needed.uid = None;
+        }
+        let has_started =
+            !self.stages.is_empty() || matches!(proposal.progress, Progress::Resumed { .. });
+        limits.check_request(&needed, has_started.then_some(&sizes))?;
+        limits.check_nodes_by_name(&needed, &self.unchanged_pools)
+    }
+
+    /// Waits for `awaited` from now on. Returns whether it has already settled.
+    fn has_settled(&mut self, awaited: Awaited, observed: &Snapshot) -> bool {
+        if !awaited.is_reached(observed) {
+            self.settled_polls = 0;
+        } else if awaited != self.awaited {
+            self.settled_polls = self.settled_polls.max(1);
+        }
+        self.awaited = awaited;
+        self.settled_polls >= self.required_polls
+    }
+
+    /// Records that a stage is about to be applied. Returns the Machines to mark for deletion first.
+    fn record_stage(&mut self, stage: &Stage, staged: &StagedChanges) -> Vec<String> {
+        let owners = stage
+            .objects
+            .iter()
+            .filter(|object| is_node_pool_object(object));
+        for owner in owners.clone() {
+            if staged.differing.contains(&owner.kind_and_name()) {
+                self.unchanged_pools.remove(pool_name(owner));
+            }
+        }
+
+        let pools: BTreeSet<&str> = owners.map(pool_name).collect();
+        let mut requested = staged.pool_sizes();
+        requested.retain(|size| pools.contains(&*size.name));
+        self.losses.record_request(&requested);
+
+        let leaving = staged.leaving.iter();
+        let leaving = leaving.filter(|target| pools.contains(&*target.pool));
+        leaving.map(|target| target.machine.clone()).collect()
     }
 
     async fn apply_rollout_stage(
         &mut self,
         stage: Stage,
         leaving: &[String],
-        permit: Permit,
         report: &Reporter,
     ) -> Result<(), Error> {
         let (ctx, name) = (self.ctx, self.source.name());
+        let permit = self.permit;
         let step = format!("{name}: {}", stage.description);
         report.announce_step(step).await;
 
@@ -129,7 +176,7 @@ impl<'a> ApplyReconciler<'a> {
         }
 
         for machine in leaving {
-            ctx.mark_machine_for_deletion(machine).await?;
+            ctx.mark_machine_for_deletion(machine, permit).await?;
         }
 
         let mut applied = Vec::new();
@@ -151,7 +198,6 @@ impl<'a> ApplyReconciler<'a> {
         }
 
         uid.clone_into(&mut self.uid);
-        self.is_control_plane_only = stage.is_control_plane_only;
         self.stages.push(stage.objects);
         report.set_resume_hint(format!(
             "Cluster API continues the rollout of {name} in the background; run {} again to finish it",
@@ -180,17 +226,14 @@ impl Reconciler for ApplyReconciler<'_> {
             Some(observed) => observed,
             None => self.watch.poll(report).await?,
         };
-        let is_settled = match self.is_control_plane_only {
-            true => observed.is_control_plane_rolled_out(),
-            false => observed.is_rollout_complete(),
-        };
+        let is_settled = self.awaited.is_reached(&observed);
         let polls = self.settled_polls + 1;
         self.settled_polls = if is_settled { polls } else { 0 };
         let is_due = self.settled_polls >= self.required_polls || self.is_interrupted;
         if self.staged.is_none() && is_due {
             let staged = plan_changes(self.ctx, self.source, None).await?;
-            let mut blockers = staged.blockers.clone();
-            blockers.retain(|it| !is_capacity_problem(it));
+            let proposal = staged.to_proposal(self.source.document, Endpoints::default());
+            let blockers = proposal.blockers_during_run();
             if !blockers.is_empty() {
                 return Err(problems_to_error(&blockers));
             }
@@ -219,68 +262,52 @@ impl Reconciler for ApplyReconciler<'_> {
             return Err(concurrent_change_error(name, &staged.changes));
         }
 
-        let permit = || self.check_plan_and_approval(&staged);
-        let is_pending = |stage| staged.is_stage_pending(stage);
-        let Some(at) = staged.stages.iter().position(is_pending) else {
-            return Ok(match staged.surplus.is_empty() {
-                _ if self.settled_polls < self.required_polls => Next::Wait,
-                true => Next::Done,
-                false => Next::Execute(Step::Remove(staged.surplus.clone(), permit()?)),
-            });
+        let Some(at) = staged.next_stage() else {
+            if !self.has_settled(staged.awaited_after_all_stages(), &observed) {
+                return Ok(Next::Wait);
+            }
+            if staged.surplus.is_empty() {
+                return Ok(Next::Done);
+            }
+            self.check_before_request(&staged)?;
+            self.awaited = Awaited::Cluster;
+            return Ok(Next::Execute(Step::Remove(staged.surplus)));
         };
 
-        // An earlier run may still be replacing the control plane, or a pool that comes earlier in the order.
-        let is_control_plane_only = staged.stages[at].is_control_plane_only;
-        let waits_for_control_plane = !is_control_plane_only
-            && !staged.replaced_pools().is_empty()
-            && observed.is_control_plane_outdated();
-        let waits_for_earlier_stage = at > 0 && self.settled_polls == 0;
-        if waits_for_control_plane || waits_for_earlier_stage {
-            (self.is_control_plane_only, self.settled_polls) = (waits_for_control_plane, 0);
+        let earlier = staged.awaited_before(&staged.stages[at], self.source.document);
+        if !earlier.is_reached(&staged.observed) {
+            self.awaited = earlier;
+            self.settled_polls = 0;
             return Ok(Next::Wait);
         }
 
-        let (replacement, nodes) = staged.nodes_needing_approval(self.source.document);
-        if !replacement.is_empty() && !replacement.is_approved_by(Some(&self.approved)) {
-            return Err(approval_missing_error(name, &nodes));
-        }
-
-        let permit = permit()?;
-        let stage = staged.stages.swap_remove(at);
+        self.check_before_request(&staged)?;
         // If an applied stage differs again, another client has changed it.
-        if self.stages.contains(&stage.objects) {
+        if self.stages.contains(&staged.stages[at].objects) {
             return Err(concurrent_change_error(name, &staged.changes));
         }
-        for object in &stage.objects {
-            if staged.differing.contains(&object.kind_and_name()) {
-                self.unchanged_pools.remove(pool_name(object));
-            }
-        }
 
-        let pools: BTreeSet<&str> = stage.objects.iter().map(pool_name).collect();
-        let mut requested = staged.pool_sizes(self.source.document);
-        requested.retain(|it| pools.contains(&*it.name));
-        self.losses.record_request(&requested);
-
-        let leaving = staged.leaving.iter().filter(|it| pools.contains(&*it.pool));
-        let leaving = leaving.map(|it| it.machine.clone()).collect();
-        Ok(Next::Execute(Step::Apply(stage, leaving, permit)))
+        let leaving = self.record_stage(&staged.stages[at], &staged);
+        self.awaited = staged.awaited_after(at);
+        Ok(Next::Execute(Step::Apply(
+            staged.stages.swap_remove(at),
+            leaving,
+        )))
     }
 
     async fn execute(&mut self, step: Step, report: &Reporter) -> Result<Requeue, Error> {
         (self.settled_polls, self.required_polls) = (0, SETTLED_POLLS);
         self.is_interrupted = true;
         match step {
-            Step::Apply(stage, leaving, permit) => {
-                self.apply_rollout_stage(stage, &leaving, permit, report)
-                    .await?;
+            Step::Apply(stage, leaving) => {
+                self.apply_rollout_stage(stage, &leaving, report).await?;
             }
-            Step::Remove(surplus, permit) => {
+            Step::Remove(surplus) => {
                 let names: Vec<&str> = surplus.iter().map(Object::name).collect();
                 let message = format!("{}: deleting {}", self.source.name(), names.join(", "));
                 report.announce_step(message).await;
                 for object in &surplus {
-                    self.ctx.delete(object, permit).await?;
+                    self.ctx.delete(object, self.permit).await?;
                 }
             }
         }
@@ -321,11 +348,13 @@ async fn apply_document(
     ));
     let staged = plan_changes(ctx, source, Some(report)).await?;
     let document = source.document;
-    let place = authorize_changes(ctx, document, &staged, options).await?;
+    let proposal = staged.to_proposal(document, ctx.management_cluster_id().await?);
+    let effect = proposal.effect.clone();
+    let in_use = proposal.in_use;
+    let is_resumed = matches!(proposal.progress, Progress::Resumed { .. });
+    let permit = proposal.admit(&ctx.limits, Consent::without_waiting(options))?;
 
-    let (replacement, _) = staged.nodes_needing_approval(document);
-    let has_started = replacement.is_approved_by(staged.observed.approval_annotation());
-    let has_annotation = record_approval(ctx, source, &staged, report).await;
+    let has_annotation = record_approval(ctx, document, &staged, &effect, permit, report).await;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
         let plan = simulate_rollout(ctx, source.document, &staged).await?;
         if plan.feasible {
@@ -334,40 +363,30 @@ async fn apply_document(
     }
 
     let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
-    if ctx.ensure_namespace().await? {
+    if ctx.ensure_namespace(permit).await? {
         report.report_step(format!("{} (namespace): created", ctx.namespace));
     }
 
     let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
     let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
-    let approved = replacement.to_string();
     let limit = ctx.limits.effective_max_lost(document.max_lost);
-    let planned = staged
-        .to_saved_plan(document, place.clone())
-        .machines_lost();
-    let in_use = count(staged.observed.nodes_with_maas_machine().iter());
-    let losses = ClusterLosses::new(limit, planned, in_use, staged.pool_sizes(document));
-    let pools = staged.pool_sizes(document);
+    let losses = ClusterLosses::new(limit, effect.count_lost(), in_use, staged.pool_sizes());
+    let pools = staged.scaling.owners().filter(|_| !is_resumed);
 
-    let mut rollout = ApplyReconciler::new(ctx, source, staged, before);
-    if !has_started {
-        rollout
-            .unchanged_pools
-            .extend(pools.into_iter().map(|it| it.name));
-    }
-    rollout.losses = losses;
-    rollout.approved = approved;
-    rollout.place = place;
-
+    let mut rollout = ApplyReconciler {
+        losses,
+        approved: replacement_targets(document, &effect).to_string(),
+        unchanged_pools: pools.map(|owner| owner.pool.clone()).collect(),
+        ..ApplyReconciler::new(ctx, source, staged, before, permit)
+    };
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
 
     // Errors are ignored, because leftover templates are harmless.
     let unused = list_unused_templates(ctx, name, at_ms, &rollout.applied).await;
     for template in unused.unwrap_or_default() {
-        let permit = ctx.limits.authorize_template_cleanup();
         drop(ctx.delete(&template, permit).await);
     }
-    if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None).await {
+    if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None, permit).await {
         report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
 
@@ -385,22 +404,27 @@ async fn apply_document(
 /// Announces the replaced nodes and records the approval. Returns whether an annotation must be cleared later.
 async fn record_approval(
     ctx: &Context,
-    source: DocumentRef<'_>,
+    document: &ClusterDocument,
     staged: &StagedChanges,
+    effect: &Effect,
+    permit: Permit,
     report: &Reporter,
 ) -> bool {
-    let (name, annotation) = (source.name(), staged.observed.approval_annotation());
-    let (replacement, nodes) = staged.nodes_needing_approval(source.document);
+    let name = &document.name;
+    let annotation = staged.observed.approval_annotation();
+    let replacement = replacement_targets(document, effect);
     if replacement.is_empty() {
         return annotation.is_some();
     }
 
     report
-        .announce_step(describe_replacement(name, &nodes))
+        .announce_step(describe_replacement(name, &effect.replaced_nodes()))
         .await;
     if !replacement.is_approved_by(annotation) {
         let annotation = replacement.to_string();
-        let result = ctx.set_approval_annotation(name, Some(&annotation)).await;
+        let result = ctx
+            .set_approval_annotation(name, Some(&annotation), permit)
+            .await;
         if let Err(error) = result {
             report.warn(approval_not_saved_warning(APPROVAL_NOT_SAVED, &error));
         }

@@ -1,19 +1,18 @@
-//! The changes of one `apply` and their order: stages, upgrade steps and scale-down targets. No I/O.
+//! The changes of one `apply` and their order: stages and upgrade steps. No I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use cluster_api::kubernetes_of_image;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::change_rules::check_cluster_api_version;
-use lifecycle_core::{Code, PoolRole, Version, zone_sizes};
+use lifecycle_core::{Code, Version};
 
-use super::object::{Object, is_control_plane, is_worker_pool};
-use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
-use crate::plan::approval::ReplacementTargets;
-use crate::plan::loss_limit::PoolSize;
-use crate::plan::settings::{PlannedSettings, repeated_replacement_path};
-use crate::status::count;
-use crate::{Change, Endpoints, ObservedNode, Problem, SavedPlan};
+use super::object::{Object, ObjectKey, is_worker_pool};
+use super::observe::{Snapshot, is_owned_by, pool_name};
+use super::scaling::{ScaleDownTarget, Scaling};
+use crate::gate::Protections;
+use crate::plan::settings::PlannedSettings;
+use crate::{Change, Problem};
 
 #[derive(Default)]
 pub(super) struct StagedChanges {
@@ -24,11 +23,14 @@ pub(super) struct StagedChanges {
     pub(super) leaving: Vec<ScaleDownTarget>,
     pub(super) changes: Vec<Change>,
     pub(super) settings: PlannedSettings,
-    pub(super) replaced_owners: BTreeSet<String>,
+    pub(super) scaling: Scaling,
+    /// The KubeadmControlPlane and the MachineDeployments whose Machines are all replaced.
+    pub(super) replaced_owners: BTreeSet<ObjectKey>,
     /// The UIDs of outdated machines that `OnDelete` has kept and that are now replaced.
     pub(super) overdue_machines: BTreeSet<String>,
-    /// The kind and name of each object that applying would change.
-    pub(super) differing: BTreeSet<(String, String)>,
+    /// The objects that applying would change.
+    pub(super) differing: BTreeSet<ObjectKey>,
+    pub(super) protections: Protections,
     pub(super) warnings: Vec<Problem>,
     /// Warns that the control plane is replaced more than once. Only previews show it.
     pub(super) multi_step_warning: Option<Problem>,
@@ -41,6 +43,13 @@ impl StagedChanges {
     pub(super) fn is_stage_pending(&self, stage: &Stage) -> bool {
         let mut objects = stage.objects.iter();
         objects.any(|object| self.differing.contains(&object.kind_and_name()))
+    }
+
+    /// Returns the index of the first pending stage.
+    pub(super) fn next_stage(&self) -> Option<usize> {
+        self.stages
+            .iter()
+            .position(|stage| self.is_stage_pending(stage))
     }
 
     /// Returns whether the provider may allocate machines: for a new cluster, a change or an unfinished rollout.
@@ -61,104 +70,48 @@ impl StagedChanges {
         pools.collect()
     }
 
-    pub(super) fn replaces_node(&self, node: &ObservedNode) -> bool {
-        self.overdue_machines.contains(&node.uid)
-            || (self.replaced_pools().contains(&*node.pool)
-                && self
-                    .observed
-                    .is_machine_in_pools(&node.uid, &self.replaced_owners))
-    }
-
-    /// Returns the replacement to approve and the names of its nodes, excluding nodes without a machine.
-    pub(super) fn nodes_needing_approval(
-        &self,
-        document: &ClusterDocument,
-    ) -> (ReplacementTargets, Vec<String>) {
-        let mut nodes = self.observed.nodes();
-        nodes.retain(|node| self.replaces_node(node) && self.observed.has_maas_machine(&node.uid));
-        let replacement = ReplacementTargets::new(&document.plan(), None, |pool| {
-            nodes.iter().any(|node| node.pool == pool)
-        });
-        let names = nodes.into_iter().map(|node| node.name);
-        (replacement, names.collect())
-    }
-
-    pub(super) fn pool_sizes(&self, document: &ClusterDocument) -> Vec<PoolSize> {
-        let (plan, replaced) = (document.plan(), self.replaced_pools());
-        let nodes = self.observed.nodes();
-        let owners = self.observed.node_pool_objects().map(|owner| {
-            let name = pool_name(owner).to_owned();
-            let desired = plan.pool(&name).map_or(0, |it| it.size);
-            let owners = BTreeSet::from([owner.name().to_owned()]);
-            let own = nodes
-                .iter()
-                .filter(|it| self.observed.is_machine_in_pools(&it.uid, &owners));
-            let replaced_nodes = own.filter(|it| it.has_joined() && self.replaces_node(it));
-            PoolSize {
-                current: owner.desired_replicas(),
-                desired,
-                is_replaced: replaced.contains(&*name),
-                replaced_nodes: replaced_nodes.map(|it| it.uid.clone()).collect(),
-                planned_repeats: desired.saturating_mul(self.count_repeated_replacements(&name)),
-                name,
-            }
-        });
-        owners.collect()
-    }
-
-    /// An upgrade by several minor versions has a pool in more than one stage.
-    fn count_repeated_replacements(&self, pool: &str) -> u32 {
-        let is_of_pool =
-            |it: &Object| (is_worker_pool(it) || is_control_plane(it)) && pool_name(it) == pool;
-        let stages = self
-            .stages
-            .iter()
-            .filter(|it| it.objects.iter().any(is_of_pool));
-        count(stages).saturating_sub(1)
-    }
-
-    pub(super) fn to_saved_plan(&self, document: &ClusterDocument, place: Endpoints) -> SavedPlan {
-        let mut needed = SavedPlan::for_apply(document, place);
-        needed.uid = self.observed.cluster.as_ref().map(|it| it.uid().to_owned());
-        let nodes = self.observed.nodes_with_maas_machine();
-        let outdated = self.observed.outdated_nodes();
-        let is_replaced =
-            |node: &ObservedNode| self.replaces_node(node) || outdated.contains(&node.name);
-
-        let (plan, mut settings) = (document.plan(), self.settings.clone());
-        for pool in plan.pools() {
-            if self.count_repeated_replacements(&pool.id) > 0 {
-                settings.set(repeated_replacement_path(&pool.id), "repeated");
-            }
-
-            let of_pool = nodes.iter().filter(|node| node.pool == pool.id);
-            if pool.role == PoolRole::ControlPlane || pool.azs.is_empty() {
-                needed.add_pool(&pool.id, of_pool, is_replaced, pool.size);
-                continue;
-            }
-
-            // Each zone is scaled on its own, so one can lose a node while another gains one.
-            let zone_of = |node: &ObservedNode| self.observed.deployment_zone(&node.uid);
-            for (zone, size) in pool.azs.iter().zip(zone_sizes(pool.size, &pool.azs)) {
-                let of_zone = of_pool.clone().filter(|node| zone_of(node) == Some(zone));
-                needed.add_pool(&pool.id, of_zone, is_replaced, size);
-            }
-            needed.add_removed_nodes(
-                of_pool.filter(|node| pool.azs.iter().all(|zone| zone_of(node) != Some(zone))),
-            );
-        }
-
-        needed.add_removed_nodes(nodes.iter().filter(|node| plan.pool(&node.pool).is_none()));
-        needed.add_settings(settings);
-        needed.sort_and_compute_id()
+    pub(super) fn replaces_machine(&self, machine: &Object) -> bool {
+        let mut owners = self.replaced_owners.iter();
+        self.overdue_machines.contains(machine.uid())
+            || owners.any(|owner| is_owned_by(machine, owner))
     }
 }
 
-/// Objects that are applied together, and must settle before the next stage.
+/// Objects that are applied together.
 pub(super) struct Stage {
     pub(super) description: String,
     pub(super) objects: Vec<Object>,
-    pub(super) is_control_plane_only: bool,
+}
+
+impl Stage {
+    pub(super) fn contains(&self, key: &ObjectKey) -> bool {
+        self.objects
+            .iter()
+            .any(|object| object.kind_and_name() == *key)
+    }
+
+    /// Moves the zones that give nodes to another zone into a second stage, so that their successors join first.
+    fn split_off_shrinking_zones(mut self, scaling: &Scaling) -> Vec<Self> {
+        let gives_nodes = |object: &mut Object| {
+            let owner = scaling.owner(&object.kind_and_name());
+            owner.is_some_and(|owner| scaling.count_moved(owner) > 0)
+        };
+        let objects: Vec<Object> = self.objects.extract_if(.., gives_nodes).collect();
+        if objects.is_empty() {
+            return vec![self];
+        }
+
+        let pools = objects.iter().map(|object| pool_name(object).to_owned());
+        let pools = format_pool_names(&pools.collect());
+        let description = format!("removing the nodes that have moved to another zone{pools}");
+        vec![
+            self,
+            Self {
+                description,
+                objects,
+            },
+        ]
+    }
 }
 
 /// Orders the objects by minor version. If the control plane is replaced, it comes before the workers.
@@ -167,7 +120,9 @@ pub(super) fn build_rollout_stages(
     staged: &StagedChanges,
 ) -> Vec<Stage> {
     let control_plane = steps.first().map(|(it, _)| &*it.control_plane.name);
-    let replaces = control_plane.is_some_and(|pool| staged.replaced_pools().contains(pool));
+    let replaced = staged.replaced_pools();
+    let replaces = control_plane.is_some_and(|pool| replaced.contains(pool))
+        || (!replaced.is_empty() && staged.observed.is_control_plane_outdated());
     let count = steps.len();
 
     let versions = staged.observed.deployments.iter();
@@ -197,7 +152,6 @@ pub(super) fn build_rollout_stages(
                     false => format!("applying Cluster API objects{}", format_pool_names(&pools)),
                 },
                 objects,
-                is_control_plane_only: false,
             }));
             break;
         }
@@ -209,7 +163,6 @@ pub(super) fn build_rollout_stages(
         stages.push(Stage {
             description: format!("replacing control plane nodes (Kubernetes {version})"),
             objects: others,
-            is_control_plane_only: true,
         });
 
         if is_last || falls_behind {
@@ -218,12 +171,14 @@ pub(super) fn build_rollout_stages(
             stages.extend(batches.map(|(pools, objects)| Stage {
                 description: describe_worker_stage(&pools, &version),
                 objects,
-                is_control_plane_only: false,
             }));
         }
     }
 
+    let stages = stages.into_iter();
     stages
+        .flat_map(|stage| stage.split_off_shrinking_zones(&staged.scaling))
+        .collect()
 }
 
 /// Splits objects into batches, each with the names of its replaced pools. Replaced pools follow `update_order`, with
@@ -345,86 +300,6 @@ fn find_image_for_minor_version(
     best.map(|(version, image)| (version, image.clone()))
 }
 
-#[derive(Debug, PartialEq)]
-pub(super) struct ScaleDownTarget {
-    pub(super) pool: String,
-    node: String,
-    pub(super) machine: String,
-}
-
-impl ScaleDownTarget {
-    pub(super) fn add_to_pool_change(&self, changes: &mut [Change]) {
-        for change in changes {
-            if let Change::Pool { pool, fields, .. } = change
-                && *pool == self.pool
-            {
-                fields.push(format!("remove {}", self.node));
-            }
-        }
-    }
-}
-
-/// Resolves `remove_first`, up to the number of machines that each zone loses. Warns about names without effect.
-pub(super) fn select_scale_down_targets(
-    document: &ClusterDocument,
-    objects: &[Object],
-    observed: &Snapshot,
-) -> (Vec<ScaleDownTarget>, Vec<Problem>) {
-    let (mut leaving, mut problems) = (Vec::new(), Vec::new());
-    for (index, pool) in document.workers.iter().enumerate() {
-        let mut reductions = BTreeMap::new();
-        let deployments = observed.deployments.iter();
-        for now in deployments.filter(|it| pool_name(it) == pool.name) {
-            let mut wanted = objects.iter().filter(|it| is_worker_pool(it));
-            let wanted = wanted.find(|it| it.name() == now.name());
-            let size = |object: &Object| object.number_at("/spec/replicas");
-            if let Some((now_size, size)) = size(now).zip(wanted.and_then(size)) {
-                reductions.insert(now.name(), now_size.saturating_sub(size));
-            }
-        }
-
-        for name in &pool.remove_first {
-            if reductions.values().sum::<u32>() == 0 {
-                break;
-            }
-
-            // MAAS shows hostnames with their domain.
-            let host = name.split('.').next().unwrap_or_default();
-            let machines = observed.machines.iter();
-            let mut machines = machines.filter(|machine| pool_name(machine) == pool.name);
-            let machine = machines.find(|it| observed.to_node(it).name == host);
-            let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
-
-            match (machine, of_zone) {
-                (Some(machine), Some(count)) if *count > 0 => {
-                    *count -= 1;
-                    leaving.push(ScaleDownTarget {
-                        pool: pool.name.clone(),
-                        node: host.to_owned(),
-                        machine: machine.name().to_owned(),
-                    });
-                }
-                (machine, _) => {
-                    let message = match machine {
-                        Some(_) => {
-                            format!("{host} will not be removed: its zone is not being scaled down")
-                        }
-                        None => format!(
-                            "pool \"{}\" has no node {name}, so Cluster API will choose the node to remove",
-                            pool.name
-                        ),
-                    };
-                    let place = format!("/workers/{index}/remove_first");
-                    let problem = Problem::new(Code::LeftOut, place, message).into_warning();
-                    problems.push(problem.hint("in `remove_first`, list hostnames of this pool's nodes in the zones that are scaled down"));
-                }
-            }
-        }
-    }
-
-    (leaving, problems)
-}
-
 pub(super) fn is_capacity_problem(problem: &Problem) -> bool {
     problem.code == Code::Capacity.as_str()
 }
@@ -511,27 +386,5 @@ mod tests {
         assert_eq!(problem.code, "E_DOWNGRADE");
         let steps = minor_upgrade_steps(&example_document("1.33.1"), now, &[]).unwrap();
         assert_eq!(steps.len(), 1);
-    }
-
-    #[test]
-    fn nodes_marked_for_removal_are_selected_only_when_the_pool_shrinks() {
-        let observed = snapshot!("created");
-        let mut wanted = observed.deployments.clone();
-        let before = wanted[0].number_at("/spec/replicas").unwrap();
-        let pool = pool_name(&wanted[0]).to_owned();
-        let mut nodes = observed.nodes();
-        nodes.retain(|node| node.pool == pool);
-        let text = include_str!("../../../examples/cluster.yaml");
-        let (mut document, _) = crate::document::read_cluster(text).unwrap();
-        document.workers[0].name = pool;
-        let named = format!("{}.maas", nodes[0].name);
-        document.workers[0].remove_first = vec!["unknown".to_owned(), named, nodes[0].name.clone()];
-        let selected = select_scale_down_targets(&document, &wanted, &observed);
-        assert_eq!(selected, (Vec::new(), Vec::new()));
-        wanted[0].0["spec"]["replicas"] = (before - 1).into();
-        let (targets, problems) = select_scale_down_targets(&document, &wanted, &observed);
-        assert_eq!(targets.len(), 1);
-        assert_eq!(targets[0].node, nodes[0].name);
-        assert!(problems.len() == 1 && problems[0].message.contains("has no node unknown"));
     }
 }

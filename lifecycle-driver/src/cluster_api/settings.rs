@@ -4,8 +4,8 @@
 
 use lifecycle_core::spec::ClusterDocument;
 
-use super::diff::{ObjectDiff, Templates, is_template_object};
-use super::object::Object;
+use super::diff::{Templates, is_template_object};
+use super::object::{Object, ObjectDiff};
 use crate::plan::settings::{ADDED, CHANGED, PlannedSettings, REMOVED};
 
 /// `steps` has the document and the objects of each Kubernetes minor version on the way.

@@ -7,7 +7,7 @@ use lifecycle_core::{Millis, arg, duration_text};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::object::Object;
-use super::observe::{ClusterState, Snapshot, flatten_message, pool_name};
+use super::observe::{Snapshot, flatten_message, pool_name};
 use crate::Problem;
 
 const MINUTE_MS: Millis = 60_000;
@@ -302,7 +302,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
         }
     }
 
-    if observed.state() == ClusterState::Updating {
+    if observed.is_replacing_machines() && !cluster.is_deleting() {
         // A rolling update needs the extra machine only temporarily.
         let short = stalls
             .iter_mut()

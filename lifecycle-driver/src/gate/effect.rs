@@ -104,6 +104,10 @@ impl PoolChange<'_> {
         self.surplus() > 0 && (is_named || count(self.removed_first.iter()) < self.surplus())
     }
 
+    const fn is_surplus_moved(&self) -> bool {
+        self.moved > 0 && self.moved >= self.surplus()
+    }
+
     const fn cause_of_surplus(&self) -> Cause {
         if self.surplus() == 0 {
             Cause::EarlierRequest
@@ -173,7 +177,8 @@ impl Effect {
                 cause,
                 machines: vec![node.clone()],
                 chosen: None,
-                has_successors: change.size > 0 && !change.may_be_surplus(node),
+                has_successors: change.is_surplus_moved()
+                    || (change.size > 0 && !change.may_be_surplus(node)),
             });
         }
 
@@ -199,7 +204,7 @@ impl Effect {
             cause: change.cause_of_surplus(),
             machines: remaining,
             chosen: Some(chosen),
-            has_successors: change.moved >= chosen,
+            has_successors: change.is_surplus_moved(),
         });
     }
 

@@ -20,6 +20,8 @@ pub(crate) enum Progress {
     /// The saved plan must cover the whole effect.
     #[default]
     Fresh,
+    /// Like `Fresh`, but a plan that creates the target also covers the rest of that creation.
+    FreshOrInterruptedCreation,
     /// The operation sends no new request, and only waits.
     Idle,
     /// The back end is rolling out an earlier request of the same approved replacement.
@@ -37,7 +39,9 @@ pub(crate) enum Progress {
 impl Progress {
     pub(crate) fn resumed(pools: Vec<PoolSize>, status: &Status) -> Self {
         let is_at_rest = |pool: &&PoolSize| {
-            count(status.pool(&pool.name)) == pool.current
+            // Cluster API has one entry for each zone of a pool.
+            let zones = pools.iter().filter(|zone| zone.name == pool.name);
+            count(status.pool(&pool.name)) == zones.map(|zone| zone.current).sum::<u32>()
                 && status.pool(&pool.name).all(|node| node.ready)
         };
         let replaced = pools.iter().filter(|pool| pool.is_replaced);
@@ -142,6 +146,14 @@ impl Consent {
         approves_repave: false,
         unapproved: ApprovalPolicy::Fail,
     };
+
+    /// For a back end that never holds a change for approval, so that `wait_for_approval` has no effect.
+    pub(crate) fn without_waiting(options: &ApplyOptions) -> Self {
+        Self {
+            unapproved: ApprovalPolicy::Fail,
+            ..Self::from(options)
+        }
+    }
 
     pub(crate) fn tolerates_maintenance(self) -> bool {
         self.unapproved == ApprovalPolicy::Proceed

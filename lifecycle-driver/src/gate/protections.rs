@@ -6,6 +6,7 @@ use lifecycle_core::arg;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::effect::{Effect, Target};
+use crate::inventory::vm_hosts::Guests;
 use crate::{ObservedMachine, Problem, Purpose, ResourceKind};
 
 /// The error code for an operation that is rejected because machines are in maintenance.
@@ -65,6 +66,18 @@ impl Protections {
         };
         problems.extend(self.reservations.iter().filter(is_allocating).cloned());
         problems
+    }
+}
+
+impl Guests {
+    /// Checks the machines that an effect may take down. In a cluster with `vm_hosts`, a successor takes the guests over.
+    pub(crate) fn check_effect(&self, effect: &Effect, has_vm_hosts: bool) -> Option<Problem> {
+        let leaving = effect
+            .own_takedowns()
+            .filter(|takedown| !(has_vm_hosts && takedown.has_successors))
+            .flat_map(|takedown| &takedown.machines)
+            .filter_map(|machine| machine.system_id.as_deref());
+        self.check_vm_host_removal(leaving, effect.system_ids_at_risk())
     }
 }
 

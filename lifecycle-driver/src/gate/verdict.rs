@@ -80,9 +80,18 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
 fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress) -> Vec<String> {
     match progress {
         Progress::Fresh => saved.describe_unplanned_changes(&needed),
+        Progress::FreshOrInterruptedCreation => {
+            if saved.covers_rest_of_creation(&needed) {
+                needed.uid = None;
+            }
+            saved.describe_unplanned_changes(&needed)
+        }
         Progress::Idle => Vec::new(),
         Progress::Resumed { pools, at_rest } => {
-            let unlisted = saved.describe_unlisted_removals(&needed, at_rest);
+            // The plan cannot name the nodes that a first replacement has created.
+            let mut named = at_rest.clone();
+            named.retain(|pool| !saved.replaces_repeatedly(pool));
+            let unlisted = saved.describe_unlisted_removals(&needed, &named);
             if unlisted.is_empty() {
                 saved.describe_excess_during_rollout(&needed, pools)
             } else {
@@ -146,6 +155,15 @@ impl Proposal {
             ..limits.clone()
         };
         judge(self, &limits, Consent::NONE)
+    }
+
+    /// Returns the blockers that stop a run which has already started. It waits for the waivable ones.
+    pub(crate) fn blockers_during_run(&self) -> Vec<Problem> {
+        let consent = Consent {
+            ignores_blockers: true,
+            ..Consent::NONE
+        };
+        judge(self, &OperationLimits::default(), consent).blockers
     }
 
     /// Returns the permit to start the operation.

@@ -9,7 +9,6 @@ use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, Vm
 use sdk_transport::{Error, ErrorKind};
 
 use super::forecast::Forecast;
-use crate::gate::Effect;
 use crate::problem::{Problem, ignore_error_kinds};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
@@ -251,16 +250,6 @@ impl Guests {
         let error =
             Error::refused(VM_HOST_IN_USE, message).with_evidence("running VMs", guests.join(", "));
         (!guests.is_empty()).then_some(error)
-    }
-
-    /// Checks the machines that an effect may take down. In a cluster with `vm_hosts`, a successor takes the guests over.
-    pub(crate) fn check_effect(&self, effect: &Effect, has_vm_hosts: bool) -> Option<Problem> {
-        let leaving = effect
-            .own_takedowns()
-            .filter(|takedown| !(has_vm_hosts && takedown.has_successors))
-            .flat_map(|takedown| &takedown.machines)
-            .filter_map(|machine| machine.system_id.as_deref());
-        self.check_vm_host_removal(leaving, effect.system_ids_at_risk())
     }
 
     /// Returns a blocker if machines with guests may be removed without replacement, or a warning if they are replaced.

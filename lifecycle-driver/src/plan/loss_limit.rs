@@ -28,6 +28,27 @@ pub(crate) struct PoolSize {
     pub(crate) planned_repeats: u32,
 }
 
+impl PoolSize {
+    const fn count_leaving(&self) -> u32 {
+        if self.is_replaced {
+            self.current
+        } else {
+            self.current.saturating_sub(self.desired)
+        }
+    }
+}
+
+/// Cluster API has one entry for each zone of a pool.
+fn group_by_pool<'a>(
+    zones: impl IntoIterator<Item = &'a PoolSize>,
+) -> BTreeMap<&'a str, Vec<&'a PoolSize>> {
+    let mut pools: BTreeMap<&str, Vec<&PoolSize>> = BTreeMap::new();
+    for zone in zones {
+        pools.entry(&zone.name).or_default().push(zone);
+    }
+    pools
+}
+
 #[derive(Clone, Debug)]
 pub(crate) enum LossLimit {
     /// An argument of the call, or a flag of the command.
@@ -236,21 +257,20 @@ impl ClusterLosses {
         in_use: u32,
         pools: Vec<PoolSize>,
     ) -> Self {
-        let replaced = pools.iter().filter(|it| it.is_replaced);
-        let replaced_pools = replaced
-            .map(|it| (it.name.clone(), it.planned_repeats))
-            .collect();
-        let pools = pools.into_iter();
-        Self {
+        let mut losses = Self {
             limit,
-            replaced_pools,
             planned,
             in_use,
-            max_pool_sizes: pools
-                .map(|it| (it.name, it.current.max(it.desired)))
-                .collect(),
-            requested: BTreeMap::new(),
+            ..Self::default()
+        };
+        for zone in pools {
+            if zone.is_replaced {
+                *losses.replaced_pools.entry(zone.name.clone()).or_default() +=
+                    zone.planned_repeats;
+            }
+            *losses.max_pool_sizes.entry(zone.name).or_default() += zone.current.max(zone.desired);
         }
+        losses
     }
 
     /// Checks the limit again before a request, with the current pools.
@@ -262,32 +282,23 @@ impl ClusterLosses {
         after.record_request(pools);
 
         let (mut lost, mut in_use) = (after.planned, self.in_use);
-        let mut added_by_pool: BTreeMap<&str, u32> = BTreeMap::new();
-        for pool in pools {
-            let expected = self.max_pool_sizes.get(&pool.name).unwrap_or(&pool.desired);
-            let added = pool.current.saturating_sub(*expected);
+        for (pool, zones) in group_by_pool(pools) {
+            let sum = |of: fn(&PoolSize) -> u32| zones.iter().copied().map(of).sum::<u32>();
+            let expected = self.max_pool_sizes.get(pool).copied();
+            let expected = expected.unwrap_or_else(|| sum(|zone| zone.desired));
+            let added = sum(|zone| zone.current).saturating_sub(expected);
             in_use = in_use.saturating_add(added);
-            *added_by_pool.entry(&pool.name).or_default() += match pool.is_replaced {
-                true => added,
-                false => added.min(pool.current.saturating_sub(pool.desired)),
-            };
-        }
-        for (pool, added) in added_by_pool {
+
             // A node that another client has added may be among the repeated ones.
-            lost = lost.saturating_add(added.max(after.count_unplanned_repeats(pool)));
+            let added_and_lost = added.min(sum(PoolSize::count_leaving));
+            lost = lost.saturating_add(added_and_lost.max(after.count_unplanned_repeats(pool)));
         }
         limit.check(name, lost, in_use, "no further change was requested")
     }
 
     /// Records that a request replaces the nodes of these pools.
     pub(crate) fn record_request(&mut self, pools: &[PoolSize]) {
-        // Cluster API has one entry for each zone of a pool.
-        let mut by_name: BTreeMap<&str, Vec<&PoolSize>> = BTreeMap::new();
-        for pool in pools.iter().filter(|it| it.is_replaced) {
-            by_name.entry(&pool.name).or_default().push(pool);
-        }
-
-        for (name, zones) in by_name {
+        for (name, zones) in group_by_pool(pools.iter().filter(|pool| pool.is_replaced)) {
             if !self.replaced_pools.contains_key(name) {
                 // `planned` has only the nodes above the desired size.
                 let kept = zones.iter().map(|it| it.current.min(it.desired));

@@ -10,9 +10,8 @@ use super::loss_limit::{LossLimit, PoolSize, SetShare};
 use super::saved_plan::{
     AffectedResource, SavedPlan, describe_excess_removals, plan_changed_error,
 };
-use super::settings::{PlannedSettings, repeated_replacement_path};
+use super::settings::PlannedSettings;
 use crate::Problem;
-use crate::status::{Status, count};
 
 impl PoolSize {
     fn describe_excess_over_saved_plan(&self, approved: &SavedPlan) -> Option<String> {
@@ -39,10 +38,8 @@ impl PoolSize {
     ///
     /// A plan from an earlier release does not say which pools it replaces more than once, so only its sizes count.
     fn describe_unlisted_nodes(&self, approved: &SavedPlan, needed: &SavedPlan) -> Vec<String> {
-        let path = repeated_replacement_path(&self.name);
-        let is_replaced_once = approved
-            .settings()
-            .is_some_and(|it| !it.contains_key(&path));
+        let is_replaced_once =
+            approved.settings().is_some() && !approved.replaces_repeatedly(&self.name);
         // Another change may replace the nodes of a pool before the pool is removed.
         if !is_replaced_once || !self.is_replaced || self.desired == 0 {
             return Vec::new();
@@ -56,6 +53,16 @@ impl PoolSize {
 }
 
 impl SavedPlan {
+    /// Returns whether this plan creates the resource, and `needed` is only what remains of that creation.
+    pub(crate) fn covers_rest_of_creation(&self, needed: &Self) -> bool {
+        let settings = needed.settings();
+        self.uid.is_none()
+            && self.settings().is_some()
+            && needed.machines_lost() == 0
+            && settings
+                .is_some_and(|settings| self.describe_unplanned_settings(settings).is_empty())
+    }
+
     /// Describes the changes that this plan does not cover while an earlier request under it is in progress. Nodes that
     /// have not joined yet, or that are already leaving, are checked only by their number.
     pub(crate) fn describe_excess_during_rollout(
@@ -71,7 +78,7 @@ impl SavedPlan {
             excess.extend(pool.describe_unlisted_nodes(self, needed));
         }
 
-        let mut rest = needed.clone();
+        let mut rest = self.without_uncounted_repeats(needed);
         rest.lost.clear();
         rest.chosen.clear();
         if self.uid.is_none() {
@@ -164,25 +171,6 @@ impl OperationLimits {
         }
     }
 
-    /// Permits a request to Palette or Cluster API if it is within the saved plan.
-    ///
-    /// Pass `pools` if an earlier request under the same plan is in progress. Nodes that have not joined yet, or that
-    /// are already leaving, are then checked only by their number.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
-    pub(crate) fn authorize_request(
-        &self,
-        needed: &SavedPlan,
-        pools: Option<Vec<PoolSize>>,
-    ) -> Result<Permit, Error> {
-        match pools {
-            Some(pools) => self.check_request(needed, Some(&pools))?,
-            None => self.check_request(needed, None)?,
-        }
-        Ok(Permit(()))
-    }
-
     /// Checks during a run that its next request to Palette or Cluster API is within the saved plan.
     ///
     /// Pass `pools` if an earlier request under the same plan is in progress.
@@ -221,22 +209,6 @@ impl OperationLimits {
         Err(plan_changed_error(&approved.name, &excess, consequence))
     }
 
-    /// Checks by name the nodes that a resumed run is about to replace in pools that are at rest. No earlier request is
-    /// changing those pools, so equal sizes are not enough.
-    pub(crate) fn check_resumed_replacement(
-        &self,
-        needed: &SavedPlan,
-        pools: &[PoolSize],
-        status: &Status,
-    ) -> Result<(), Error> {
-        let is_at_rest = |pool: &&PoolSize| {
-            count(status.pool(&pool.name)) == pool.current
-                && status.pool(&pool.name).all(|it| it.ready)
-        };
-        let pools = pools.iter().filter(|it| it.is_replaced).filter(is_at_rest);
-        self.check_nodes_by_name(needed, &pools.map(|it| it.name.clone()).collect())
-    }
-
     /// Checks during a run that the saved plan names each node that `needed` removes from pools that the run has not
     /// changed yet.
     pub(crate) fn check_nodes_by_name(
@@ -258,50 +230,28 @@ impl OperationLimits {
 
     /// Returns whether the saved plan creates the resource, and `needed` is only what remains of that creation.
     pub(crate) fn resumes_creation(&self, needed: &SavedPlan) -> bool {
-        let Some((approved, settings)) = self.agreement.as_ref().zip(needed.settings()) else {
-            return false;
-        };
-        approved.uid.is_none()
-            && approved.settings().is_some()
-            && needed.machines_lost() == 0
-            && approved.describe_unplanned_settings(settings).is_empty()
-    }
-
-    pub(crate) fn authorize_template_cleanup(&self) -> Permit {
-        Permit(())
-    }
-
-    /// Permits removing the leftovers of an earlier deletion. Its saved plan still applies although the cluster is
-    /// gone.
-    pub(crate) fn authorize_leftover_cleanup(&self, needed: &SavedPlan) -> Result<Permit, Error> {
-        self.check(needed, 0, None)?;
-        let mut needed = needed.clone();
-        needed.uid = self.agreement.as_ref().and_then(|it| it.uid.clone());
-        self.authorize_request(&needed, None)
-    }
-
-    /// Permits a replacement that was requested by a label. A saved plan never includes one, so this fails under any
-    /// plan.
-    pub(crate) fn authorize_manual_replacement(&self, name: &str) -> Result<Permit, Error> {
-        match self.agreement {
-            None => Ok(Permit(())),
-            Some(_) => {
-                let excess = ["replace a machine".to_owned()];
-                Err(plan_changed_error(
-                    name,
-                    &excess,
-                    "the machine was not changed",
-                ))
-            }
-        }
-    }
-
-    pub(crate) fn plan_approves_replacement(&self) -> bool {
         let approved = self.agreement.as_ref();
-        approved.is_some_and(|approved| !approved.lost.is_empty())
+        approved.is_some_and(|approved| approved.covers_rest_of_creation(needed))
+    }
+
+    /// Rejects a replacement that was requested by a label under any saved plan, which never includes one.
+    pub(crate) fn check_manual_replacement(&self, name: &str) -> Result<(), Error> {
+        if self.agreement.is_none() {
+            return Ok(());
+        }
+        let excess = ["replace a machine".to_owned()];
+        Err(plan_changed_error(
+            name,
+            &excess,
+            "the machine was not changed",
+        ))
+    }
+
+    /// A plan approves the replacement of the nodes that it names, or that it moves between the zones of a pool.
+    pub(crate) fn plan_approves_replacement(&self) -> bool {
+        self.agreement.as_ref().is_some_and(|approved| {
+            let mut shrinking = approved.chosen.keys();
+            !approved.lost.is_empty() || shrinking.any(|pool| approved.taken.contains_key(pool))
+        })
     }
 }
-
-/// Proof that a request is within the saved plan. Every call that allocates or releases machines requires one.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Permit(());

@@ -12,10 +12,9 @@ use sdk_transport::Error;
 use serde_json::json;
 
 use super::endpoints::Endpoints;
-use super::settings::PlannedSettings;
+use super::settings::{PlannedSettings, repeated_replacement_path};
 use super::{format_count, join_names_truncated};
-use crate::status::count;
-use crate::{ObservedNode, ResourceKind};
+use crate::ResourceKind;
 
 /// The error code for an operation that would exceed its saved plan.
 pub const PLAN_CHANGED: &str = "PLAN_CHANGED";
@@ -226,41 +225,6 @@ impl SavedPlan {
         self.document == wanted.document || Some(&*self.document) == without_sizes
     }
 
-    /// Adds a node pool with its desired `size`. `is_removed` selects the nodes that will certainly be removed. Palette
-    /// or Cluster API chooses any others.
-    pub(crate) fn add_pool<'a>(
-        &mut self,
-        pool: &str,
-        nodes: impl Iterator<Item = &'a ObservedNode>,
-        is_removed: impl Fn(&ObservedNode) -> bool,
-        size: u32,
-    ) {
-        let (lost, remaining): (Vec<_>, Vec<_>) =
-            nodes.partition(|node| size == 0 || is_removed(node));
-        self.add_removed_nodes(lost);
-        let remaining = remaining.iter().filter(|node| !node.name.is_empty());
-        let staying = count(remaining.clone().filter(|node| !node.is_deleting()));
-        let counts = [
-            (&mut self.chosen, count(remaining).saturating_sub(size)),
-            (&mut self.taken, size.saturating_sub(staying)),
-        ];
-        for (counts, count) in counts.into_iter().filter(|(_, count)| *count > 0) {
-            *counts.entry(pool.to_owned()).or_default() += count;
-        }
-    }
-
-    pub(crate) fn add_removed_nodes<'a>(
-        &mut self,
-        nodes: impl IntoIterator<Item = &'a ObservedNode>,
-    ) {
-        // A node without a name never had a machine.
-        for node in nodes.into_iter().filter(|node| !node.name.is_empty()) {
-            let mut lost = AffectedResource::new(ResourceKind::Machine, &node.name, &node.uid);
-            lost.pool = Some(node.pool.clone());
-            self.lost.push(lost);
-        }
-    }
-
     pub(crate) fn sort_and_compute_id(mut self) -> Self {
         self.lost.sort();
         self.unfinished.sort();
@@ -378,8 +342,31 @@ impl SavedPlan {
         ]
     }
 
+    /// Returns whether the plan replaces the nodes of a pool more than once.
+    pub(crate) fn replaces_repeatedly(&self, pool: &str) -> bool {
+        let path = repeated_replacement_path(pool);
+        self.settings()
+            .is_some_and(|settings| settings.contains_key(&path))
+    }
+
+    /// Removes the repeated replacements that this plan allows without a count, as earlier releases did for Cluster API.
+    pub(super) fn without_uncounted_repeats(&self, needed: &Self) -> Self {
+        let mut counted = needed.clone();
+        for (pool, repeats) in &needed.chosen {
+            let is_marked = self.replaces_repeatedly(pool) || self.settings().is_none();
+            let is_counted =
+                self.chosen.contains_key(pool) || self.place.management_cluster.is_none();
+            if is_marked && needed.replaces_repeatedly(pool) && !is_counted {
+                counted.chosen.remove(pool);
+                let taken = counted.taken.entry(pool.clone()).or_default();
+                *taken = taken.saturating_sub(*repeats);
+            }
+        }
+        counted
+    }
+
     pub(crate) fn describe_unplanned_changes(&self, needed: &Self) -> Vec<String> {
-        let mut excess = self.describe_unplanned_resources(needed);
+        let mut excess = self.describe_unplanned_resources(&self.without_uncounted_repeats(needed));
         if let Some(settings) = needed.settings() {
             excess.extend(self.describe_unplanned_settings(settings));
         }

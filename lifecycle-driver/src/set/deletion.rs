@@ -4,8 +4,8 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::verdict::refuse_all;
 use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind};
+use crate::gate::Consent;
 use crate::inventory::forecast::Forecast;
-use crate::problem::problems_to_error;
 use crate::{DeletionPreview, Operation, ProfileSelector};
 
 /// A resource to delete, and its driver with any saved plan.
@@ -57,18 +57,6 @@ impl DeletionTarget {
             (AnyDriver::Clusters(driver), ..) => driver.delete_or_abort(name).map(to_any),
             (driver, ..) => driver.delete(name, self.document.as_ref())?,
         })
-    }
-
-    /// Fails if the deletion is blocked, or exceeds the saved plan.
-    fn authorize(&self, preview: &DeletionPreview) -> Result<(), Error> {
-        let needed = preview.agreement.as_ref();
-        let needed = needed.ok_or_else(|| problems_to_error(&preview.blockers))?;
-        let limits = self.driver.limits();
-        limits.check_saved_plan(needed)?;
-        match needed.uid {
-            Some(_) => limits.authorize_request(needed, None).map(drop),
-            None => limits.authorize_leftover_cleanup(needed).map(drop),
-        }
     }
 }
 
@@ -129,14 +117,16 @@ pub fn refuse_blocked_deletions(
     targets: &[DeletionTarget],
     previews: Vec<Result<DeletionPreview, Error>>,
 ) -> Result<(), Vec<Error>> {
-    let refusals =
-        targets
-            .iter()
-            .zip(previews)
-            .map(|(target, preview)| match is_missing(&preview) {
-                true => None,
-                false => preview.and_then(|it| target.authorize(&it)).err(),
-            });
+    let refusals = targets.iter().zip(previews).map(|(target, preview)| {
+        if is_missing(&preview) {
+            return None;
+        }
+        let proposal = preview.map(|preview| preview.into_proposal(&target.name));
+        let limits = target.driver.limits();
+        proposal
+            .and_then(|proposal| proposal.admit(limits, Consent::NONE))
+            .err()
+    });
     let names = Vec::from_iter(targets.iter().map(|it| &*it.name));
     refuse_all(&names, refusals.collect(), "deleted")
 }
