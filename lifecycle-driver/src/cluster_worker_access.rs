@@ -9,6 +9,8 @@ use lifecycle_core::Millis;
 use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
+use crate::gate::Permit;
+
 /// A system that manages the machines of clusters, and replaces machines that are unavailable for too long.
 #[async_trait]
 pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
@@ -24,7 +26,12 @@ pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
         run: Option<&str>,
     ) -> Result<(), Error>;
 
-    async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error>;
+    async fn replace_machine(
+        &self,
+        cluster: &str,
+        system_id: &str,
+        permit: Permit,
+    ) -> Result<(), Error>;
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -60,7 +60,7 @@ impl DeletionPreview {
         proposal
     }
 
-    pub(crate) fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {
+    fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {
         let machines = agreement.lost.iter().chain(&agreement.unfinished);
         let machines = machines.filter(|it| it.kind == ResourceKind::Machine);
         let mut machines: Vec<String> = machines.map(|it| it.name.clone()).collect();

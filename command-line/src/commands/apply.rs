@@ -27,7 +27,9 @@ use crate::output::apply_report::RunReport;
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::shows_all;
-use crate::output::progress::{LogArgs, finish_restoring, run_with_progress_and_event_callback};
+use crate::output::progress::{
+    LogArgs, blocked_plan_error, finish_restoring, run_with_progress_and_event_callback,
+};
 use crate::output::{Attempt, can_prompt, prompt_for_plan_approval};
 
 const CLUSTER_OPTIONS: &str = "Cluster and gateway options";
@@ -57,7 +59,7 @@ pub(crate) struct ApplyArguments {
     /// Approve replacing cluster or gateway nodes; `--yes` alone does not approve this
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     approve_repave: bool,
-    /// Start even if Palette's validation fails, or a rolling update has no spare machine and must wait. Safety checks still apply
+    /// Start even if Palette's validation fails, or too few machines are free and the cluster must wait. Safety checks still apply
     #[arg(long = "ignore-blockers", alias = "despite-blockers", help_heading = CLUSTER_OPTIONS)]
     despite_blockers: bool,
     /// Where to save the Kubernetes manifest that you apply with kubectl to register a new gateway [default: gateway-manifest.yaml]
@@ -340,7 +342,7 @@ impl Approval {
     }
 }
 
-/// Plans all documents. Machine pools that cannot be planned during a Kubernetes outage get their machines powered on.
+/// Plans all documents. Machine pools that cannot be planned get their interrupted steps ended.
 async fn preview_or_restore(
     invocation: &Invocation,
     jobs: &[SetMember],
@@ -450,6 +452,17 @@ async fn show_plans_and_get_approval(
     let is_feasible = planned().filter(|preview| preview.feasible()).count() == jobs.len();
     let waits_for_resources = arguments.despite_blockers || arguments.watch;
     if !is_feasible && !waits_for_resources {
+        for (job, _) in jobs
+            .iter()
+            .zip(&previews)
+            .filter(|(_, preview)| preview.is_ok())
+        {
+            finish_restoring(
+                invocation,
+                job.restore_after_failed_plan(blocked_plan_error()),
+            )
+            .await;
+        }
         if jobs.len() > 1 {
             log!(
                 "Nothing was changed. Fix the errors above, or omit the documents that have errors."

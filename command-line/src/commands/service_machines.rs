@@ -21,7 +21,7 @@ use crate::input::saved_plan::PlanFileArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plan, shows_all};
-use crate::output::progress::{LogArgs, finish_restoring, run_with_progress};
+use crate::output::progress::{LogArgs, blocked_plan_error, finish_restoring, run_with_progress};
 use crate::output::{Attempt, prompt_for_plan_approval};
 
 const ACTION: &str = "Action options";
@@ -218,6 +218,12 @@ pub(crate) async fn run(
         invocation.remember_printed_plan_warnings(&preview.warnings);
         log_plan(&on_targets(preview.view(shows_all)));
         if !preview.feasible() {
+            let work = InterruptedWork::Service(options.clone());
+            finish_restoring(
+                invocation,
+                restore_after_failed_plan(&servers, work, blocked_plan_error()),
+            )
+            .await;
             return Err(ExitReason::Exit(1));
         }
 

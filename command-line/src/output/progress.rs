@@ -45,6 +45,11 @@ pub(crate) async fn run_with_progress<T>(
     run_with_progress_and_event_callback(invocation, operation, 0, |_| ()).await
 }
 
+/// Stands for the blockers that a plan has already shown.
+pub(crate) fn blocked_plan_error() -> Error {
+    Error::refused(lifecycle_driver::NOT_STARTED, "the plan is blocked")
+}
+
 /// Runs the operation that restores service after a failed plan, if there is one. Returns the error to report.
 pub(crate) async fn finish_restoring(
     invocation: &Invocation,

@@ -24,6 +24,7 @@ use palette_client::Kubeconfig;
 use sdk_transport::{Error, Suggestion, message};
 
 use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
+use crate::gate::{Assessment, Consent};
 use crate::holders::{ClaimSource, MachineHolders, list_holders};
 use crate::inventory::forecast::Forecast;
 use crate::manifests::with_addons;
@@ -200,60 +201,38 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document that this driver cannot apply, and
     /// errors of the API clients.
     pub async fn preview(&self, document: &AnyDocument) -> Result<AnyPreview, Error> {
+        Ok(self.assess(document).await?.preview)
+    }
+
+    /// Returns the preview, and the proposal with which [`AnyDriver::apply`] would ask the gate.
+    pub(crate) async fn assess(
+        &self,
+        document: &AnyDocument,
+    ) -> Result<Assessment<AnyPreview>, Error> {
         Ok(match (self, &document.described) {
             (Self::Clusters(driver), Described::Gateway(gateway)) => {
-                let preview = driver.preview_gateway(gateway, &document.positions);
-                preview.await?.into()
+                let assessed = driver.assess_gateway(gateway, &document.positions);
+                assessed.await?.map_preview()
             }
-            (Self::Clusters(driver), Described::Profile(_)) => {
-                driver.preview_profile(&document.profile()?).await?.into()
-            }
-            (Self::Clusters(driver), _) => driver.preview(&document.cluster()?).await?.into(),
-            (Self::ClusterApi(driver), _) => {
-                driver.preview(&inline_addon_files(document)?).await?.into()
-            }
-            (Self::Pools(driver), _) => driver.preview(&document.pools()?).await?.into(),
+            (Self::Clusters(driver), Described::Profile(_)) => driver
+                .assess_profile(&document.profile()?)
+                .await?
+                .map_preview(),
+            (Self::Clusters(driver), _) => driver.assess(&document.cluster()?).await?.map_preview(),
+            (Self::ClusterApi(driver), _) => driver
+                .assess(&inline_addon_files(document)?)
+                .await?
+                .map_preview(),
+            (Self::Pools(driver), _) => driver.assess(&document.pools()?).await?.map_preview(),
         })
     }
 
-    /// Fails if [`AnyDriver::apply`] would refuse to start, by the same checks. `preview` is that of the document.
-    pub(crate) async fn authorize(
-        &self,
-        document: &AnyDocument,
-        preview: &AnyPreview,
-        options: &ApplyOptions,
-    ) -> Result<(), Error> {
-        match (self, &document.described, preview) {
-            (Self::Pools(driver), _, AnyPreview::PoolsPreview(preview)) => {
-                driver.authorize_apply(&document.pools()?, preview).await
-            }
-            (Self::Clusters(driver), _, AnyPreview::ProfilePreview(_)) => {
-                let assessed = driver.assess_profile(&document.profile()?).await?;
-                assessed
-                    .proposal
-                    .admit(self.limits(), options.into())
-                    .map(drop)
-            }
-            (Self::Clusters(driver), Described::Gateway(gateway), _) => {
-                let assessed = driver.assess_gateway(gateway, &document.positions).await?;
-                assessed
-                    .proposal
-                    .admit(self.limits(), options.into())
-                    .map(drop)
-            }
-            (Self::ClusterApi(driver), ..) => {
-                let assessed = driver.assess(&document.cluster()?).await?;
-                let consent = crate::gate::Consent::without_waiting(options);
-                assessed.proposal.admit(self.limits(), consent).map(drop)
-            }
-            _ => {
-                let driver = self.palette("a cluster document")?;
-                let assessed = driver.assess(&document.cluster()?).await?;
-                assessed
-                    .proposal
-                    .admit(self.limits(), options.into())
-                    .map(drop)
-            }
+    /// Returns what `options` allow with this back end.
+    pub(crate) fn consent(&self, options: &ApplyOptions) -> Consent {
+        match self {
+            Self::Clusters(_) => options.into(),
+            Self::ClusterApi(_) => Consent::without_waiting(options),
+            Self::Pools(_) => Consent::NONE,
         }
     }
 

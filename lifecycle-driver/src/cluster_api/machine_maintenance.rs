@@ -16,11 +16,11 @@ use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHEC
 use super::observe::{
     Snapshot, observe_cluster, observe_existing_cluster, pool_name, read_cluster_status,
 };
+use crate::Status;
 use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
-use crate::gate::{Consent, Effect, Permit, Proposal, Protections};
+use crate::gate::{Effect, Permit, Protections};
 use crate::inventory::system_ids_in_maintenance;
 use crate::problem::ignore_error_kinds;
-use crate::{Endpoints, Purpose, SavedPlan, Status};
 
 /// The provider ignores a MaasMachine with this annotation, whatever its value.
 const PAUSED: &str = "cluster.x-k8s.io/paused";
@@ -207,14 +207,17 @@ impl ClusterManager for Context {
         })
     }
 
-    async fn replace_machine(&self, cluster: &str, system_id: &str) -> Result<(), Error> {
+    async fn replace_machine(
+        &self,
+        cluster: &str,
+        system_id: &str,
+        permit: Permit,
+    ) -> Result<(), Error> {
         let observed = observe_cluster(self, cluster).await?;
         let Some((machine, _)) = observed.find_by_system_id(system_id) else {
             return Ok(());
         };
         self.limits.check_manual_replacement(cluster)?;
-        let base = SavedPlan::new(Purpose::Apply, cluster, Endpoints::default(), String::new());
-        let permit = Proposal::new(Effect::new(base)).admit(&self.limits, Consent::NONE)?;
         self.delete(machine, permit).await
     }
 

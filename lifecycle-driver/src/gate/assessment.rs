@@ -12,6 +12,15 @@ pub(crate) struct Assessment<P> {
     pub(crate) proposal: Proposal,
 }
 
+impl<P> Assessment<P> {
+    pub(crate) fn map_preview<Q: From<P>>(self) -> Assessment<Q> {
+        Assessment {
+            preview: self.preview.into(),
+            proposal: self.proposal,
+        }
+    }
+}
+
 impl Assessment<ClusterPreview> {
     /// Sets every field of the preview that follows from the effect or the verdict.
     pub(crate) fn of_cluster(

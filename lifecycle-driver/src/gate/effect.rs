@@ -15,6 +15,22 @@ pub(crate) enum Cause {
     Removal,
     /// The back end has accepted an earlier request, and continues whether or not this operation starts.
     EarlierRequest,
+    /// It has failed, or an operator has removed it by name.
+    Repair,
+    /// It is restarted or tested, and returns.
+    Restart,
+    /// It has been allocated, but is not in service.
+    Unfinished,
+}
+
+impl Cause {
+    /// Returns whether a machine counts towards `max_lost`.
+    const fn is_loss(self) -> bool {
+        matches!(
+            self,
+            Self::Replacement | Self::Removal | Self::EarlierRequest
+        )
+    }
 }
 
 /// A machine that an operation may take down.
@@ -29,6 +45,16 @@ pub(crate) struct Target {
 }
 
 impl Target {
+    /// Returns a member of a machine pool, whose entry has its system ID.
+    pub(crate) fn of_member(resource: AffectedResource) -> Self {
+        Self {
+            system_id: Some(resource.uid.clone()),
+            hostname: resource.name.clone(),
+            is_deleting: false,
+            resource,
+        }
+    }
+
     /// Returns the machines of these nodes. A node without a name never had a machine, and is omitted.
     pub(crate) fn of_nodes<'a>(
         nodes: impl IntoIterator<Item = &'a ObservedNode>,
@@ -269,7 +295,11 @@ impl Effect {
 
     /// Returns the number of machines that count towards `max_lost`.
     pub(crate) fn count_lost(&self) -> u32 {
-        let counts = self.takedowns.iter().map(|takedown| {
+        let losses = self
+            .takedowns
+            .iter()
+            .filter(|takedown| takedown.cause.is_loss());
+        let counts = losses.map(|takedown| {
             takedown
                 .chosen
                 .unwrap_or_else(|| count(takedown.machines.iter()))
@@ -281,15 +311,17 @@ impl Effect {
     pub(crate) fn to_saved_plan(&self) -> SavedPlan {
         let mut plan = self.base.clone();
         for takedown in &self.takedowns {
-            let machines = takedown.machines.iter();
+            let resources = takedown
+                .machines
+                .iter()
+                .map(|machine| machine.resource.clone());
             match takedown.chosen {
                 Some(chosen) => {
                     let pool = takedown.machines.first().map_or("", Target::pool);
                     *plan.chosen.entry(pool.to_owned()).or_default() += chosen;
                 }
-                None => plan
-                    .lost
-                    .extend(machines.map(|machine| machine.resource.clone())),
+                None if takedown.cause == Cause::Unfinished => plan.unfinished.extend(resources),
+                None => plan.lost.extend(resources),
             }
         }
         plan.sort_and_compute_id()

@@ -11,6 +11,8 @@ pub(crate) mod effect;
 pub(crate) mod proposal;
 pub(crate) mod protections;
 pub(crate) mod repave;
+#[cfg(test)]
+mod tests;
 pub(crate) mod verdict;
 
 pub(crate) use self::assessment::Assessment;
@@ -18,4 +20,4 @@ pub(crate) use self::effect::{Cause, Effect, PoolChange, Target};
 pub(crate) use self::proposal::{Consent, Progress, Proposal};
 pub(crate) use self::protections::Protections;
 pub(crate) use self::repave::Repave;
-pub(crate) use self::verdict::Permit;
+pub(crate) use self::verdict::{Admission, Permit, RecoveryPermit};

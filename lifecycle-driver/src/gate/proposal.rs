@@ -1,6 +1,6 @@
 //! The input of the gate: an operation's effect with the facts that the rules need, and what the caller has allowed.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Code, Pct};
 use sdk_transport::Error;
@@ -30,6 +30,10 @@ pub(crate) enum Progress {
         /// The replaced pools that no request is changing, whose nodes the saved plan must therefore name.
         at_rest: BTreeSet<String>,
     },
+    /// Earlier runs under the saved plan have allocated this many machines for each machine pool.
+    Allocated(BTreeMap<String, u32>),
+    /// The operation chooses its machines as it goes, and checks each one against the saved plan.
+    OpenEnded,
     /// The cluster is still being created, so only the settings are known. The gate judges the rest afterwards.
     AwaitsCreation,
     /// The target no longer exists, and the operation removes what its deletion has left.
@@ -87,10 +91,18 @@ impl Proposal {
         }
     }
 
+    /// Returns the proposal of an operation that has no plan, such as a repair.
+    pub(crate) fn open_ended(name: &str) -> Self {
+        let base = SavedPlan::new(Purpose::Apply, name, Endpoints::default(), String::new());
+        Self {
+            progress: Progress::OpenEnded,
+            ..Self::new(Effect::new(base))
+        }
+    }
+
     /// Returns the proposal of an operation that cannot even be planned.
     pub(crate) fn rejected(name: &str, error: Error) -> Self {
-        let base = SavedPlan::new(Purpose::Apply, name, Endpoints::default(), String::new());
-        let mut proposal = Self::new(Effect::new(base));
+        let mut proposal = Self::open_ended(name);
         proposal.reject(error);
         proposal
     }

@@ -12,6 +12,18 @@ use crate::problem::{problems_from_error, problems_to_error};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Permit(());
 
+/// Allows only the requests that end an interrupted step: powering on, uncordoning, hiding kept disks and removing a
+/// fence. They take no machine down, so they need no verdict.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct RecoveryPermit;
+
+/// The permit of an operation that can finish the steps in progress although it exceeds its saved plan.
+pub(crate) struct Admission {
+    pub(crate) permit: Permit,
+    /// If there are any, the operation must start no further step, and then fail with `PLAN_CHANGED`.
+    pub(crate) unplanned: Vec<String>,
+}
+
 /// The gate's objections to a proposal, in the order in which they are reported.
 pub(crate) struct Verdict {
     /// The back end's errors, and the protected machines that the operation could affect.
@@ -41,6 +53,7 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
     let (blockers, warnings) = problems.into_iter().partition(Problem::is_error);
 
     let saved = limits.agreement.as_deref();
+    let saved = saved.filter(|_| !matches!(proposal.progress, Progress::OpenEnded));
     let (wrong_plan, unplanned) = saved.map_or_else(Default::default, |saved| {
         let needed = effect.to_saved_plan();
         let wrong_plan = saved.check_made_for_operation(&needed).err();
@@ -86,7 +99,13 @@ fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress)
             }
             saved.describe_unplanned_changes(&needed)
         }
-        Progress::Idle => Vec::new(),
+        Progress::Allocated(earlier) => {
+            for (pool, count) in &mut needed.taken {
+                *count += earlier.get(pool).copied().unwrap_or(0);
+            }
+            saved.describe_unplanned_changes(&needed)
+        }
+        Progress::Idle | Progress::OpenEnded => Vec::new(),
         Progress::Resumed { pools, at_rest } => {
             // The plan cannot name the nodes that a first replacement has created.
             let mut named = at_rest.clone();
@@ -173,5 +192,13 @@ impl Proposal {
     /// `APPROVAL_NEEDED`.
     pub(crate) fn admit(self, limits: &OperationLimits, consent: Consent) -> Result<Permit, Error> {
         judge(&self, limits, consent).into_permit(self)
+    }
+
+    /// Like [`Self::admit`], for machine pools. Their steps need a run to finish them, whatever the saved plan says.
+    pub(crate) fn admit_to_finish(self, limits: &OperationLimits) -> Result<Admission, Error> {
+        let mut verdict = judge(&self, limits, Consent::NONE);
+        let unplanned = std::mem::take(&mut verdict.unplanned);
+        let permit = verdict.into_permit(self)?;
+        Ok(Admission { permit, unplanned })
     }
 }

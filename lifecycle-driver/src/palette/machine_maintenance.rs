@@ -17,7 +17,7 @@ use super::sections::packs::parse_yaml_or_null;
 use super::stored_cluster::{ClusterState, fetch_cluster};
 use super::watch::poll_status_once;
 use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
-use crate::gate::{Effect, Protections};
+use crate::gate::{Effect, Permit, Protections};
 use crate::inventory::system_ids_in_maintenance;
 use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
 use crate::{ObservedNode, Problem, Status};
@@ -183,7 +183,7 @@ impl ClusterManager for Context {
         Ok(managed)
     }
 
-    async fn replace_machine(&self, cluster: &str, _: &str) -> Result<(), Error> {
+    async fn replace_machine(&self, cluster: &str, _: &str, _: Permit) -> Result<(), Error> {
         let message = format!(
             "cannot replace machines of cluster \"{cluster}\": Palette manages their replacement"
         );

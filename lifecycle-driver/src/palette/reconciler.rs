@@ -387,19 +387,21 @@ impl<'a> UpdateReconciler<'a> {
         self.losses
             .check(&required.name, &final_diff.pool_sizes())?;
 
-        if !has_started {
-            // A cluster that was still being created had no nodes to count at the start.
-            let (in_use, limit) = (
+        let limits = &self.context.limits;
+        // A cluster that was still being created had no nodes to count at the start.
+        if !has_started
+            && let Some(limit) = limits.effective_max_lost(self.source.document.max_lost)
+        {
+            let lost = final_diff.effect.count_lost();
+            limit.claim(
+                &required.name,
+                lost,
                 final_diff.count_nodes_in_use(),
-                self.source.document.max_lost,
-            );
-            self.context
-                .limits
-                .check_max_lost(&required, in_use, limit)?;
+                "nothing was changed",
+            )?;
         }
 
         let current = has_started.then(|| final_diff.pool_sizes());
-        let limits = &self.context.limits;
         limits.check_request(&required, current.as_deref())?;
         limits.check_nodes_by_name(&required, &self.unchanged_pools)
     }

@@ -75,8 +75,10 @@ impl LossLimit {
             Self::Call(limit) => (*limit, false),
             Self::Document(limit) => (*limit, true),
             Self::Set(share) => {
-                let name = name.to_owned();
-                return share.check(Losses { name, lost, in_use }, consequence);
+                let documents = share.set.lock();
+                return share
+                    .check(&documents, Losses::new(name, lost, in_use), consequence)
+                    .map(drop);
             }
         };
         let Some(excess) = check_max_lost(name, limit, lost, in_use) else {
@@ -88,6 +90,22 @@ impl LossLimit {
             true => explain_document_limit(error, limit, consequence),
             false => explain_call_limit(error, limit, consequence),
         })
+    }
+
+    /// Like [`Self::check`], during a run. The other documents of a set can no longer use these machines' share.
+    pub(crate) fn claim(
+        &self,
+        name: &str,
+        lost: u32,
+        in_use: u32,
+        consequence: &str,
+    ) -> Result<(), Error> {
+        let Self::Set(share) = self else {
+            return self.check(name, lost, in_use, consequence);
+        };
+        let mut documents = share.set.lock();
+        *documents = share.check(&documents, Losses::new(name, lost, in_use), consequence)?;
+        Ok(())
     }
 }
 
@@ -124,6 +142,16 @@ struct Losses {
     in_use: u32,
 }
 
+impl Losses {
+    fn new(name: &str, lost: u32, in_use: u32) -> Self {
+        Self {
+            name: name.to_owned(),
+            lost,
+            in_use,
+        }
+    }
+}
+
 /// One limit for all documents of a set. Clones share the counts.
 #[derive(Clone, Debug)]
 pub(crate) struct SetLimit {
@@ -146,7 +174,12 @@ impl SetLimit {
             .unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns the share with which a document is planned. It only counts, because the total is not known yet.
+    /// Counts the planned losses of the document at `index`.
+    pub(crate) fn record(&self, index: usize, name: &str, lost: u32, in_use: u32) {
+        self.lock().insert(index, Losses::new(name, lost, in_use));
+    }
+
+    /// Returns the share with which a document is planned. It allows any loss, because the total is not known yet.
     pub(crate) fn share_for_planning(&self, index: usize) -> SetShare {
         SetShare {
             is_enforced: false,
@@ -207,9 +240,13 @@ pub(crate) struct SetShare {
 }
 
 impl SetShare {
-    /// Raises the document's count, unless the set would then exceed its limit.
-    fn check(&self, mut losses: Losses, consequence: &str) -> Result<(), Error> {
-        let mut documents = self.set.lock();
+    /// Returns `documents` with this document's count raised, unless the set would then exceed its limit.
+    fn check(
+        &self,
+        documents: &BTreeMap<usize, Losses>,
+        mut losses: Losses,
+        consequence: &str,
+    ) -> Result<BTreeMap<usize, Losses>, Error> {
         if let Some(earlier) = documents.get(&self.index) {
             losses.lost = losses.lost.max(earlier.lost);
             losses.in_use = losses.in_use.max(earlier.in_use);
@@ -220,8 +257,7 @@ impl SetShare {
         if self.is_enforced {
             check_total(self.set.limit, &raised, consequence)?;
         }
-        *documents = raised;
-        Ok(())
+        Ok(raised)
     }
 }
 
@@ -293,7 +329,7 @@ impl ClusterLosses {
             let added_and_lost = added.min(sum(PoolSize::count_leaving));
             lost = lost.saturating_add(added_and_lost.max(after.count_unplanned_repeats(pool)));
         }
-        limit.check(name, lost, in_use, "no further change was requested")
+        limit.claim(name, lost, in_use, "no further change was requested")
     }
 
     /// Records that a request replaces the nodes of these pools.
@@ -373,8 +409,7 @@ mod tests {
     fn document_cannot_use_the_share_of_another() {
         let set = SetLimit::new(Pct::Count(3));
         for (index, name) in ["one", "two"].into_iter().enumerate() {
-            let planning = LossLimit::Set(set.share_for_planning(index));
-            planning.check(name, 1, 5, "").unwrap();
+            set.record(index, name, 1, 5);
         }
         let [one, two] = [0, 1].map(|index| LossLimit::Set(set.share_for_run(index)));
 
@@ -382,7 +417,7 @@ mod tests {
             one.check("one", 3, 5, "").unwrap_err().code(),
             TOO_MANY_LOST
         );
-        one.check("one", 2, 5, "").unwrap();
+        one.claim("one", 2, 5, "").unwrap();
         assert_eq!(
             two.check("two", 2, 5, "").unwrap_err().code(),
             TOO_MANY_LOST

@@ -1,4 +1,4 @@
-//! The guard that checks an operation against its saved plan and its `max_lost` limit.
+//! The saved plan and the `max_lost` limit of an operation, and the checks against that plan during a run.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,7 +11,6 @@ use super::saved_plan::{
     AffectedResource, SavedPlan, describe_excess_removals, plan_changed_error,
 };
 use super::settings::PlannedSettings;
-use crate::Problem;
 
 impl PoolSize {
     fn describe_excess_over_saved_plan(&self, approved: &SavedPlan) -> Option<String> {
@@ -115,53 +114,6 @@ pub(crate) struct OperationLimits {
 }
 
 impl OperationLimits {
-    /// Checks that an operation may start. `in_use` is the number of machines in use.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `TOO_MANY_LOST`, and the errors of
-    /// [`SavedPlan::check_made_for_operation`].
-    pub(crate) fn check(
-        &self,
-        needed: &SavedPlan,
-        in_use: u32,
-        document_limit: Option<Pct>,
-    ) -> Result<(), Error> {
-        self.check_saved_plan(needed)?;
-        self.check_max_lost(needed, in_use, document_limit)
-    }
-
-    pub(crate) fn check_saved_plan(&self, needed: &SavedPlan) -> Result<(), Error> {
-        let approved = self.agreement.as_ref();
-        approved.map_or(Ok(()), |approved| approved.check_made_for_operation(needed))
-    }
-
-    pub(crate) fn check_max_lost(
-        &self,
-        needed: &SavedPlan,
-        in_use: u32,
-        document_limit: Option<Pct>,
-    ) -> Result<(), Error> {
-        let Some(limit) = self.effective_max_lost(document_limit) else {
-            return Ok(());
-        };
-        let lost = needed.machines_lost();
-        limit.check(&needed.name, lost, in_use, "nothing was changed")
-    }
-
-    /// Returns a preview's warning that `max_lost` would reject the operation. The plan stays valid, because the call
-    /// can raise the limit.
-    pub(crate) fn limit_warning(
-        &self,
-        needed: Option<&SavedPlan>,
-        in_use: u32,
-        document_limit: Option<Pct>,
-    ) -> Option<Problem> {
-        let (needed, limit) = (needed?, self.effective_max_lost(document_limit)?);
-        let lost = needed.machines_lost();
-        let checked = limit.check(&needed.name, lost, in_use, "applying this plan will fail");
-        Some(Problem::from_error(&checked.err()?).into_warning())
-    }
-
     /// Returns the limit of the call, or else the limit of the document.
     pub(crate) fn effective_max_lost(&self, document_limit: Option<Pct>) -> Option<LossLimit> {
         match (&self.share, self.max_lost) {

@@ -62,10 +62,10 @@ use self::commands::adoption::adopt_machines;
 use self::commands::adoption::candidates::find_adoptable_machines;
 use self::commands::adoption::disown::{disown_machines, preview_disown};
 use self::commands::adoption::plan::plan_adoption;
-use self::commands::apply::{authorize_apply, run_apply};
+use self::commands::apply::run_apply;
 use self::commands::delete::{preview_delete, release_all_machines, release_pool_machines};
 use self::commands::describe::export_document;
-use self::commands::preview::{check_document, preview_apply};
+use self::commands::preview::{assess_apply, check_document, preview_apply};
 use self::commands::scale::scale_pool;
 use self::commands::service_targets::find_pools_or_cluster_of_machine;
 use self::commands::status::{
@@ -80,6 +80,7 @@ use self::context::purpose::Purpose;
 use self::execute::repair::state::Repairs;
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
+use crate::gate::Assessment;
 use crate::{ObservedNode, Operation, Preflight, Problem, SavedPlan, Status, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
@@ -582,12 +583,11 @@ impl PoolDriver {
         Ok((self, requests, replies))
     }
 
-    pub(crate) fn authorize_apply<'a>(
+    pub(crate) fn assess<'a>(
         &'a self,
         file: &'a PoolsFile,
-        preview: &'a PoolsPreview,
-    ) -> BoxFuture<'a, Result<(), Error>> {
-        Box::pin(authorize_apply(&self.context, file, preview))
+    ) -> BoxFuture<'a, Result<Assessment<PoolsPreview>, Error>> {
+        assess_apply(&self.context, file)
     }
 
     fn hooks_mut(&mut self) -> &mut Hooks {

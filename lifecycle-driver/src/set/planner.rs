@@ -10,6 +10,7 @@ use sdk_transport::Error;
 use super::documents::uses_profile;
 use crate::Operation;
 use crate::any::{AnyDocument, AnyDriver, AnyPreview, DocumentKind, PlannedProfiles};
+use crate::gate::Assessment;
 use crate::inventory::forecast::Forecast;
 use crate::plan::loss_limit::SetLimit;
 use crate::plan::text::format_names;
@@ -82,13 +83,30 @@ impl<'a> SetPlanner<'a> {
         self.forecast.commit(document.name())
     }
 
-    pub(super) async fn preview(&self, index: usize) -> Result<AnyPreview, Error> {
+    /// Plans a document, and counts its losses towards the limit of the set.
+    pub(super) async fn assess(&self, index: usize) -> Result<Assessment<AnyPreview>, Error> {
         let document = &self.members[index].document;
-        let mut preview = self.driver(index).preview(document).await?;
-        for blocker in preview.problems_mut().0 {
+        let mut assessed = self.driver(index).assess(document).await?;
+        let Assessment { preview, proposal } = &mut assessed;
+
+        let shown = preview.problems_mut().0.iter_mut();
+        for blocker in shown
+            .chain(&mut proposal.blockers)
+            .chain(&mut proposal.waivable)
+        {
             self.explain_shortage(blocker).await;
         }
-        Ok(preview)
+
+        if let Some(limit) = &self.limit {
+            let may_start = proposal.blockers.is_empty();
+            let lost = if may_start {
+                proposal.effect.count_lost()
+            } else {
+                0
+            };
+            limit.record(index, document.name(), lost, proposal.in_use);
+        }
+        Ok(assessed)
     }
 
     /// A machine that an earlier document allocates still looks free in MAAS.
@@ -136,7 +154,7 @@ pub async fn preview_members(members: &[SetMember]) -> Vec<Result<AnyPreview, Er
     let mut planner = SetPlanner::new(members);
     let mut previews = Vec::new();
     for (index, member) in members.iter().enumerate() {
-        let preview = planner.preview(index).await;
+        let preview = planner.assess(index).await.map(|assessed| assessed.preview);
         previews.push(preview.map_err(|error| error.in_file(&member.document.file)));
         planner.finish(index).await;
     }

@@ -134,7 +134,7 @@ impl SetRun {
     }
 }
 
-/// Makes the checks with which each operation begins, and gives each member its share of the limit.
+/// Asks the gate about each document, and gives each member its share of the limit.
 async fn judge_members(
     members: &mut [SetMember],
     options: &ApplyOptions,
@@ -142,16 +142,18 @@ async fn judge_members(
     let mut planner = SetPlanner::new(members);
     let (mut outlooks, mut refusals) = (Vec::new(), Vec::new());
     for (index, SetMember { document, .. }) in members.iter().enumerate() {
-        let (mut replacements, driver) = (None, planner.driver(index));
-        let authorized = match planner.preview(index).await {
-            Ok(preview) => {
-                replacements = preview.agreement().map(count_planned_replacements);
-                driver.authorize(document, &preview, options).await
-            }
-            Err(error) => Err(error),
-        };
+        let driver = planner.driver(index);
+        let assessed = planner.assess(index).await;
+        let agreement = assessed
+            .as_ref()
+            .ok()
+            .and_then(|assessed| assessed.preview.agreement());
+        let replacements = agreement.map(count_planned_replacements);
 
-        refusals.push(authorized.err().map(|error| error.in_file(&document.file)));
+        let consent = driver.consent(options);
+        let admitted =
+            assessed.and_then(|assessed| assessed.proposal.admit(driver.limits(), consent));
+        refusals.push(admitted.err().map(|error| error.in_file(&document.file)));
         outlooks.push(Outlook {
             replacements,
             handed_over: planner.finish(index).await,

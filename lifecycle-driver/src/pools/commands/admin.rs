@@ -7,6 +7,7 @@ use maas_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
+use crate::gate::{Consent, Proposal};
 use crate::pools::context::Context;
 use crate::pools::execute::guarded_requests::Guard;
 use crate::pools::observe::machine_names::{find_machine, find_machines};
@@ -73,11 +74,18 @@ pub(crate) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     annotate_machines(ctx, &leaving, &cleared).await.map(drop)
 }
 
+/// Beginning and ending maintenance allocates and releases only free machines.
+fn admit_maintenance(ctx: &Context) -> Result<Context, Error> {
+    let proposal = Proposal::open_ended(&ctx.policy.maintenance_tag);
+    Ok(ctx.with_permit(proposal.admit(&ctx.limits, Consent::NONE)?))
+}
+
 pub(crate) async fn begin_maintenance(
     ctx: &Context,
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
     let found = select_machines(ctx, machines).await?;
+    let ctx = &admit_maintenance(ctx)?;
     let tag = &ctx.policy.maintenance_tag;
     let ids = found.iter().map(|machine| machine.system_id.clone());
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
@@ -93,6 +101,7 @@ pub(crate) async fn end_maintenance(
     ctx: &Context,
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
+    let ctx = &admit_maintenance(ctx)?;
     let tag = &ctx.policy.maintenance_tag;
     let mut found = select_machines(ctx, machines).await?;
     found.retain(|machine| machine.is_in_maintenance);

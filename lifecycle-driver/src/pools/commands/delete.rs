@@ -8,9 +8,11 @@ use sdk_transport::warning::warn;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
 use super::apply::run_apply;
-use super::preview::{Alternatives, preview_with_options};
+use super::preview::{Alternatives, assess_with_options};
 use super::reconciler::PoolsReconciler;
+use super::recovery::give_up_after_recovery;
 use super::status::has_leftover_tags;
+use crate::gate::{Admission, Cause, Progress, Proposal};
 use crate::plan::format_count;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -24,11 +26,9 @@ use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::history::Horizon;
 use crate::pools::plan::input::build_planning_input;
-use crate::pools::plan::saved_plan::{SavedPlanDrift, add_members_to_saved_plan};
+use crate::pools::plan::saved_plan::{SavedPlanDrift, effect_on_members, propose};
 use crate::pools::store::lease::DELETION_FINGERPRINT;
-use crate::pools::store::ownership::check_unlocked;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
-use crate::problem::problems_to_error;
 use crate::reconcile::Reporter;
 use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
 
@@ -92,37 +92,50 @@ pub(crate) async fn preview_delete(
 ) -> Result<DeletionPreview, Error> {
     let ctx = &ctx.with_required_search();
     let snapshot = read_snapshot(ctx, name).await?.or_other_users_pools();
-    let members = snapshot.member_hostnames_or_error();
-    if members.is_err() && has_leftover_tags(ctx, name).await? {
-        let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
-        return Ok(DeletionPreview::new(agreement, Vec::new()));
-    }
-
-    let releasable = members.and_then(|_| snapshot.check_none_in_maintenance());
-    let mut blockers = Vec::from_iter(releasable.err().iter().map(Problem::from_error));
-    let owned = snapshot.check_owner(NOT_RELEASED);
-    let unlocked = owned.and_then(|()| check_unlocked(snapshot.member_machines(), NOT_RELEASED));
-    blockers.extend(unlocked.err().iter().map(Problem::from_error));
-
     let own = file.filter(|file| file.name == name);
     let settings = own.map_or_else(
         || Settings::without_document(name),
-        |it| Settings::from_document(it),
+        |file| Settings::from_document(file),
     );
-    let protected = Box::pin(protection_blockers(ctx, &snapshot, &settings)).await?;
+    let mut proposal = propose_deletion(ctx, &snapshot, &settings).await?;
 
-    if let Some(file) =
-        file.filter(|file| file.document.kubernetes.is_some() && protected.is_empty())
+    if let Some(file) = file.filter(|file| file.document.kubernetes.is_some())
+        && !matches!(proposal.progress, Progress::Cleanup)
+        && proposal.review(&ctx.limits).is_feasible()
     {
         let file = zero_pool_sizes(file);
-        let preview =
-            preview_with_options(ctx, &file, &Purpose::Delete, Alternatives::Simulate, &[]);
-        blockers.extend(preview.await?.blockers);
+        let drains = assess_with_options(ctx, &file, &Purpose::Delete, Alternatives::Simulate, &[]);
+        proposal.blockers.extend(drains.await?.preview.blockers);
     }
-    blockers.extend(protected);
+    Ok(DeletionPreview::of(&proposal))
+}
 
-    let agreement = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
-    Ok(DeletionPreview::new(agreement, blockers))
+async fn propose_deletion(
+    ctx: &Context,
+    snapshot: &Snapshot,
+    settings: &Settings,
+) -> Result<Proposal, Error> {
+    let base = SavedPlan::new(
+        PlanPurpose::Delete,
+        &snapshot.name,
+        ctx.endpoints(),
+        String::new(),
+    );
+    let effect = effect_on_members(base, snapshot, Cause::Removal, |_| true);
+    let mut proposal = propose(effect, snapshot, &ctx.limits);
+
+    if let Err(error) = snapshot.check_owner(NOT_RELEASED) {
+        proposal.reject(error);
+    } else if let Err(error) = snapshot.member_hostnames_or_error() {
+        if has_leftover_tags(ctx, &snapshot.name).await? {
+            proposal.progress = Progress::Cleanup;
+        } else {
+            proposal.reject(error);
+        }
+    } else if proposal.review(&ctx.limits).is_feasible() {
+        proposal.blockers = Box::pin(protection_blockers(ctx, snapshot, settings)).await?;
+    }
+    Ok(proposal)
 }
 
 /// Returns the reasons why a deletion cannot start without losing kept disks.
@@ -184,12 +197,6 @@ fn desired_deletion(snapshot: &Snapshot, settings: &Settings) -> DesiredState {
     }
 }
 
-fn saved_plan_for_deletion(ctx: &Context, snapshot: &Snapshot) -> SavedPlan {
-    let (name, endpoints) = (&snapshot.name, ctx.endpoints());
-    let agreement = SavedPlan::new(PlanPurpose::Delete, name, endpoints, String::new());
-    add_members_to_saved_plan(agreement, snapshot, |_| true)
-}
-
 pub(crate) async fn release_all_machines(
     ctx: &Context,
     settings: Settings,
@@ -201,14 +208,12 @@ pub(crate) async fn release_all_machines(
     let snapshot = read_snapshot(ctx, name).await?;
     let started = report.to_server_time_ms(started);
 
-    let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
+    let mut desired = desired_deletion(&snapshot, &settings);
+    let Some((machines, admission)) = admit_deletion(ctx, &snapshot, &desired, report).await?
+    else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
-
-    check_unlocked(snapshot.member_machines(), NOT_RELEASED)?;
-    let needed = saved_plan_for_deletion(ctx, &snapshot).sort_and_compute_id();
-    ctx.limits.check(&needed, needed.machines_lost(), None)?;
-    let drift = SavedPlanDrift::compare(ctx.limits.agreement.as_deref(), &needed, &snapshot);
+    let ctx = &ctx.with_permit(admission.permit);
 
     let step = format!("{name}: releasing machines");
     report.announce_step(step).await;
@@ -219,9 +224,8 @@ pub(crate) async fn release_all_machines(
     // It does not matter for a deletion whether the pools were ever complete.
     let mut state = ReconcileState::default();
     state.memory.set_provisioned_time(started);
-    state.drift = drift;
+    state.drift = SavedPlanDrift::new(admission.unplanned);
 
-    let mut desired = desired_deletion(&snapshot, &settings);
     desired.spec.delete_requested_ms = Some(started);
     let mut reconciler = PoolsReconciler::new(ctx, &desired, state);
     reconciler.run(report).await?;
@@ -229,27 +233,27 @@ pub(crate) async fn release_all_machines(
     Ok(ReleasedPools::new(name, machines, report.duration_s()))
 }
 
-/// Returns the hostnames of the members. If an interrupted deletion left only tags, deletes them and returns `None`.
+/// Passes the gate, and returns the hostnames of the members. If an interrupted deletion left only tags, deletes them and
+/// returns `None`.
 ///
 /// # Errors
-/// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist.
-/// [`Refused`](sdk_transport::ErrorKind::Refused) if a member is in maintenance, or kept disks would be lost.
-async fn machines_to_release(
+/// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist, and the refusals of the gate.
+async fn admit_deletion(
     ctx: &Context,
     snapshot: &Snapshot,
-    settings: &Settings,
+    desired: &DesiredState,
     report: &Reporter,
-) -> Result<Option<Vec<String>>, Error> {
-    snapshot.check_owner(NOT_RELEASED)?;
-    let machines = match snapshot.member_hostnames_or_error() {
-        Err(_) if delete_pool_tags(ctx, settings, report).await? => return Ok(None),
-        members => members?,
+) -> Result<Option<(Vec<String>, Admission)>, Error> {
+    let settings = &desired.protection;
+    let proposal = propose_deletion(ctx, snapshot, settings).await?;
+    let admission = match proposal.admit_to_finish(&ctx.limits) {
+        Ok(admission) => admission,
+        Err(error) => return Err(give_up_after_recovery(error, ctx, desired, &[], report).await),
     };
-    snapshot.check_none_in_maintenance()?;
-    let blockers = Box::pin(protection_blockers(ctx, snapshot, settings)).await?;
-    match blockers.is_empty() {
-        true => Ok(Some(machines)),
-        false => Err(problems_to_error(&blockers)),
+
+    match snapshot.member_hostnames_or_error() {
+        Err(_) if delete_pool_tags(ctx, settings, report).await? => Ok(None),
+        members => Ok(Some((members?, admission))),
     }
 }
 
@@ -262,7 +266,8 @@ async fn drain_and_release(
     let name = &file.document.name;
     let settings = Settings::from_document(file);
     let snapshot = read_snapshot(ctx, name).await?;
-    let Some(machines) = machines_to_release(ctx, &snapshot, &settings, report).await? else {
+    let desired = DesiredState::from_file(file, Purpose::Delete)?;
+    let Some((machines, _)) = admit_deletion(ctx, &snapshot, &desired, report).await? else {
         return Ok(ReleasedPools::new(name, Vec::new(), 0));
     };
 

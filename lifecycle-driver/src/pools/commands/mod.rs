@@ -9,6 +9,7 @@ pub(crate) mod outage;
 pub(crate) mod preflight;
 pub(crate) mod preview;
 pub(crate) mod reconciler;
+pub(crate) mod recovery;
 pub(crate) mod repair;
 pub(crate) mod scale;
 pub(crate) mod service;

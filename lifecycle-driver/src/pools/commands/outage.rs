@@ -24,6 +24,7 @@ pub(crate) async fn restore_service_after(
         return error;
     }
 
+    let ctx = &ctx.for_recovery();
     let restore = async {
         let mut snapshot = Observer::new(Scope::Members)
             .observe_during_outage(ctx, desired, &error)

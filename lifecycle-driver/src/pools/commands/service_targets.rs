@@ -9,8 +9,8 @@ use maas_client::Client;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
-use super::outage::give_up_after_restoring;
 use super::preflight::resolve_images_and_sizes;
+use super::recovery::{give_up_after_recovery, needs_recovery};
 use super::repair::options::{RepairOptions, RepairPreview, RepairedMachines};
 use super::repair::{preview_repairs, run_repair};
 use super::service::options::{ServiceOptions, ServicePreview, ServicedPools};
@@ -27,7 +27,6 @@ use crate::pools::context::hooks::{HookReplies, HookRequest, Hooks, hook_setters
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::machine_names::{find_machine, to_hostnames};
 use crate::pools::observe::members::read_snapshot;
-use crate::pools::observe::nodes::is_kubernetes_error;
 use crate::{Operation, SavedPlan, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
@@ -125,9 +124,8 @@ impl ServiceTargets {
         Box::pin(async move {
             let targets = self.for_command();
             let desired = targets.desired_state(Purpose::Service).await?;
-            Ok(plan_restarts_or_tests(&targets.ctx, &desired, options)
-                .await?
-                .preview)
+            let (plan, _) = plan_restarts_or_tests(&targets.ctx, &desired, options).await?;
+            Ok(plan.preview)
         })
     }
 
@@ -245,17 +243,17 @@ pub enum InterruptedWork {
     Service(ServiceOptions),
 }
 
-/// For a command that gives up because its preview has failed with `error`: starts an operation that powers on what an
-/// interrupted run has left off, and then fails with that error.
+/// For a command that gives up because its preview has failed or is refused with `error`: starts an operation that ends
+/// the steps of an interrupted run, and then fails with that error. It takes no machine out of service.
 ///
 /// # Errors
-/// `error`, unless it means that Kubernetes cannot be read.
+/// `error`, unless it is a refusal or means that Kubernetes cannot be read.
 pub fn restore_after_failed_plan(
     targets: &ServiceTargets,
     work: InterruptedWork,
     error: Error,
 ) -> Result<Operation<Infallible>, Error> {
-    if !is_kubernetes_error(&error) {
+    if !needs_recovery(&error) {
         return Err(error);
     }
 
@@ -275,7 +273,7 @@ pub fn restore_after_failed_plan(
             let ctx = &targets.ctx;
             Err(match work {
                 InterruptedWork::Repair(_) => {
-                    Box::pin(give_up_after_restoring(error, ctx, &desired, &[], &report)).await
+                    give_up_after_recovery(error, ctx, &desired, &[], &report).await
                 }
                 InterruptedWork::Service(options) => {
                     Box::pin(give_up_after_resuming(

@@ -9,7 +9,7 @@ use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::warning::warn;
 use sdk_transport::{Clock, Error, ErrorKind};
 
-use super::preview::{Alternatives, preview_with_options};
+use super::preview::{Alternatives, assess_with_options};
 use crate::inventory::cache::EventCursor;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
@@ -110,14 +110,14 @@ async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Mill
     {
         return None;
     }
-    let preview = preview_with_options(ctx, file, &Purpose::Apply, Alternatives::Skip, &[]).await;
+    let preview = assess_with_options(ctx, file, &Purpose::Apply, Alternatives::Skip, &[]).await;
     let preview = preview.inspect_err(|error| {
         warn(&format!(
             "cannot tell whether work is waiting for a window: {}",
             error.message()
         ));
     });
-    preview.ok()?.plan.schedule?.waits_until_ms
+    preview.ok()?.preview.plan.schedule?.waits_until_ms
 }
 
 pub(crate) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>, Error> {

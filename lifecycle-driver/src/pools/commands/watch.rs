@@ -13,8 +13,10 @@ use super::preflight::{
     check_cluster_access, check_preconditions, missing_images, resolve_images_and_sizes,
     undeclared_pools_error,
 };
-use super::preview::preview_apply;
+use super::preview::{assess_apply, preview_apply};
 use super::reconciler::sleep_until_next_poll;
+use super::recovery::{is_refusal, recover_once};
+use crate::gate::Proposal;
 use crate::plan::format_count;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -30,11 +32,9 @@ use crate::pools::observe::pause::paused_error;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::TickPlan;
-use crate::pools::plan::release_limit::plan_without_repairs;
 use crate::pools::plan::skipped_machines::skipped_machine_warnings;
 use crate::pools::plan::user_data::check_user_data_size;
 use crate::pools::plan::windows::AwaitedWindow;
-use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
 use crate::{Problem, WatchOptions};
 
@@ -102,9 +102,8 @@ pub(crate) async fn run_continuously(
     repairs: Repairs,
     report: &Reporter,
 ) -> Result<(), Error> {
-    let ctx = &ctx.for_command();
     let mut reconciler = ContinuousReconciler {
-        ctx,
+        ctx: ctx.for_command(),
         source,
         purpose,
         loaded: source.load()?,
@@ -113,6 +112,7 @@ pub(crate) async fn run_continuously(
         desired: None,
         within_limit: None,
         has_pool_size_changed: false,
+        is_recovering: false,
         failures: 0,
         has_reported_failure: false,
         last: None,
@@ -124,7 +124,8 @@ pub(crate) async fn run_continuously(
 
 /// A reconciler that never finishes. It reports errors itself and retries with a backoff.
 struct ContinuousReconciler<'a> {
-    ctx: &'a Context,
+    /// Gets its permit when a document is loaded.
+    ctx: Context,
     source: &'a PoolsSource,
     purpose: Purpose,
     loaded: LoadedDocument,
@@ -136,6 +137,8 @@ struct ContinuousReconciler<'a> {
     within_limit: Option<String>,
     /// Whether the last plan was discarded because a pool had been scaled.
     has_pool_size_changed: bool,
+    /// Whether the document is refused, and an interrupted step has not ended yet.
+    is_recovering: bool,
     failures: u32,
     has_reported_failure: bool,
     last: Option<Box<TickPlan>>,
@@ -148,20 +151,22 @@ impl ContinuousReconciler<'_> {
             Some(desired) => desired,
             None => self.load_desired_state().await?,
         };
-        cancel_vetoed_drains(self.ctx, &desired, &mut self.state, report).await;
+        cancel_vetoed_drains(&self.ctx, &desired, &mut self.state, report).await;
         self.desired = Some(desired);
         Ok(())
     }
 
-    /// Continues the steps that need only MAAS, while the document cannot be validated against Kubernetes.
+    /// Ends the steps in progress while the document is refused, or cannot be validated against Kubernetes.
     async fn restore_service(&mut self, error: Error, report: &Reporter) -> Error {
-        match DesiredState::from_file(&self.loaded.0, self.purpose.clone()) {
-            Ok(desired) => {
-                restore_service_after(error, self.ctx, &desired, &mut self.state.repairs, report)
-                    .await
-            }
-            Err(_) => error,
+        let Ok(desired) = DesiredState::from_file(&self.loaded.0, self.purpose.clone()) else {
+            return error;
+        };
+        let repairs = &mut self.state.repairs;
+        if is_refusal(&error) {
+            self.is_recovering = recover_once(&self.ctx, &desired, repairs, report).await;
+            return error;
         }
+        restore_service_after(error, &self.ctx, &desired, repairs, report).await
     }
 
     /// Returns the value of a phase that succeeded. A failure is reported, and ends the tick.
@@ -171,7 +176,7 @@ impl ContinuousReconciler<'_> {
     }
 
     async fn load_desired_state(&mut self) -> Result<DesiredState, Error> {
-        let ctx = self.ctx;
+        let ctx = &self.ctx;
         let file = &resolve_images_and_sizes(ctx, &self.loaded.0)
             .await?
             .into_owned();
@@ -188,38 +193,32 @@ impl ContinuousReconciler<'_> {
             problems.extend(snapshot.other_owner_error());
         }
         problems.extend(user_data_blockers(ctx, file).await?);
-        if !problems.is_empty() {
-            return Err(problems_to_error(&problems));
+
+        let mut proposal = Proposal::open_ended(&desired.spec.id);
+        proposal.blockers = problems;
+        let must_check_limit = self.must_check_limit(file, &desired);
+        if must_check_limit && !proposal.has_blockers() {
+            let assessed = assess_apply(ctx, file).await?;
+            if assessed.preview.feasible {
+                proposal = assessed.proposal;
+            }
         }
 
-        if self.purpose.applies_document() {
-            self.check_release_limit(file, &snapshot, desired.fingerprint.clone())
-                .await?;
+        // Each tick compares its actions with a saved plan.
+        let permit = proposal.admit_to_finish(&ctx.limits)?.permit;
+        self.ctx = ctx.with_permit(permit);
+        if must_check_limit {
+            self.within_limit = Some(desired.fingerprint.clone());
         }
         Ok(desired)
     }
 
-    /// Rejects a new document as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
+    /// A new document is rejected as a whole if its plan exceeds `max_lost`. Scaling, and a document that cannot be planned
     /// yet, are limited by [`ReleaseLimiter`](crate::pools::plan::release_limit::ReleaseLimiter) alone.
-    async fn check_release_limit(
-        &mut self,
-        file: &PoolsFile,
-        snapshot: &Snapshot,
-        fingerprint: String,
-    ) -> Result<(), Error> {
-        let (limits, document_limit) = (&self.ctx.limits, file.document.max_lost);
-        let is_checked = self.within_limit.as_ref() == Some(&fingerprint);
-        if is_checked || limits.effective_max_lost(document_limit).is_none() {
-            return Ok(());
-        }
-        let preview = preview_apply(self.ctx, file).await?;
-        if let Some(needed) = &preview.agreement {
-            limits.check_saved_plan(needed)?;
-            let counted = plan_without_repairs(needed, snapshot);
-            limits.check_max_lost(&counted, preview.in_use, document_limit)?;
-        }
-        self.within_limit = Some(fingerprint);
-        Ok(())
+    fn must_check_limit(&self, file: &PoolsFile, desired: &DesiredState) -> bool {
+        let limit = self.ctx.limits.effective_max_lost(file.document.max_lost);
+        let is_checked = self.within_limit.as_ref() == Some(&desired.fingerprint);
+        self.purpose.applies_document() && limit.is_some() && !is_checked
     }
 
     /// Sleeps until MAAS or the document changes, or a full poll is due.
@@ -367,7 +366,13 @@ impl Reconciler for ContinuousReconciler<'_> {
         let Some(desired) = &self.desired else {
             return Ok(None);
         };
-        let result = Box::pin(observe_and_sync(self.ctx, desired, &mut self.state, report)).await;
+        let result = Box::pin(observe_and_sync(
+            &self.ctx,
+            desired,
+            &mut self.state,
+            report,
+        ))
+        .await;
         Ok(self.report_if_error(result, report))
     }
 
@@ -375,7 +380,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         let (Some(observation), Some(desired)) = (observation, &self.desired) else {
             return Ok(Next::Wait);
         };
-        let plan = self.state.plan(self.ctx, desired, *observation);
+        let plan = self.state.plan(&self.ctx, desired, *observation);
         Ok(Next::Execute(plan))
     }
 
@@ -388,7 +393,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             return Ok(next);
         };
         let state = &mut self.state;
-        let result = Box::pin(persist_state(self.ctx, desired, plan, state, report)).await;
+        let result = Box::pin(persist_state(&self.ctx, desired, plan, state, report)).await;
         self.has_pool_size_changed = result.is_ok() && plan.has_pool_size_changed(desired);
         Ok(self
             .report_if_error(result, report)
@@ -402,7 +407,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         }
 
         if let Some(desired) = &self.desired {
-            let executing = execute_plan(self.ctx, desired, &mut plan, &mut self.state, report);
+            let executing = execute_plan(&self.ctx, desired, &mut plan, &mut self.state, report);
             if let Err(error) = Box::pin(executing).await {
                 self.warn_and_reset_after_failure(&error, report);
                 return Ok(Requeue::AfterInterval);
@@ -439,7 +444,9 @@ impl Reconciler for ContinuousReconciler<'_> {
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {
-        if self.state.repairs.latest.is_restoring_service() {
+        if std::mem::take(&mut self.is_recovering)
+            || self.state.repairs.latest.is_restoring_service()
+        {
             return self
                 .state
                 .repairs
@@ -453,7 +460,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         };
         let state = &mut self.state;
         if plan.is_progressing && !plan.is_done {
-            let sleep = sleep_until_next_poll(self.ctx, plan.is_waiting_for_maas(), state, report);
+            let sleep = sleep_until_next_poll(&self.ctx, plan.is_waiting_for_maas(), state, report);
             Box::pin(sleep).await;
         } else {
             Box::pin(self.wait_for_change(&plan)).await;

@@ -24,11 +24,20 @@ use self::hooks::Hooks;
 use self::identity::Identity;
 use self::known_members::KnownMembers;
 use crate::calendar::Calendar;
+use crate::gate::{Permit, RecoveryPermit};
 use crate::holders::ClaimSource;
 use crate::inventory::forecast::Forecast;
 use crate::plan::safety_limits::OperationLimits;
 use crate::reconcile::Reporter;
 use crate::{Endpoints, IN_MAINTENANCE, Problem, WatchOptions};
+
+/// What an operation may do to machines. [`Guard`](super::execute::guarded_requests::Guard) enforces it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Access {
+    ReadOnly,
+    Recovery(RecoveryPermit),
+    Full(Permit),
+}
 
 /// The clients and settings of a driver. They do not change during an operation.
 #[derive(Clone, Debug)]
@@ -44,6 +53,7 @@ pub(crate) struct Context {
     pub(crate) watch: WatchOptions,
     pub(crate) hooks: Hooks,
     pub(crate) limits: OperationLimits,
+    pub(crate) access: Access,
 
     pub(crate) ignores_windows: bool,
     pub(crate) forecast: Forecast,
@@ -71,6 +81,7 @@ impl Context {
             watch: WatchOptions::default(),
             hooks: Hooks::default(),
             limits: OperationLimits::default(),
+            access: Access::ReadOnly,
 
             ignores_windows: false,
             forecast: Forecast::default(),
@@ -82,6 +93,22 @@ impl Context {
     pub(crate) fn for_command(&self) -> Self {
         Self {
             known_members: self.known_members.for_command(),
+            ..self.clone()
+        }
+    }
+
+    /// Returns the context of an operation that the gate has let start.
+    pub(crate) fn with_permit(&self, permit: Permit) -> Self {
+        Self {
+            access: Access::Full(permit),
+            ..self.clone()
+        }
+    }
+
+    /// Returns a context that can only end interrupted steps.
+    pub(crate) fn for_recovery(&self) -> Self {
+        Self {
+            access: Access::Recovery(RecoveryPermit),
             ..self.clone()
         }
     }

@@ -1,7 +1,7 @@
 //! Guards around every call that allocates, deploys, releases, tests or powers a machine.
 //!
-//! The machine is read again first: the caller must own it, it must not be locked or in maintenance, and a saved
-//! plan must cover it.
+//! The operation needs a permit. The machine is read again first: the caller must own it, it must not be locked or in
+//! maintenance, and a saved plan must cover it.
 
 use maas_client::{
     AllocateOptions, Client, DeployOptions, Machine, MachineHandle, PowerOffOptions,
@@ -9,9 +9,11 @@ use maas_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
+use crate::gate::{Permit, RecoveryPermit};
 use crate::plan::saved_plan::{SavedPlan, plan_changed_error};
+use crate::pools::context::error_codes::NOT_SERVICED;
 use crate::pools::context::identity::Identity;
-use crate::pools::context::{Context, locked_error};
+use crate::pools::context::{Access, Context, locked_error};
 use crate::pools::plan::saved_plan::{is_in_saved_plan, to_saved_plan_entry};
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{is_retiring, power_on_obstacle};
@@ -22,6 +24,7 @@ pub(crate) struct Guard<'a> {
     maas: &'a Client,
     identity: &'a Identity,
     approved: Option<&'a SavedPlan>,
+    access: Access,
     /// Set for the commands that begin and end maintenance.
     ignores_maintenance: bool,
 }
@@ -36,6 +39,7 @@ impl<'a> Guard<'a> {
             maas: &ctx.maas,
             identity: &ctx.identity,
             approved: ctx.limits.agreement.as_deref(),
+            access: ctx.access,
             ignores_maintenance: false,
         }
     }
@@ -44,6 +48,22 @@ impl<'a> Guard<'a> {
         Self {
             ignores_maintenance: true,
             ..Self::new(ctx)
+        }
+    }
+
+    /// Fails unless the gate has let the operation start.
+    pub(crate) fn permit(&self) -> Result<Permit, Error> {
+        match self.access {
+            Access::Full(permit) => Ok(permit),
+            Access::ReadOnly | Access::Recovery(_) => Err(not_started_error()),
+        }
+    }
+
+    fn recovery_permit(&self) -> Result<RecoveryPermit, Error> {
+        match self.access {
+            Access::Full(_) => Ok(RecoveryPermit),
+            Access::Recovery(permit) => Ok(permit),
+            Access::ReadOnly => Err(not_started_error()),
         }
     }
 
@@ -70,6 +90,7 @@ impl<'a> Guard<'a> {
 
     /// Returns the handle of a machine that passes every check of this module.
     pub(crate) async fn check_may_change(&self, machine: &Member) -> Result<MachineHandle, Error> {
+        self.permit()?;
         let now = self.reload_and_check_owner(machine).await?;
         if now.locked {
             return Err(locked_error(&now));
@@ -90,6 +111,7 @@ impl<'a> Guard<'a> {
     ///
     /// The power state that MAAS stores can be five minutes old, and IPMI power-cycles a machine that is already on.
     pub(crate) async fn power_on_if_off(&self, machine: &Member) -> Result<bool, Error> {
+        self.recovery_permit()?;
         let now = self.reload_and_check_owner(machine).await?;
         self.check_not_in_maintenance(&now)?;
         if let Some(reason) = power_on_obstacle(&now) {
@@ -105,13 +127,15 @@ impl<'a> Guard<'a> {
     }
 
     pub(crate) async fn override_failed_testing(&self, machine: &Member) -> Result<Machine, Error> {
+        self.recovery_permit()?;
         self.reload_and_check_owner(machine).await?;
         let handle = self.maas.machine(&machine.system_id);
         handle.override_failed_testing(None).await
     }
 
-    /// Allocates without a check: the plan phase limits the number of allocations.
+    /// Needs no further check: the plan phase limits the number of allocations.
     pub(crate) async fn allocate(&self, options: &AllocateOptions) -> Result<Machine, Error> {
+        self.permit()?;
         self.maas.machines().allocate(options).await
     }
 
@@ -163,4 +187,9 @@ impl<'a> Guard<'a> {
         let handle = self.check_may_change(machine).await?;
         handle.mark_broken(Some(reason)).await
     }
+}
+
+fn not_started_error() -> Error {
+    let message = "the operation has not started, so it takes no machine out of service";
+    Error::refused(NOT_SERVICED, message)
 }

@@ -224,6 +224,42 @@ pub(crate) async fn cancel_drain(
     tick.ctx.annotate_machine(&machine.system_id, updates).await
 }
 
+/// Returns to service the nodes whose drain for a release no running controller continues.
+pub(crate) async fn cancel_abandoned_drains(tick: Tick<'_>) -> Result<(), Error> {
+    let (snapshot, report) = (tick.snapshot, tick.report);
+    let Some(workers) = &snapshot.workers else {
+        return Ok(());
+    };
+
+    let mut lease = Lease::default();
+    for machine in snapshot.member_machines() {
+        let worker = workers.by_machine.get(&machine.system_id);
+        let is_cordoned = worker.is_some_and(|worker| worker.cordon == Some(Cordon::ForRelease));
+        let stays = machine.status == NodeStatus::Deployed
+            && machine.joined.is_set()
+            && !machine.removed.is_set();
+        if !is_cordoned || !stays || machine.locked {
+            continue;
+        }
+
+        let now = reload_if_owned(tick.ctx, &snapshot.name, machine).await?;
+        let own = lease.controller_id(report);
+        if now.is_none_or(|now| {
+            is_releasing(&now) || other_lease_holder(&now, own, report.now_ms()).is_some()
+        }) {
+            continue;
+        }
+
+        // The annotation shows whose cordon it is, so the cordon is removed first.
+        report
+            .announce_step(format!("{}: uncordoning", snapshot.label(machine)))
+            .await;
+        uncordon(workers, machine, Cordon::ForRelease, snapshot.at_ms).await?;
+        cancel_drain(tick, &mut lease, &mut HookRuns::default(), machine).await?;
+    }
+    Ok(())
+}
+
 /// How a member leaves its pool.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Departure {

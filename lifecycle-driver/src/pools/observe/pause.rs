@@ -19,17 +19,21 @@ pub(crate) fn is_paused(desired: &DesiredState, snapshot: &Snapshot) -> bool {
     !desired.purpose.is_deletion() && snapshot.is_paused()
 }
 
-/// Fails if the pools are paused, unless a machine may have to be returned to service first.
-pub(crate) fn check_may_start(snapshot: &Snapshot) -> Result<(), Error> {
-    let is_disrupted = |machine: &Member| {
-        let incident = &machine.incident;
-        let is_draining = machine.leaving.is_set() && !RELEASE_STATUSES.contains(&machine.status);
+impl Member {
+    /// Whether MAAS records a drain, a repair step, a shutdown or a fence that has not ended.
+    pub(crate) fn is_disrupted(&self) -> bool {
+        let incident = &self.incident;
+        let is_draining = self.leaving.is_set() && !RELEASE_STATUSES.contains(&self.status);
         is_draining
             || incident.attempt.is_some()
             || incident.shutdown.is_some()
             || incident.fence.is_set
-    };
-    match snapshot.is_paused() && !snapshot.member_machines().any(is_disrupted) {
+    }
+}
+
+/// Fails if the pools are paused, unless a machine may have to be returned to service first.
+pub(crate) fn check_may_start(snapshot: &Snapshot) -> Result<(), Error> {
+    match snapshot.is_paused() && !snapshot.member_machines().any(Member::is_disrupted) {
         true => Err(paused_error(snapshot)),
         false => Ok(()),
     }

@@ -10,7 +10,6 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use super::nodes::workers::Workers;
 use super::unready::Unready;
 use crate::cluster_worker_access::ManagedWorkers;
-use crate::gate::protections::reject_machines_in_maintenance;
 use crate::inventory::convert_machine_status;
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::UNCLEAR_MACHINE;
@@ -538,13 +537,6 @@ impl Snapshot {
             check_unlocked(self.member_machines(), failure)?;
         }
         Ok(unlocked)
-    }
-
-    pub(crate) fn check_none_in_maintenance(&self) -> Result<(), Error> {
-        let members = self.member_machines();
-        let in_maintenance = members.filter(|it| it.is_in_maintenance);
-        let hostnames = in_maintenance.map(|it| &*it.hostname).collect();
-        reject_machines_in_maintenance(hostnames, "cannot delete the machine pools")
     }
 
     pub(crate) fn is_paused(&self) -> bool {

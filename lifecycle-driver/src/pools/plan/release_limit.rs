@@ -10,7 +10,6 @@ use sdk_transport::Error;
 
 use super::saved_plan::is_in_service;
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::saved_plan::SavedPlan;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
@@ -40,15 +39,6 @@ type Allocation = (String, Option<Millis>);
 fn allocation_key(machine: &Member) -> Allocation {
     let allocated_ms = machine.created.at_ms();
     (machine.system_id.clone(), allocated_ms)
-}
-
-/// Returns a plan without the machines that a repair or an operator has removed. They do not count as losses.
-pub(crate) fn plan_without_repairs(plan: &SavedPlan, snapshot: &Snapshot) -> SavedPlan {
-    let is_marked = |machine: &Member| machine.removed.is_set();
-    let mut plan = plan.clone();
-    plan.lost
-        .retain(|lost| !snapshot.machine(&lost.uid).is_some_and(is_marked));
-    plan
 }
 
 /// A member that has not been released.
@@ -191,7 +181,7 @@ impl ReleaseLimiter {
             };
             let in_use = in_use.max(lost);
             let consequence = "no more machines are released for this change";
-            limit.check(&snapshot.name, lost, in_use, consequence).err()
+            limit.claim(&snapshot.name, lost, in_use, consequence).err()
         } else {
             None
         };

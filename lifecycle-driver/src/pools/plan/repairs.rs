@@ -165,6 +165,14 @@ impl RepairPlan {
         self.machines.iter().any(|plan| plan.decision.is_pending)
     }
 
+    /// Whether a recovery must continue. It does not wait for the steps of a running controller.
+    pub(crate) fn is_ending_own_step(&self) -> bool {
+        let mut decisions = self.machines.iter().map(|plan| &plan.decision);
+        decisions.any(|decision| {
+            decision.is_pending && decision.blocker != Some(Blocker::OtherController)
+        })
+    }
+
     /// Whether a step is in progress, as opposed to being due later.
     pub(crate) fn is_step_in_progress(&self) -> bool {
         self.machines.iter().any(|MachinePlan { decision, .. }| {

@@ -1,4 +1,4 @@
-//! What a saved plan lists for machine pools, and the actions that it allows.
+//! The effect of an operation on machine pools, and the actions that its saved plan allows.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -6,11 +6,14 @@ use lifecycle_core::{Action, ClusterSpec, Plan, Verb};
 use maas_client::NodeStatus;
 use sdk_transport::Error;
 
+use crate::gate::{Cause, Effect, Progress, Proposal, Target};
+use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{AffectedResource, plan_changed_error};
 use crate::plan::settings::{PREFERRED_MACHINES, PlannedSettings};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::status::count;
 use crate::{ResourceKind, SavedPlan};
 
 /// Whether the saved plan allows deploying, releasing or powering off this machine.
@@ -71,34 +74,68 @@ pub(crate) fn to_saved_plan_entry(machine: &Member, pool: Option<&String>) -> Af
     }
 }
 
-/// Adds members to a saved plan: in-service machines for which `is_affected` holds, and all that are not in service.
-pub(crate) fn add_members_to_saved_plan(
-    mut agreement: SavedPlan,
+/// Returns the effect of taking down the members for which `is_affected` holds. Its saved plan also lists every member
+/// that is not in service.
+pub(crate) fn effect_on_members(
+    base: SavedPlan,
     snapshot: &Snapshot,
+    cause: Cause,
     is_affected: impl Fn(&Member) -> bool,
-) -> SavedPlan {
+) -> Effect {
+    let mut effect = Effect::new(base);
     for (machine, owner) in snapshot.members() {
-        let resource = to_saved_plan_entry(machine, owner.pool.as_ref());
-        if !is_in_service(machine) {
+        let mut resource = to_saved_plan_entry(machine, owner.pool.as_ref());
+        let cause = if !is_in_service(machine) {
             // The machine has no installation to identify yet.
-            let installation = None;
-            if !is_affected(machine) {
-                agreement.staying.push(machine.system_id.clone());
-            }
-            agreement.unfinished.push(AffectedResource {
-                installation,
-                ..resource
-            });
-        } else if is_affected(machine) {
-            agreement.lost.push(resource);
+            resource.installation = None;
+            Cause::Unfinished
+        } else if machine.removed.is_set() {
+            Cause::Repair
+        } else {
+            cause
+        };
+
+        if is_affected(machine) {
+            effect.add_machines(vec![Target::of_member(resource)], cause);
+        } else if cause == Cause::Unfinished {
+            effect.base.staying.push(machine.system_id.clone());
+            effect.base.unfinished.push(resource);
         }
     }
 
     let retiring = snapshot.retiring.values();
-    agreement
-        .unfinished
-        .extend(retiring.map(|it| to_saved_plan_entry(&it.machine, Some(&it.pool))));
-    agreement
+    let retiring =
+        retiring.map(|retiring| to_saved_plan_entry(&retiring.machine, Some(&retiring.pool)));
+    effect.base.unfinished.extend(retiring);
+    effect
+}
+
+/// Returns the gate's input for an effect on the members.
+pub(crate) fn propose(effect: Effect, snapshot: &Snapshot, limits: &OperationLimits) -> Proposal {
+    let system_ids = |is_protected: fn(&Member) -> bool| {
+        let protected = snapshot
+            .member_machines()
+            .filter(|machine| is_protected(machine));
+        protected.map(|machine| machine.system_id.clone()).collect()
+    };
+
+    let mut proposal = Proposal::new(effect);
+    proposal.protections.in_maintenance = system_ids(|machine| machine.is_in_maintenance);
+    proposal.protections.locked = system_ids(|machine| machine.locked);
+    proposal.in_use = count(
+        snapshot
+            .member_machines()
+            .filter(|machine| is_in_service(machine)),
+    );
+    if let Some(approved) = &limits.agreement {
+        let counts = count_machines_by_pool(approved, snapshot, &BTreeSet::new()).into_iter();
+        proposal.progress = Progress::Allocated(
+            counts
+                .map(|(pool, counts)| (pool, counts.allocated))
+                .collect(),
+        );
+    }
+    proposal
 }
 
 pub(crate) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
@@ -152,21 +189,10 @@ impl PoolCounts {
 }
 
 impl SavedPlanDrift {
-    pub(crate) fn compare(
-        approved: Option<&SavedPlan>,
-        needed: &SavedPlan,
-        snapshot: &Snapshot,
-    ) -> Self {
-        let Some(approved) = approved else {
-            return Self::default();
-        };
-        let mut with_earlier = needed.clone();
-        let counts = count_machines_by_pool(approved, snapshot, &BTreeSet::new());
-        for (pool, count) in &mut with_earlier.taken {
-            *count += counts.get(pool).map_or(0, |it| it.allocated);
-        }
+    /// `unplanned` are the changes that the gate has found at the start.
+    pub(crate) fn new(unplanned: Vec<String>) -> Self {
         Self {
-            initial: approved.describe_unplanned_changes(&with_earlier),
+            initial: unplanned,
             ..Self::default()
         }
     }

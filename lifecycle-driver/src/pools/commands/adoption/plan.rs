@@ -13,7 +13,7 @@ use crate::plan::text::format_names;
 use crate::pools::commands::preflight::{
     check_cluster_access, resolve_images_and_sizes, undeclared_pools_error,
 };
-use crate::pools::commands::preview::{Alternatives, preview_with_options};
+use crate::pools::commands::preview::{Alternatives, assess_with_options};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::{DesiredState, Template};
 use crate::pools::context::document::PoolsFile;
@@ -114,14 +114,15 @@ pub(crate) fn plan_adoption<'a>(
         if preview.blockers.is_empty() {
             let results = check_members(ctx, desired, &snapshot).await;
             record_check_results(desired, &mut snapshot, results);
-            let next = preview_with_options(
+            let next = assess_with_options(
                 ctx,
                 written,
                 &Purpose::Apply,
                 Alternatives::Skip,
                 &new_members,
             )
-            .await?;
+            .await?
+            .preview;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
                 match options.allow_replacement || new_members.is_empty() {
                     true => preview.warnings.push(problem.into_warning()),

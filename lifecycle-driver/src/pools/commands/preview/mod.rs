@@ -20,6 +20,7 @@ use self::view::PoolsPreview;
 use super::preflight::{
     check_cluster_access, missing_images, resolve_images_and_sizes, unsupported_maas_feature_error,
 };
+use crate::gate::Assessment;
 use crate::inventory::forecast::MachineMoves;
 use crate::plan::run_cancellable;
 use crate::pools::context::Context;
@@ -50,17 +51,24 @@ pub(crate) fn preview_apply<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
 ) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
-    preview_with_options(ctx, file, &Purpose::Apply, Alternatives::Simulate, &[])
+    Box::pin(async { Ok(assess_apply(ctx, file).await?.preview) })
+}
+
+pub(crate) fn assess_apply<'a>(
+    ctx: &'a Context,
+    file: &'a PoolsFile,
+) -> BoxFuture<'a, Result<Assessment<PoolsPreview>, Error>> {
+    assess_with_options(ctx, file, &Purpose::Apply, Alternatives::Simulate, &[])
 }
 
 /// `adopted` are machines with the annotations that an adoption would write. They count as members.
-pub(crate) fn preview_with_options<'a>(
+pub(crate) fn assess_with_options<'a>(
     ctx: &'a Context,
     file: &'a PoolsFile,
     purpose: &Purpose,
     alternatives: Alternatives,
     adopted: &'a [Member],
-) -> BoxFuture<'a, Result<PoolsPreview, Error>> {
+) -> BoxFuture<'a, Result<Assessment<PoolsPreview>, Error>> {
     let purpose = purpose.clone();
     Box::pin(async move {
         let ctx = &ctx.for_command();

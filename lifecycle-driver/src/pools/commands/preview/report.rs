@@ -15,6 +15,7 @@ use super::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
 use super::local_volumes::local_volume_warnings;
 use super::protection::protection_problems;
 use super::view::PoolsPreview;
+use crate::gate::{Assessment, Cause, Effect};
 use crate::plan::format_count;
 use crate::plan::settings::PlannedSettings;
 use crate::plan::steps::{describe_actions, timed_steps};
@@ -28,9 +29,8 @@ use crate::pools::observe::nodes::ambiguity::ambiguity_warnings;
 use crate::pools::observe::pause::pause_warning;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::data_warnings::reallocation_race_risk;
-use crate::pools::plan::release_limit::plan_without_repairs;
 use crate::pools::plan::saved_plan::{
-    add_allocations_to_saved_plan, add_members_to_saved_plan, ids_to_release, is_in_service,
+    add_allocations_to_saved_plan, effect_on_members, ids_to_release, propose,
 };
 use crate::pools::plan::skipped_machines::{
     exclusion_warnings, pending_step_warning, skipped_machine_warnings,
@@ -40,7 +40,6 @@ use crate::pools::plan::windows::AwaitedWindow;
 use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
-use crate::status::count;
 use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
 
 /// Everything that a plan was made from.
@@ -58,7 +57,7 @@ impl PreviewReport<'_> {
         self,
         mut plan: Plan,
         mut blockers: Vec<Problem>,
-    ) -> Result<PoolsPreview, Error> {
+    ) -> Result<Assessment<PoolsPreview>, Error> {
         let Self {
             ctx,
             file,
@@ -73,7 +72,7 @@ impl PreviewReport<'_> {
             .filter(|it| released.contains(&*it.system_id));
         let mut releases = Vec::from_iter(leaving.map(|it| it.hostname.clone()));
         releases.sort();
-        let agreement = self.to_saved_plan(&plan, &released);
+        let effect = self.to_effect(&plan, &released);
 
         let has_other_work = plan.feasible && !plan.steps.is_empty();
         let mut problems = check_user_data(file, &texts, &plan, self.world);
@@ -96,52 +95,66 @@ impl PreviewReport<'_> {
         warnings.extend(erasing_warnings(snapshot));
         warnings.extend(drain_permission_warnings(snapshot, &releases).await?);
 
-        let in_use = count(snapshot.member_machines().filter(|it| is_in_service(it)));
-        let limited = plan_without_repairs(&agreement, snapshot);
-        let max_lost = file.document.max_lost;
-        warnings.extend(ctx.limits.limit_warning(Some(&limited), in_use, max_lost));
-
         let steps = self.describe(&mut plan, &texts);
         blockers.extend(plan.blockers.iter().map(|it| locate_blocker(file, it)));
         self.state.candidates.add_unusable_reasons(&mut blockers);
-        let feasible = plan.feasible && blockers.is_empty();
 
-        Ok(PoolsPreview {
+        let mut proposal = propose(effect, snapshot, &ctx.limits);
+        proposal.blockers = blockers;
+        // A deletion releases all machines, so the document's limit does not apply.
+        if self.desired.purpose.applies_document() {
+            proposal.max_lost = file.document.max_lost;
+        }
+
+        let verdict = proposal.review(&ctx.limits);
+        let feasible = plan.feasible && verdict.is_feasible();
+        warnings.extend(verdict.limit_warning);
+        let preview = PoolsPreview {
             name: file.name.clone(),
             feasible,
-            in_use,
-            agreement: feasible.then(|| agreement.sort_and_compute_id()),
+            in_use: proposal.in_use,
+            agreement: feasible.then(|| proposal.effect.to_saved_plan()),
             releases,
             got_by: describe_existing_machines(snapshot),
-            blockers,
+            blockers: verdict.blockers,
             warnings,
             steps,
             plan,
-        })
+        };
+        Ok(Assessment { preview, proposal })
     }
 
-    fn to_saved_plan(&self, plan: &Plan, released: &BTreeSet<&str>) -> SavedPlan {
-        let (file, fingerprint) = (self.file, self.desired.fingerprint.clone());
-        let agreement = SavedPlan::new(
+    fn to_effect(&self, plan: &Plan, released: &BTreeSet<&str>) -> Effect {
+        let file = self.file;
+        let fingerprint = self.desired.fingerprint.clone();
+        let base = SavedPlan::new(
             PlanPurpose::Apply,
             &file.name,
             self.ctx.endpoints(),
             fingerprint,
         )
         .with_document_sizes(&file.document_sizes);
-        let agreement = add_members_to_saved_plan(agreement, self.snapshot, |it| {
-            released.contains(&*it.system_id)
-        });
 
-        let mut agreement = add_allocations_to_saved_plan(agreement, plan);
-        agreement.add_settings(deployed_images(file, &agreement));
-        agreement.add_settings(
+        let mut base = add_allocations_to_saved_plan(base, plan);
+        base.add_settings(deployed_images(file, &base));
+        base.add_settings(
             self.state
                 .observer
                 .protections
                 .removed_settings(self.snapshot),
         );
-        agreement
+        if self.desired.purpose.is_deletion() {
+            base = base.with_operation_kind(PlanPurpose::Delete);
+        }
+
+        let cause = if base.taken.is_empty() {
+            Cause::Removal
+        } else {
+            Cause::Replacement
+        };
+        effect_on_members(base, self.snapshot, cause, |machine| {
+            released.contains(&*machine.system_id)
+        })
     }
 
     /// Returns the warnings about machines that the run skips, and about everything that it waits for.

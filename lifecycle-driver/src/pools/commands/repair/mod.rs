@@ -13,10 +13,11 @@ use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use self::options::{RepairOptions, RepairPreview, RepairedMachines};
 use self::preview::{plan_next_repair_steps, to_preview};
 use self::reconciler::RepairReconciler;
-use super::outage::give_up_after_restoring;
 use super::reconciler::PoolsReconciler;
+use super::recovery::give_up_after_recovery;
 use super::watch::run_continuously;
 use crate::calendar::Calendar;
+use crate::gate::{Consent, Proposal};
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::STUCK;
@@ -68,20 +69,19 @@ pub(crate) async fn run_repair(
     report.report_step(format!("{}: checking machine health", desired.spec.id));
     let mut observer = Observer::new(Scope::Members);
     let mut snapshot = Box::pin(observer.read_machines(ctx, desired)).await?;
-    snapshot.check_owner("cannot repair the machine pools")?;
+    let mut proposal = Proposal::open_ended(&desired.spec.id);
+    if let Err(error) = snapshot.check_owner("cannot repair the machine pools") {
+        proposal.reject(error);
+    }
+    let ctx = &ctx.with_permit(proposal.admit(&ctx.limits, Consent::NONE)?);
 
     let mut repairs =
         match Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await {
             Ok(repairs) => repairs,
             Err(error) => {
-                return Err(Box::pin(give_up_after_restoring(
-                    error,
-                    ctx,
-                    desired,
-                    &options.machines,
-                    report,
-                ))
-                .await);
+                return Err(
+                    give_up_after_recovery(error, ctx, desired, &options.machines, report).await,
+                );
             }
         };
 

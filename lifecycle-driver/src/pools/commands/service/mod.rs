@@ -26,7 +26,6 @@ use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::store::service_annotation::{JobSpec, Phase, SERVICE};
-use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 
 pub(crate) async fn run_restarts_or_tests(
@@ -37,24 +36,20 @@ pub(crate) async fn run_restarts_or_tests(
 ) -> Result<ServicedPools, Error> {
     let name = desired.spec.id.clone();
     report.report_step(format!("{name}: checking machines"));
-    let mut plan = match plan_restarts_or_tests(ctx, desired, options).await {
-        Ok(plan) => plan,
+    let planned = plan_restarts_or_tests(ctx, desired, options).await;
+    let admitted =
+        planned.and_then(|(plan, proposal)| Ok((plan, proposal.admit_to_finish(&ctx.limits)?)));
+    let (mut plan, admission) = match admitted {
+        Ok(admitted) => admitted,
         Err(error) => {
             return Err(
                 Box::pin(give_up_after_resuming(error, ctx, desired, options, report)).await,
             );
         }
     };
+    let ctx = &ctx.with_permit(admission.permit);
 
-    let Some(needed) = plan.preview.agreement.take() else {
-        return Err(problems_to_error(&plan.preview.blockers));
-    };
-    ctx.limits.check(&needed, 0, None)?;
-
-    let approved = ctx.limits.agreement.as_ref();
-    let excess = approved.map_or_else(Vec::new, |approved| {
-        approved.describe_unplanned_changes(&needed)
-    });
+    let excess = admission.unplanned;
     if !excess.is_empty() {
         // The plan exceeds the approved plan, so only finish the machines that are already out of service.
         plan.pending.retain(|pending| pending.is_resumed);

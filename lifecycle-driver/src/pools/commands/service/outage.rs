@@ -1,9 +1,10 @@
-//! What a rolling restart or rolling test does if Kubernetes cannot be read before it starts.
+//! What a rolling restart or rolling test does if it is refused, or if Kubernetes cannot be read before it starts.
 
 use sdk_transport::Error;
 
 use super::options::ServiceOptions;
 use super::preflight::read_job;
+use crate::pools::commands::recovery::{needs_recovery, observe_for_recovery};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::execute::repair::execute_service_steps;
@@ -15,8 +16,8 @@ use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::Phase;
 use crate::reconcile::Reporter;
 
-/// Powers on the machines that an interrupted identical call has left off, if `error` means that Kubernetes cannot be read.
-/// Returns `error` with the names of the machines that remain out of service.
+/// Ends the steps that an interrupted identical call has begun. If Kubernetes cannot be read, it can only power machines
+/// on. Returns `error` with the names of the machines that remain out of service.
 pub(crate) async fn give_up_after_resuming(
     error: Error,
     ctx: &Context,
@@ -24,9 +25,10 @@ pub(crate) async fn give_up_after_resuming(
     options: &ServiceOptions,
     report: &Reporter,
 ) -> Error {
-    if !is_kubernetes_error(&error) {
+    if !needs_recovery(&error) {
         return error;
     }
+    let ctx = &ctx.for_recovery();
     let Ok((job, _)) = read_job(ctx, options).await else {
         return error;
     };
@@ -39,10 +41,15 @@ pub(crate) async fn give_up_after_resuming(
     };
     let mut observer = Observer::new(Scope::Members);
     let mut repairs = Repairs::for_service(options.to_settings(&job));
+    repairs.observer.is_recovering = !is_kubernetes_error(&error);
 
     loop {
         let resume = async {
-            let mut snapshot = observer.observe_during_outage(ctx, desired, &error).await?;
+            let mut snapshot = if is_kubernetes_error(&error) {
+                observer.observe_during_outage(ctx, desired, &error).await?
+            } else {
+                observe_for_recovery(ctx, desired, &mut observer).await?
+            };
             let interrupted = snapshot
                 .members()
                 .filter(|(machine, owner)| is_interrupted(machine) && options.selects_pool(owner));
@@ -52,12 +59,19 @@ pub(crate) async fn give_up_after_resuming(
             let tick = Tick::new(ctx, desired, &snapshot, report);
             Box::pin(execute_service_steps(tick, &mut repairs, &mut Vec::new())).await
         };
-        match Box::pin(resume).await {
-            Err(failure) if !is_kubernetes_error(&failure) => report.report_poll_failure(&failure),
-            _ => {}
+        let outcome = Box::pin(resume).await;
+        if let Err(failure) = &outcome
+            && !is_kubernetes_error(failure)
+        {
+            report.report_poll_failure(failure);
         }
 
-        if !repairs.latest.is_restoring_service() || report.is_timed_out(&ctx.watch) {
+        let is_pending = if repairs.observer.is_recovering {
+            outcome.is_ok() && repairs.latest.is_ending_own_step()
+        } else {
+            repairs.latest.is_restoring_service()
+        };
+        if !is_pending || report.is_timed_out(&ctx.watch) {
             return repairs.latest.add_machines_out_of_service(error);
         }
         repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;

@@ -12,6 +12,7 @@ use super::failures::restart_blocked_error;
 use super::options::{ServiceOptions, ServicePreview};
 use super::skip_reasons::{describe_unavailable_machines, find_skip_reason};
 use super::test_scripts::{has_passed_tests_recently, script_timeout_s, test_script_blockers};
+use crate::gate::{Cause, Effect, Proposal};
 use crate::plan::{format_count, join_names_truncated};
 use crate::pools::commands::preview::drain_warnings::{
     drain_permission_warnings, find_blocking_budgets, unmanaged_pods_warning,
@@ -29,7 +30,7 @@ use crate::pools::observe::power::needs_hard_power_off;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::repairs::RepairPlan;
-use crate::pools::plan::saved_plan::add_members_to_saved_plan;
+use crate::pools::plan::saved_plan::effect_on_members;
 use crate::pools::plan::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::obstacles::list_vm_host_ids;
@@ -61,7 +62,7 @@ pub(crate) async fn plan_restarts_or_tests(
     ctx: &Context,
     desired: &DesiredState,
     options: &ServiceOptions,
-) -> Result<ServicePlan, Error> {
+) -> Result<(ServicePlan, Proposal), Error> {
     let snapshot = &read_snapshot_with_nodes(ctx, desired)
         .await?
         .or_other_users_pools();
@@ -92,15 +93,20 @@ pub(crate) async fn plan_restarts_or_tests(
     preview.machines = pending.iter().map(|it| it.hostname.clone()).collect();
     planner.check_drains(&mut preview).await?;
     planner.schedule(&pending, &mut preview);
-    preview.agreement = preview.feasible().then(|| planner.to_saved_plan(&pending));
+
+    // The selection has already skipped the machines that are locked or in maintenance.
+    let mut proposal = Proposal::new(planner.to_effect(&pending));
+    proposal.blockers.clone_from(&preview.blockers);
+    preview.agreement = preview.feasible().then(|| proposal.effect.to_saved_plan());
 
     let stranded = snapshot.cluster.workers.iter().filter(|it| it.is_stranded);
-    Ok(ServicePlan {
+    let plan = ServicePlan {
         job: job.clone(),
         preview,
         pending,
         stranded: stranded.map(|it| it.system_id.clone()).collect(),
-    })
+    };
+    Ok((plan, proposal))
 }
 
 /// Returns the job with its secrets masked, and the scripts that it runs.
@@ -355,7 +361,7 @@ impl ServicePlanner<'_> {
         preview.most_s = rounds.saturating_mul(job_s);
     }
 
-    fn to_saved_plan(&self, pending: &[PendingJob]) -> SavedPlan {
+    fn to_effect(&self, pending: &[PendingJob]) -> Effect {
         let Self {
             ctx,
             options,
@@ -376,7 +382,7 @@ impl ServicePlanner<'_> {
             ctx.endpoints(),
             digest,
         );
-        add_members_to_saved_plan(agreement, snapshot, is_planned).sort_and_compute_id()
+        effect_on_members(agreement, snapshot, Cause::Restart, is_planned)
     }
 }
 

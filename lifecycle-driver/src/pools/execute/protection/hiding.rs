@@ -192,6 +192,26 @@ pub(crate) async fn finish_releases(
     Ok(finished)
 }
 
+/// Hides the disks in the stored lists of a pool's released machines. The machines keep the pool's tag.
+pub(crate) async fn hide_listed_disks(ctx: &Context, name: &str, pool: &str) -> Result<(), Error> {
+    let tag = pool_tag(name, pool);
+    let mut lists = DiskLists::default();
+    lists.read(ctx, &tag).await?;
+
+    let settings = Settings::without_document(name);
+    for machine in list_released_machines(ctx, &tag, &lists).await? {
+        if machine.status == NodeStatus::Ready && machine.has_pool_tag(&tag) {
+            hide_disks(
+                ctx,
+                &machine,
+                &Protection::derive(&machine, pool, &settings, &lists),
+            )
+            .await?;
+        }
+    }
+    Ok(())
+}
+
 /// Returns the Ready machines that have the tag, and the machines that are leaving the pool.
 async fn list_released_machines(
     ctx: &Context,

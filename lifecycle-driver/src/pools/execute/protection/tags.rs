@@ -2,7 +2,7 @@
 
 use sdk_transport::{Error, ErrorKind};
 
-use super::hiding::{exposed_disks_warning, finish_releases};
+use super::hiding::{exposed_disks_warning, finish_releases, hide_listed_disks};
 use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::context::protection_settings::Settings;
@@ -22,6 +22,24 @@ pub(crate) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<Stri
     Ok(names
         .filter(|tag| tag.starts_with(&prefix) || *tag == adoption_tag(name))
         .collect())
+}
+
+/// Hides the kept disks that an interrupted run has left visible, whatever the document says now.
+pub(crate) async fn hide_disks_of_released_machines(
+    ctx: &Context,
+    name: &str,
+) -> Result<(), Error> {
+    let prefix = pool_tag(name, "");
+    for tag in list_pool_tags(ctx, name).await? {
+        if let Some(pool) = tag.strip_prefix(&prefix) {
+            // Only an administrator's pools keep disks.
+            ignore_error_kinds(
+                &[ErrorKind::Forbidden],
+                hide_listed_disks(ctx, name, pool).await,
+            )?;
+        }
+    }
+    Ok(())
 }
 
 /// Deletes the tags of deleted pools, and returns whether there were any.

@@ -471,8 +471,11 @@ impl ActionTarget {
         let Some(manager) = &self.desired.manager else {
             return Ok(());
         };
+        let permit = Guard::new(ctx).permit()?;
         move_into_quarantine(ctx, machine).await?;
-        manager.replace_machine(name, &machine.system_id).await
+        manager
+            .replace_machine(name, &machine.system_id, permit)
+            .await
     }
 
     async fn call_hook(&self, hook: Hook) -> Result<(), Error> {

@@ -39,6 +39,8 @@ pub(crate) struct ServiceSettings {
 pub(crate) struct RepairObserver {
     /// Whether the operation has failed, and only returns the machines of its own steps to service.
     pub(crate) is_stopping: bool,
+    /// Whether the operation was refused, and only ends the steps that it or an interrupted run has begun.
+    pub(crate) is_recovering: bool,
     /// Open requests by hostname, each with its time and the installation that it concerns, once observed.
     pub(crate) requests: BTreeMap<String, Option<(Millis, Option<i64>)>>,
     controller: Option<ActiveController>,
@@ -95,7 +97,8 @@ impl RepairObserver {
 
             for retiring in snapshot.retiring.values().filter(|it| it.pool == *scope) {
                 let mut machine = observer.observe_replaced_machine(retiring).await?;
-                machine.is_out_of_scope = self.is_stopping && !self.holds_step(&machine.incident);
+                machine.is_out_of_scope =
+                    self.is_recovering || (self.is_stopping && !self.holds_step(&machine.incident));
                 input.machines.push(machine);
             }
         }
@@ -114,6 +117,19 @@ impl RepairObserver {
     ) -> bool {
         if self.is_stopping {
             return self.holds_step(&machine.incident);
+        }
+        if self.is_recovering {
+            let incident = &machine.incident;
+            // The engine releases a machine that is leaving, and tests can last for hours.
+            return incident
+                .attempt
+                .as_ref()
+                .map_or(incident.shutdown.is_some(), |attempt| {
+                    !matches!(
+                        attempt.phase,
+                        repair::Phase::Leaving | repair::Phase::Testing
+                    )
+                });
         }
 
         let has_health_checks = desired.document.is_some() || desired.manager.is_some();
@@ -137,7 +153,7 @@ impl RepairObserver {
             now_ms: snapshot.at_ms,
             observed_ms: snapshot.at_ms,
             controller: controller.clone().unwrap_or_default(),
-            is_paused: self.is_stopping || is_paused(desired, snapshot),
+            is_paused: self.is_stopping || self.is_recovering || is_paused(desired, snapshot),
             is_cluster_busy: snapshot.cluster.busy_reason.is_some(),
             are_nodes_unknown: snapshot.are_nodes_unknown(),
             maintenance_windows: openings.clone(),
