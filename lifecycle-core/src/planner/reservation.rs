@@ -3,7 +3,7 @@
 //! Such a pool must not fill a gap with a free machine while one of its own is about to return. So exactly `size`
 //! machines are reserved for it: its own, and as many free machines as it needs to grow.
 use crate::fleet::index::active_exclusion_reason;
-use crate::fleet::node::filter_nodes;
+use crate::fleet::node::{Phase, filter_nodes};
 use crate::fleet::{Fleet, NodeView, Pool, SyntheticSpecs};
 use crate::planner::DecisionDraft;
 use crate::planner::allocator::Allocator;
@@ -103,7 +103,8 @@ fn choose_free_machines(world: &World, pool: &str, own: &[&Machine]) -> (Vec<Str
 
 /// Returns the `count` machines that a scale-down removes.
 ///
-/// The choice must not change while drains start and end, or the run would remove other machines than its plan named.
+/// The choice must not change while drains start and end, or while a failed machine is released. Otherwise the run would
+/// remove other machines than its plan named.
 fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> Vec<String> {
     let mut at_rest = world.clone();
     let mut draining = BTreeSet::new();
@@ -122,6 +123,9 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
 
     let mut unfinished = filter_nodes(&pool.nodes, |node| node.phase.is_creating());
     unfinished.stable_sort_by_key(|node| core::cmp::Reverse((node.created_ms, node.id)));
+    let discarded = filter_nodes(&pool.nodes, |node| {
+        matches!(node.phase, Phase::Discarded | Phase::Leaving)
+    });
     let ids = |nodes: Vec<&NodeView<'_>>| -> Vec<String> {
         let ids = nodes.into_iter().filter_map(NodeView::system_id);
         ids.map(str::to_owned).collect()
@@ -138,6 +142,7 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
         .into_iter()
         .chain(with_status(|it| it == MachineStatus::Ready))
         .chain(with_status(MachineStatus::is_returning))
+        .chain(ids(discarded))
         .chain(ids(unfinished))
         .chain(idle);
     let own: BTreeSet<&String> = own.iter().map(|it| &it.system_id).collect();
