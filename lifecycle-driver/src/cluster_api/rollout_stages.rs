@@ -101,9 +101,7 @@ impl Stage {
             return vec![self];
         }
 
-        let pools = objects.iter().map(|object| pool_name(object).to_owned());
-        let pools = format_pool_names(&pools.collect());
-        let description = format!("removing the nodes that have moved to another zone{pools}");
+        let description = self.description.clone();
         vec![
             self,
             Self {

@@ -8,3 +8,5 @@ mod name_collisions;
 mod real_controllers;
 mod repair;
 mod repave_approval;
+mod rollouts;
+mod takeover;

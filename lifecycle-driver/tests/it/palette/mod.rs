@@ -19,6 +19,7 @@ mod node_pools;
 mod optional_fields;
 mod pack_overrides;
 mod pack_patches;
+mod pool_sizes;
 mod preflight;
 mod profile_checks;
 mod profile_documents;

@@ -1,6 +1,5 @@
-//! A fake management cluster whose API server instantly does the work of the Cluster API controllers.
+//! A fake management cluster: an API server, with the controllers of [`super::fake_controllers`].
 //!
-//! It creates the requested number of machines for each pool, and replaces them when the pool's templates change.
 //! `tests/fixtures/cluster-api/ORIGIN.md` describes the source of the objects.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -8,8 +7,10 @@ use std::sync::{Arc, Mutex};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use jiff::Timestamp;
 use jiff::fmt::rfc2822::DateTimePrinter;
 use lifecycle_core::spec::ClusterDocument;
+use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::{ApplyOptions, ClusterApiDriver, Driver, ManagementCluster};
 use maas_client::UploadOptions;
 use serde_json::{Value, json};
@@ -18,14 +19,14 @@ use wiremock::matchers::any;
 use wiremock::{Mock, MockServer, Request, Respond, ResponseTemplate};
 
 use crate::support::fake_kubernetes::FakeKubernetes;
+use crate::support::guarantees::ClusterChange;
 use crate::support::sample_documents::edge_cluster;
 use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
 
 const CREATED: &str = include_str!("../../../../tests/fixtures/cluster-api/created.json");
 const CLUSTER_NAME: &str = "/metadata/labels/cluster.x-k8s.io~1cluster-name";
-const MADE_FROM: &str = "made-from";
 /// The creation timestamp of every object, which is the start of simulated time.
-const CREATED_AT: &str = "2026-03-02T10:00:00Z";
+pub(super) const CREATED_AT: &str = "2026-03-02T10:00:00Z";
 
 /// The stored objects by kind and name, and a log of writes.
 #[derive(Default)]
@@ -38,8 +39,17 @@ pub(crate) struct Objects {
     /// The last server-side apply of each object. Fields that the next apply omits are removed.
     applied: BTreeMap<(String, String), Value>,
     /// System IDs and hostnames of the machines that have not been used yet.
-    unused_machines: Vec<(String, String)>,
-    count: usize,
+    pub(super) unused_machines: Vec<(String, String)>,
+    pub(super) count: usize,
+    /// The names of the new Machines that become ready at the next step.
+    pub(super) joining: BTreeSet<String>,
+    /// The system IDs of the machines that the controllers have removed, in order.
+    pub(crate) released: Vec<String>,
+    /// The largest number of Kubernetes minor versions that the control plane's Machines have had at one time.
+    pub(crate) most_control_plane_minors: usize,
+    /// If set, the controllers take one step whenever the time has advanced. Otherwise they finish at once.
+    pub(crate) is_gradual: bool,
+    last_step: Option<Timestamp>,
     removed: usize,
 }
 
@@ -73,12 +83,12 @@ fn prune_omitted_fields(existing: &mut Value, earlier: &Value, now: &Value) {
     }
 }
 
-fn string_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
+pub(super) fn string_at<'v>(value: &'v Value, pointer: &str) -> &'v str {
     let found = value.pointer(pointer).and_then(Value::as_str);
     found.unwrap_or_default()
 }
 
-fn object_key(object: &Value) -> (String, String) {
+pub(super) fn object_key(object: &Value) -> (String, String) {
     let (kind, name) = (
         string_at(object, "/kind"),
         string_at(object, "/metadata/name"),
@@ -87,36 +97,27 @@ fn object_key(object: &Value) -> (String, String) {
 }
 
 /// The recorded objects of a running cluster.
-fn recorded_objects() -> Vec<Value> {
+pub(super) fn recorded_objects() -> Vec<Value> {
     let created: Value = serde_json::from_str(CREATED).unwrap();
     created["objects"].as_array().unwrap().clone()
 }
 
-/// For an object that owns machines: the label that selects them, its machine template, and a revision whose change
-/// replaces them.
-fn machine_owner_spec(owner: &Value) -> Option<(&'static str, String, String)> {
-    let (label, parts) = match string_at(owner, "/kind") {
-        "KubeadmControlPlane" => (
-            "cluster.x-k8s.io/control-plane-name",
-            [
-                "/spec/machineTemplate/spec/infrastructureRef/name",
-                "/spec/version",
-                "/spec/kubeadmConfigSpec",
-            ],
-        ),
-        "MachineDeployment" => (
-            "cluster.x-k8s.io/deployment-name",
-            [
-                "/spec/template/spec/infrastructureRef/name",
-                "/spec/template/spec/version",
-                "/spec/template/spec/bootstrap/configRef/name",
-            ],
-        ),
-        _ => return None,
+/// Sets `replicas` of an autoscaled MachineDeployment, as Cluster API's webhook does.
+fn default_replicas(deployment: &mut Value, earlier: Option<&Value>) {
+    let bound = |end: &str| {
+        let name = format!("cluster.x-k8s.io/cluster-api-autoscaler-node-group-{end}-size");
+        deployment["metadata"]["annotations"]
+            .get(name)?
+            .as_str()?
+            .parse::<u64>()
+            .ok()
     };
-    let template = string_at(owner, parts[0]).to_owned();
-    let made_from = parts.map(|part| owner.pointer(part).cloned().unwrap_or_default());
-    Some((label, template, json!(made_from).to_string()))
+    if let Some((min, max)) = bound("min").zip(bound("max"))
+        && deployment["spec"]["replicas"].is_null()
+    {
+        let earlier = earlier.and_then(|earlier| earlier["spec"]["replicas"].as_u64());
+        deployment["spec"]["replicas"] = earlier.unwrap_or(min).clamp(min, max).into();
+    }
 }
 
 impl Objects {
@@ -141,6 +142,7 @@ impl Objects {
             object["metadata"]["managedFields"] = json!([{"manager": "palette-maas"}]);
         }
         merge_patch(&mut object, change);
+        default_replicas(&mut object, self.all.get(key));
         object
     }
 
@@ -163,111 +165,6 @@ impl Objects {
                 .retain(|_, it| string_at(it, CLUSTER_NAME) != key.1);
         }
         self.run_controllers();
-    }
-
-    /// Creates and removes machines as the controllers would.
-    pub(crate) fn run_controllers(&mut self) {
-        let owners: Vec<Value> = self.all.values().cloned().collect();
-        let mut owned = BTreeSet::new();
-        for owner in &owners {
-            let Some((label, template, made_from)) = machine_owner_spec(owner) else {
-                continue;
-            };
-            let size = owner["spec"]["replicas"].as_u64().unwrap_or(1);
-            let name = string_at(owner, "/metadata/name");
-            let machines = self.all.values().filter(|it| it["kind"] == "Machine");
-            let machines = machines.filter(|it| it["metadata"]["labels"][label] == name);
-            let stay = string_at(owner, "/spec/rollout/strategy/type") == "OnDelete";
-            let is_current =
-                |it: &&Value| stay || it["metadata"]["annotations"][MADE_FROM] == *made_from;
-            let mut current: Vec<&Value> = machines.filter(is_current).collect();
-            let is_first = |it: &Value| {
-                !it["metadata"]["annotations"]["cluster.x-k8s.io/delete-machine"].is_null()
-            };
-            current.sort_by_key(|it| is_first(it));
-            let size = usize::try_from(size).unwrap();
-            let current = current
-                .into_iter()
-                .take(size)
-                .map(|it| string_at(it, "/metadata/name").to_owned());
-            let current: Vec<String> = current.collect();
-            let missing = size - current.len();
-            for name in &current {
-                let machine = self
-                    .all
-                    .get_mut(&("Machine".to_owned(), name.clone()))
-                    .unwrap();
-                let is_outdated = machine["metadata"]["annotations"][MADE_FROM] != *made_from;
-                let conditions = machine["status"]["conditions"].as_array_mut().unwrap();
-                for condition in conditions.iter_mut().filter(|it| it["type"] == "UpToDate") {
-                    condition["status"] = if is_outdated { "False" } else { "True" }.into();
-                }
-            }
-            owned.extend(current);
-            for _ in 0..missing {
-                owned.insert(self.make_machine(owner, label, &template, &made_from));
-            }
-            let status = &mut self.all.get_mut(&object_key(owner)).unwrap()["status"];
-            for count in [
-                "replicas",
-                "availableReplicas",
-                "upToDateReplicas",
-                "readyReplicas",
-            ] {
-                status[count] = size.into();
-            }
-        }
-        let is_machine = |kind: &str| kind == "Machine" || kind == "MaasMachine";
-        self.all
-            .retain(|(kind, name), _| !is_machine(kind) || owned.contains(name));
-    }
-
-    fn make_machine(
-        &mut self,
-        owner: &Value,
-        label: &str,
-        template: &str,
-        made_from: &str,
-    ) -> String {
-        self.count += 1;
-        let (id, host) = self.unused_machines.remove(0);
-        let name = format!("{}-{}", string_at(owner, "/metadata/name"), self.count);
-        let recorded = recorded_objects();
-        for kind in ["Machine", "MaasMachine"] {
-            let of_kind = recorded.iter().filter(|it| it["kind"] == kind);
-            let mut similar = of_kind.filter(|it| !it["metadata"]["labels"][label].is_null());
-            let mut machine = similar.next().unwrap().clone();
-            let annotations =
-                json!({MADE_FROM: made_from, "cluster.x-k8s.io/cloned-from-name": template});
-            let metadata = &mut machine["metadata"];
-            metadata["name"] = name.clone().into();
-            metadata["uid"] = format!("{kind}-{}", self.count).into();
-            metadata["creationTimestamp"] = CREATED_AT.into();
-            metadata["annotations"] = annotations;
-            metadata["labels"][label] = owner["metadata"]["name"].clone();
-            metadata["labels"]["cluster.x-k8s.io/cluster-name"] =
-                owner["spec"]["clusterName"].clone();
-            if owner["kind"] == "KubeadmControlPlane" {
-                metadata["labels"]["cluster.x-k8s.io/cluster-name"] =
-                    owner["metadata"]["labels"]["cluster.x-k8s.io/cluster-name"].clone();
-            }
-            metadata["labels"]["palette-maas/pool"] =
-                owner["metadata"]["labels"]["palette-maas/pool"].clone();
-            let versions = ["/spec/version", "/spec/template/spec/version"];
-            let version: String = versions.iter().map(|at| string_at(owner, at)).collect();
-            let spec = &mut machine["spec"];
-            spec["providerID"] = format!("maas:///default/{id}").into();
-            if kind == "Machine" {
-                spec["version"] = version.into();
-                spec["infrastructureRef"]["name"] = name.clone().into();
-                machine["status"]["nodeRef"]["name"] = host.clone().into();
-            } else {
-                spec["systemID"] = id.clone().into();
-                machine["status"]["hostname"] = host.clone().into();
-            }
-            self.all.insert((kind.to_owned(), name.clone()), machine);
-        }
-        name
     }
 
     /// The UIDs of all Machine objects.
@@ -326,6 +223,10 @@ impl Responder {
         let mut objects = self.0.lock().unwrap();
         if objects.is_down {
             return ResponseTemplate::new(503);
+        }
+        let now = self.1.now();
+        if objects.is_gradual && objects.last_step.replace(now) != Some(now) {
+            objects.step_controllers();
         }
 
         let path: Vec<&str> = request.url.path().trim_matches('/').split('/').collect();
@@ -418,6 +319,15 @@ fn driver_for_server(server: &MockServer, client: maas_client::Client) -> Cluste
         .watch(watch_options())
 }
 
+async fn upload_image(client: &maas_client::Client, image_name: &str) {
+    let image = tempfile::NamedTempFile::new().unwrap();
+    std::fs::write(image.path(), "an image").unwrap();
+    let path = image.path().to_str().unwrap();
+    let (images, options) = (client.boot_resources(), UploadOptions::new());
+    let uploaded = images.upload(image_name, "amd64/generic", path, &options);
+    uploaded.await.unwrap();
+}
+
 impl FakeManagementCluster {
     /// Switches to a running clock. An operation with a background timer would advance a paused clock forever.
     pub(crate) fn with_running_clock(mut self) -> Self {
@@ -434,6 +344,26 @@ impl FakeManagementCluster {
         driver_for_server(&self.server, maas)
     }
 
+    /// Makes the controllers replace one machine after another, while a driver sleeps.
+    pub(crate) fn with_gradual_controllers(self) -> Self {
+        self.objects.lock().unwrap().is_gradual = true;
+        self
+    }
+
+    pub(crate) fn to_change(&self, document: ClusterDocument) -> ClusterChange<'_> {
+        ClusterChange {
+            driver: AnyDriver::ClusterApi(Box::new(self.driver.clone())),
+            testbed: &self.testbed,
+            document,
+            count_writes: Box::new(|| self.objects.lock().unwrap().written.len()),
+            releases: Box::new(|| std::mem::take(&mut self.objects.lock().unwrap().released)),
+        }
+    }
+
+    pub(crate) async fn upload_image(&self, name: &str) {
+        upload_image(&self.maas(), name).await;
+    }
+
     pub(crate) fn maas(&self) -> maas_client::Client {
         maas_client(&self.testbed)
     }
@@ -446,12 +376,7 @@ impl FakeManagementCluster {
     async fn start_with(region: testbed::TestbedBuilder, image_name: &str) -> Self {
         let testbed = region.start().await.unwrap();
         let client = maas_client(&testbed);
-        let image = tempfile::NamedTempFile::new().unwrap();
-        std::fs::write(image.path(), "an image").unwrap();
-        let path = image.path().to_str().unwrap();
-        let (images, options) = (client.boot_resources(), UploadOptions::new());
-        let uploaded = images.upload(image_name, "amd64/generic", path, &options);
-        uploaded.await.unwrap();
+        upload_image(&client, image_name).await;
 
         let machines = testbed.region().machines().into_iter();
         let unused_machines = machines.filter(|machine| machine.status == "Ready");

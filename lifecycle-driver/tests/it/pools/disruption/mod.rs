@@ -10,5 +10,6 @@ mod node_settings;
 mod outages;
 mod pauses;
 mod races;
+mod refusals;
 mod reports;
 mod windows;

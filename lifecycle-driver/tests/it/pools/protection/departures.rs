@@ -7,6 +7,7 @@ use super::fixture::{DataPool, KEEP, assert_contains, document, named};
 use crate::support::event_collection::{format_events, run_with_events};
 use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::HOUR;
+use crate::support::refusals::Refusal;
 use crate::support::request_history::write_requests;
 use crate::support::simulated_time::run_until;
 
@@ -23,6 +24,46 @@ async fn scale_down_removal_and_deletion_hide_the_kept_disks() {
     pool.assert_data_survives_next_deployment(&members[0]).await;
     pool.new_driver().delete("lab").await.unwrap();
     pool.assert_data_survives_next_deployment(&members[1]).await;
+}
+
+#[tokio::test]
+async fn refused_command_hides_the_disks_that_an_interrupted_run_left_visible() {
+    for refusal in Refusal::ALL {
+        // MAAS still lists the disks of members that are older than `keep_disks`.
+        let pool = DataPool::start(3, "rolling_update: contract_first").await;
+        let smaller = document(2, "jammy", KEEP);
+        let is_releasing = || pool.count_requests("release") == 1;
+        run_until(
+            &pool.testbed,
+            &mut pool.new_driver().apply(&smaller),
+            HOUR,
+            is_releasing,
+        )
+        .await;
+        pool.testbed.clock().advance(HOUR).await;
+
+        let members = pool.members().await;
+        let released = pool
+            .hosts
+            .iter()
+            .find(|host| !members.contains(host))
+            .unwrap();
+        let is_visible = async || {
+            let disks = pool
+                .maas
+                .block_devices(pool.system_id(released))
+                .list()
+                .await
+                .unwrap();
+            disks.iter().any(|disk| disk.name == "sdb")
+        };
+        assert!(is_visible().await);
+
+        refusal
+            .provoke(pool.new_driver(), &pool.maas, &smaller, &members[0])
+            .await;
+        assert!(!is_visible().await, "{refusal:?}");
+    }
 }
 
 #[tokio::test]

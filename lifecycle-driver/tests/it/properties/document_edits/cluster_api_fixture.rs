@@ -1,4 +1,4 @@
-//! Edits of a Cluster API cluster. The fake controllers act instantly; timing is tested with the real controllers.
+//! Edits of a Cluster API cluster. The fake controllers replace one machine at each poll.
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
@@ -10,6 +10,7 @@ use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document
 use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
 use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::guarantees::ClusterChange;
 
 /// A cluster that is up to date with its document.
 pub(crate) struct EditFixture {
@@ -38,7 +39,7 @@ impl EditFixture {
             management.objects.lock().unwrap().written.clear();
         }
         Self {
-            management,
+            management: management.with_gradual_controllers(),
             document,
             before: before.clone(),
         }
@@ -54,6 +55,14 @@ impl EditFixture {
 
     /// Applies an edit. The error describes how the result differs from the preview.
     pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
+        verify_edit(self, edit, &self.edited(edit).await).await
+    }
+
+    pub(crate) async fn to_change(&self, edit: &Edit) -> ClusterChange<'_> {
+        self.management.to_change(self.edited(edit).await)
+    }
+
+    async fn edited(&self, edit: &Edit) -> ClusterDocument {
         let look = self.status().await;
         let worker = look.pool("workers").last().map(|node| node.name.clone());
         let changes = edit.change.to_string();
@@ -63,7 +72,7 @@ impl EditFixture {
             &mut document,
             &changes.replace(NEWER_PROFILE, "none").parse().unwrap(),
         );
-        verify_edit(self, edit, &parse_cluster(&document)).await
+        parse_cluster(&document)
     }
 }
 

@@ -491,5 +491,63 @@ fn worker_edits() -> Vec<Edit> {
     all
 }
 
+/// The ways to shrink, move or remove a pool. Its two workers are in the zones `default` and `zone-a`.
+pub(crate) fn shrinking_edits() -> Vec<Edit> {
+    const ZONES: &str = "/workers/*/machines/availability_zones";
+    let zones = |size: u32, zones: &[&str]| json!({"/workers/0/size": size, "/workers/0/machines/availability_zones": zones});
+    let rezone = |variant, before, after| new_edit(ZONES, variant, after).created_with(before);
+    let resize = |variant, change| {
+        new_edit("/workers/*/size", variant, change).created_with(zones(3, &["zone-a"]))
+    };
+    let bounds = json!({"/workers/0/size": 1, "/workers/0/min_size": 1, "/workers/0/max_size": 2});
+    let with_canary = |variant, change| {
+        new_edit("/workers/*/name", variant, change).created_with(canary_pool_patch())
+    };
+
+    vec![
+        rezone(
+            "one more",
+            zones(2, &["zone-a"]),
+            zones(2, &["zone-a", "default"]),
+        ),
+        rezone(
+            "one more, with its nodes",
+            zones(1, &["zone-a"]),
+            zones(2, &["zone-a", "default"]),
+        ),
+        rezone("one less", json!({}), zones(2, &["zone-a"])),
+        rezone(
+            "one less, with its nodes",
+            json!({}),
+            zones(1, &["default"]),
+        ),
+        rezone(
+            "one more, which takes the only node",
+            zones(1, &["zone-a"]),
+            zones(1, &["default", "zone-a"]),
+        ),
+        rezone("first one", zones(2, &[]), zones(2, &["zone-a"])),
+        resize("smaller in one zone", json!({"/workers/0/size": 1})),
+        resize(
+            "smaller, with one node named",
+            json!({"/workers/0/size": 2, "/workers/0/remove_first": [WORKER_PLACEHOLDER]}),
+        ),
+        resize(
+            "smaller than named",
+            json!({"/workers/0/size": 1, "/workers/0/remove_first": [WORKER_PLACEHOLDER]}),
+        ),
+        resize(
+            "smaller, with other machines",
+            json!({"/workers/0/size": 2, "/workers/0/machines/min_cpu": 2}),
+        ),
+        resize("above new bounds", bounds),
+        set_field("/workers/*/size", "zero", json!(0)),
+        set_field("/control_plane/size", "smaller", json!(1))
+            .created_with(json!({"/control_plane/size": 3})),
+        with_canary("removed", json!({"/workers/1": null})),
+        with_canary("renamed", json!({"/workers/1/name": "batch"})),
+    ]
+}
+
 /// Placeholder for the hostname of the second worker in name order.
 pub(crate) const WORKER_PLACEHOLDER: &str = "a-worker";

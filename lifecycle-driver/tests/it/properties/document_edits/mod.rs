@@ -1,4 +1,5 @@
 //! Edits of every document field on running resources: `apply` must do what `preview` says, on every back end.
+//! On Palette and Cluster API, that must also hold with protected machines and after interruptions.
 //!
 //! A test fails if a field in the field tables has no edit here. By default, one edit per field and a few pairs are
 //! run. `PROVE=1` runs all edits and 200 pairs. `EDIT=/ssh_keys` runs the edits whose name contains that text.
@@ -70,10 +71,14 @@ const REGRESSION_EDITS: [&str; 7] = [
     "/workers/*/remove_first with a smaller size",
 ];
 
+fn is_wanted(edit: &Edit) -> bool {
+    std::env::var("EDIT").map_or(true, |wanted| edit.name().contains(&wanted))
+}
+
 /// The edits that `EDIT` selects, all edits with `PROVE`, or otherwise the default selection.
 fn select_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
-    if let Ok(wanted) = std::env::var("EDIT") {
-        edits.retain(|edit| edit.name().contains(&wanted));
+    if std::env::var_os("EDIT").is_some() {
+        edits.retain(is_wanted);
     } else if std::env::var_os("PROVE").is_none() {
         let mut fields = BTreeSet::new();
         edits.retain(|edit| {
@@ -115,6 +120,45 @@ fn palette_apply_matches_preview() {
 fn cluster_api_apply_matches_preview() {
     let outcomes = verify_edits!(cluster_api_fixture, cluster_test_cases::all_edits());
     assert_all_passed(outcomes);
+}
+
+/// Runs each edit that changes the cluster with protected machines, and again with interruptions.
+macro_rules! verify_guarantees {
+    ($back_end:ident) => {{
+        let mut edits = select_edits(cluster_test_cases::all_edits());
+        edits.extend(
+            cluster_test_cases::shrinking_edits()
+                .into_iter()
+                .filter(is_wanted),
+        );
+
+        run_in_parallel(
+            &edits,
+            async |previous: &mut Option<$back_end::EditFixture>, edit| {
+                let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
+                let preview = fixture.to_change(edit).await.preview().await;
+                if !preview.feasible || preview.is_new || preview.changes.is_empty() {
+                    *previous = Some(fixture);
+                    return (edit.name(), Ok(()));
+                }
+
+                let protected = fixture.to_change(edit).await.verify_protections().await;
+                let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, &mut None).await;
+                let interrupted = fixture.to_change(edit).await.verify_interruptions().await;
+                (edit.name(), protected.and(interrupted))
+            },
+        )
+    }};
+}
+
+#[test]
+fn palette_takes_down_only_the_machines_that_the_gate_was_shown() {
+    assert_all_passed(verify_guarantees!(palette_fixture));
+}
+
+#[test]
+fn cluster_api_takes_down_only_the_machines_that_the_gate_was_shown() {
+    assert_all_passed(verify_guarantees!(cluster_api_fixture));
 }
 
 #[test]

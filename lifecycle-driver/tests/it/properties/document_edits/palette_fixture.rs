@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
+use lifecycle_driver::any::AnyDriver;
 use lifecycle_driver::{AppliedCluster, ApplyOptions, ClusterPreview, Driver, Status};
 use sdk_transport::Error;
 use serde_json::Value;
@@ -13,6 +14,7 @@ use testbed::Testbed;
 use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
 use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
+use crate::support::guarantees::{ClusterChange, releases_in_region};
 use crate::support::profiles_fixture::publish_example_profiles;
 use crate::support::request_history::write_summaries;
 use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
@@ -61,6 +63,20 @@ impl EditFixture {
 
     /// Applies an edit. The error describes how the result differs from the preview.
     pub(crate) async fn verify(&mut self, edit: &Edit) -> Result<(), String> {
+        verify_edit(self, edit, &self.edited(edit).await).await
+    }
+
+    pub(crate) async fn to_change(&self, edit: &Edit) -> ClusterChange<'_> {
+        ClusterChange {
+            driver: AnyDriver::Clusters(Box::new(self.driver.clone())),
+            testbed: &self.testbed,
+            document: self.edited(edit).await,
+            count_writes: Box::new(|| self.write_count()),
+            releases: releases_in_region(&self.testbed),
+        }
+    }
+
+    async fn edited(&self, edit: &Edit) -> ClusterDocument {
         let look = self.status().await;
         let workers: BTreeSet<&str> = look.pool("workers").map(|node| &*node.name).collect();
         let worker = workers.last().copied().unwrap_or_default();
@@ -69,7 +85,7 @@ impl EditFixture {
         let changes = changes.replace(NEWER_PROFILE, newer);
         let mut document = self.document.clone();
         apply_patch(&mut document, &changes.parse().unwrap());
-        verify_edit(self, edit, &parse_cluster(&document)).await
+        parse_cluster(&document)
     }
 }
 

@@ -1,0 +1,142 @@
+//! The order of stages, autoscaled pools and the wording of plans, with controllers that take one step at a time.
+
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::{Pct, Version};
+use lifecycle_driver::{ApplyOptions, Change};
+
+use crate::support::event_collection::pause_at_event;
+use crate::support::fake_management_cluster::FakeManagementCluster;
+use crate::support::sample_documents::edge_cluster;
+
+fn approved() -> ApplyOptions {
+    ApplyOptions::new().approve_repave(true)
+}
+
+async fn start(document: &ClusterDocument) -> FakeManagementCluster {
+    let management = FakeManagementCluster::start_in_region(document, 120).await;
+    management.with_gradual_controllers()
+}
+
+fn set_replicas(management: &FakeManagementCluster, deployment: &str, replicas: u32) {
+    let mut objects = management.objects.lock().unwrap();
+    let key = ("MachineDeployment".to_owned(), deployment.to_owned());
+    objects.all.get_mut(&key).unwrap()["spec"]["replicas"] = replicas.into();
+    objects.run_controllers();
+}
+
+fn autoscaled_cluster() -> ClusterDocument {
+    let mut document = edge_cluster();
+    let pool = &mut document.workers[0];
+    pool.size = 1;
+    pool.min_size = Some(1);
+    pool.max_size = Some(5);
+    document
+}
+
+/// Returns a cluster with three control plane nodes, and its document two minor versions later.
+async fn start_two_versions_behind() -> (FakeManagementCluster, ClusterDocument) {
+    let mut document = edge_cluster();
+    document.control_plane.size = 3;
+    let management = start(&document).await;
+    for image in ["custom/u-2204-0-k-1335-0", "custom/u-2204-0-k-1341-0"] {
+        management.upload_image(image).await;
+    }
+    document.kubernetes_version = Some(Version::new(1, 34, 1));
+    document.image = Some("custom/u-2204-0-k-1341-0".to_owned());
+    (management, document)
+}
+
+#[tokio::test]
+async fn interrupted_upgrade_never_runs_three_minor_versions_together() {
+    let (management, document) = start_two_versions_behind().await;
+    let mut change = management.to_change(document);
+    let plan = change.preview().await.agreement.unwrap();
+    assert_eq!(plan.machines_lost(), 3 + 3 + 2);
+
+    change.verify_interruptions().await.unwrap();
+    assert_eq!(
+        management.objects.lock().unwrap().most_control_plane_minors,
+        2
+    );
+}
+
+#[tokio::test]
+async fn interrupted_upgrade_resumes_under_its_saved_plan() {
+    let (mut management, document) = start_two_versions_behind().await;
+    let preview = management.driver.preview(&document).await.unwrap();
+    management.driver = management.driver.clone().plan(&preview.agreement.unwrap());
+    management
+        .to_change(document)
+        .verify_interruptions()
+        .await
+        .unwrap();
+}
+
+#[tokio::test]
+async fn ordered_upgrade_does_not_wait_for_a_pool_that_it_holds_back() {
+    let mut document = autoscaled_cluster();
+    let mut canary = edge_cluster().workers.remove(0);
+    canary.name = "canary".to_owned();
+    document.workers.push(canary);
+    document.update_order = vec!["canary".to_owned()];
+    let management = start(&document).await;
+
+    document.kubernetes_version = Some(Version::new(1, 33, 5));
+    let mut upgrade = management.driver.apply(&document, &approved());
+    pause_at_event(&mut upgrade, "updating workers for pool canary").await;
+    set_replicas(&management, "edge-workers", 2);
+
+    let status = upgrade.await.unwrap().look;
+    assert_eq!(status.pool("workers").count(), 2);
+}
+
+#[tokio::test]
+async fn autoscaled_pool_is_planned_at_its_current_size() {
+    let mut document = autoscaled_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    set_replicas(&management, "edge-workers", 4);
+    let driver = management.driver.clone().max_lost(Pct::Count(0));
+    driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+
+    document.workers[0].min_size = Some(2);
+    document.workers[0].size = 2;
+    let preview = driver.preview(&document).await.unwrap();
+    let [Change::Pool { fields, .. }] = &*preview.changes else {
+        panic!("{preview}");
+    };
+    assert_eq!(fields, &["min_size 1 → 2"]);
+    assert_eq!(preview.agreement.unwrap().machines_lost(), 0);
+}
+
+#[tokio::test]
+async fn larger_pool_changes_only_its_size() {
+    let mut document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    document.workers[0].size = 3;
+
+    let preview = management.driver.preview(&document).await.unwrap();
+    let [Change::Pool { fields, .. }] = &*preview.changes else {
+        panic!("{preview}");
+    };
+    assert_eq!(fields, &["size 2 → 3"]);
+}
+
+#[tokio::test]
+async fn node_leaves_its_zone_only_after_its_successor_has_joined() {
+    let mut document = edge_cluster();
+    document.workers[0].machines.availability_zones = vec!["zone-a".to_owned()];
+    let management = start(&document).await;
+
+    document.workers[0]
+        .machines
+        .availability_zones
+        .push("default".to_owned());
+    let mut moving = management.driver.apply(&document, &approved());
+    for _stage in ["add a node", "remove a node"] {
+        pause_at_event(&mut moving, "applying Cluster API objects").await;
+    }
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(status.pool("workers").filter(|node| node.ready).count(), 3);
+
+    assert_eq!(moving.await.unwrap().look.pool("workers").count(), 2);
+}
