@@ -1,5 +1,7 @@
 // Sets of documents.
 import assert from 'node:assert/strict';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -79,4 +81,22 @@ test('an offline plan shares the spare machines', async () => {
   assert.equal(lifecycle.planChange(both(1), both(2), { spareMachines: 2 }).feasible, true);
   const scarce = await lifecycle.planChangeAsync(both(1), both(2), { spareMachines: 1 });
   assert.deepEqual(scarce.documents.map((it) => it.offline.feasible), [true, false]);
+});
+
+test('a saved preview is applied by its path', async (t) => {
+  const [, client] = await start(t);
+  const driver = new PoolDriver(client);
+  const folder = mkdtempSync(join(tmpdir(), 'plan-'));
+  t.after(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'plan.json');
+
+  await (await driver.preview(both(1))).save(file);
+  await assert.rejects(async () => driver.apply(pools('one'), { plan: file }), { message: /for 2 documents/ });
+  await driver.apply(both(1), { plan: pathToFileURL(file), maxLost: 0 });
+
+  await (await driver.previewDelete('one')).save(pathToFileURL(file));
+  assert.equal((await driver.delete('one', { plan: file })).machines.length, 1);
+
+  await assert.rejects((await driver.preview(pools('two', 500))).save(file), { message: /blocked/ });
+  assert.equal(existsSync(file), false);
 });

@@ -13,7 +13,7 @@ import type {
   ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type WindowOptions } from './operation-options.js';
+import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, pathIfUrl, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 
@@ -26,8 +26,8 @@ export type DocumentInput = ClusterInput | GatewayFields | PoolsFields | Profile
 /** The path of a file or directory, or a document. */
 export type DocumentSource = string | URL | DocumentInput;
 
-/** An approved plan for a set: its preview, or the parsed JSON of a preview or of a file that `plan --out` has saved. */
-export type SetPlan = { documents: readonly PlannedDocument[] } | readonly PlannedDocument[] | PlannedDocument;
+/** An approved plan for a set: its preview, the path of a saved file, or the parsed JSON of such a file. */
+export type SetPlan = { documents: readonly PlannedDocument[] } | readonly PlannedDocument[] | PlannedDocument | string | URL;
 
 /** The preview of one document, which has its saved plan. */
 export interface PlannedDocument {
@@ -166,7 +166,7 @@ export function startSetOperation(
 
     // An `undefined` limit is sent as `null` and rejected, so that it cannot disable the limit.
     const limits = Object.entries(own).filter(([key]) => key === 'plan' || key === 'maxLost');
-    const given = { ...withSnakeCase(own, APPROVALS), ...Object.fromEntries(limits.map(([key, value]) => [key, value ?? null])) };
+    const given = { ...withSnakeCase(own, APPROVALS), ...Object.fromEntries(limits.map(([key, value]) => [key, pathIfUrl(value ?? null)])) };
     return {
       given: { ...setArgument(set), options: given },
       options: { timeoutMs, ...(signal && { signal }), ...(bootstrapKubeconfig !== undefined && { bootstrapKubeconfig }) },

@@ -600,6 +600,13 @@ export interface ClusterPreview {
   without_workers_s: number;
   /** Whether `apply` has anything to do. Not enumerable. */
   readonly has_changes: boolean;
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -878,6 +885,13 @@ export interface DeletionPreview {
   machines: string[];
   /** The name of the cluster, gateway or machine pools. */
   name: string;
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2747,6 +2761,13 @@ export interface PoolsPreview {
   warnings: Problem[];
   /** Whether `apply` has anything to do. Not enumerable. */
   readonly has_changes: boolean;
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2898,6 +2919,13 @@ export interface ProfilePreview {
   warnings: Problem[];
   /** Whether `apply` has anything to do. Not enumerable. */
   readonly has_changes: boolean;
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3258,6 +3286,11 @@ export interface SavedPlan {
   chosen: Record<string, number>;
   /** A fingerprint of the document or options that the plan was made for. */
   document: string;
+  /**
+   * The value that each setting had at planning, followed by those of intermediate steps. A value that may be secret is
+   * a digest. Absent in a plan that does not restrict the present values.
+   */
+  earlier_values?: Record<string, string[]> | null;
   /** A checksum of the plan. Machines that are allocated under the plan are annotated with it. */
   id: string;
   /**
@@ -3341,6 +3374,13 @@ export interface ServicePreview {
   name: string;
   /** Warnings, such as machines that are skipped because they are locked or in maintenance. */
   warnings: Problem[];
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3387,6 +3427,13 @@ export interface SetPreview {
   has_changes: boolean;
   /** Whether a document replaces cluster or gateway nodes, and needs approval for that. */
   needs_approval: boolean;
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }

@@ -1,5 +1,7 @@
 /** The options of the drivers' calls and operations, and their validation. */
 
+import { fileURLToPath } from 'node:url';
+
 import type { CallOptions } from './call.js';
 import { invalidInput } from './error.js';
 import type { SavedPlan } from './lifecycle-types.js';
@@ -13,11 +15,12 @@ export interface OperationLimits extends OperationOptions {
   /** Maximum duration of this operation, in milliseconds on the MAAS client's clock. Overrides the driver's timeout. */
   timeoutMs?: number | undefined;
   /**
-   * The approved plan: a preview of the same call or its `agreement`, either as an object or as parsed from JSON.
+   * The approved plan: a preview of the same call or its `agreement`, as an object, parsed from JSON, or as the path of
+   * a saved file.
    *
    * If the operation would allocate, release or power off a machine beyond this plan, it fails with `PLAN_CHANGED`.
    */
-  plan?: SavedPlan | { agreement?: SavedPlan | null };
+  plan?: SavedPlan | { agreement?: SavedPlan | null } | string | URL;
   /** @hidden The former name of `plan`. */
   agreed?: SavedPlan | { agreement?: SavedPlan | null };
 }
@@ -100,12 +103,18 @@ export const APPROVALS = ['approveRepave', 'waitForApproval', 'ignoreBlockers'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
 
+/** @internal Converts a `file:` URL to the path that the native module reads. */
+export function pathIfUrl(value: unknown): unknown {
+  return value instanceof URL ? fileURLToPath(value) : value;
+}
+
 /**
  * @internal Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it
  * cannot disable the limit.
  */
 export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string }): object {
-  const { timeoutMs, ignoreWindows, bootstrapKubeconfig, plan = null, agreed = null, maxLost = null } = limits;
+  const { timeoutMs, ignoreWindows, bootstrapKubeconfig, agreed = null, maxLost = null } = limits;
+  const plan = pathIfUrl(limits.plan ?? null);
   return { timeoutMs, ignoreWindows, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
 }
 

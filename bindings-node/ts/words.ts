@@ -1,26 +1,37 @@
 /** Adds readable text output and computed properties to plain result objects. */
 
+import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
 
-import { open } from './call.js';
+import { call, open } from './call.js';
 import { getter } from './kinds.js';
 import { type Eligibility, type Plan, worded } from './lifecycle-types.js';
-import { inWords, lifecycle } from './native.js';
+import { inWords, lifecycle, lifecycleAsync } from './native.js';
 
 const hasChanges = (kind: string): [string, PropertyDescriptor] =>
   getter('has_changes', (preview: object) => open(lifecycle(`${kind}.has_changes`, [JSON.stringify({ preview })])));
 
+async function savePreview(this: object, file: string | URL): Promise<void> {
+  const path = file instanceof URL ? fileURLToPath(file) : file;
+  await call((...rest) => lifecycleAsync('save_plan', ...rest), [JSON.stringify({ preview: this, path })], {});
+}
+
+const save: [string, PropertyDescriptor] = ['save', { value: savePreview, configurable: true }];
+
 /** The computed properties of each type. */
 const PROPERTIES: Record<string, [string, PropertyDescriptor][]> = {
-  ClusterPreview: [hasChanges('ClusterPreview')],
+  ClusterPreview: [hasChanges('ClusterPreview'), save],
+  DeletionPreview: [save],
   Eligibility: [getter('message', (result: Eligibility) => result.reason)],
   Plan: [
     getter('duration', (plan: Plan) => plan.duration_p50_s * 1000),
     getter('duration_p90', (plan: Plan) => plan.duration_p90_s * 1000),
     getter('warnings', (plan: Plan) => plan.risks),
   ],
-  PoolsPreview: [hasChanges('PoolsPreview')],
-  ProfilePreview: [hasChanges('ProfilePreview')],
+  PoolsPreview: [hasChanges('PoolsPreview'), save],
+  ProfilePreview: [hasChanges('ProfilePreview'), save],
+  ServicePreview: [save],
+  SetPreview: [save],
 };
 
 /**

@@ -118,3 +118,22 @@ def test_an_offline_plan_shares_the_spare_machines():
     assert lifecycle.plan_change(before, after, spare_machines=2).feasible
     scarce = lifecycle.plan_change(before, after, spare_machines=1)
     assert [it.offline.feasible for it in scarce.documents] == [True, False]
+
+
+def test_a_saved_preview_is_applied_by_its_path(client, tmp_path):
+    driver, file = PoolDriver(client), tmp_path / "plan.json"
+    documents = DocumentSet([pools("one"), pools("two")])
+
+    driver.preview(documents).save(file)
+    with pytest.raises(InvalidInputError, match="for 2 documents"):
+        driver.apply(pools("one"), plan=file)
+    driver.apply(DocumentSet(reversed(documents)), plan=str(file), max_lost=0).result()
+    assert len(members(client)) == 2
+
+    driver.preview_delete("one").save(file)
+    driver.delete("one", plan=file).result()
+    assert len(members(client)) == 1
+
+    with pytest.raises(InvalidInputError, match="blocked"):
+        driver.preview(pools("two", size=500)).save(file)
+    assert not file.exists()

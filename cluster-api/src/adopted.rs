@@ -4,9 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::ClusterDocument;
-use serde_json::{Map, Value};
+use lifecycle_core::spec::tree::Node;
+use serde_json::{Map, Value, json};
 
-use crate::names::{APPROVED_ANNOTATION, POOL_LABEL, short_content_hash};
+use crate::names::{
+    APPROVED_ANNOTATION, EARLIER_FIELDS_ANNOTATION, POOL_LABEL, short_content_hash,
+};
 use crate::objects::{kind_of, name_of, string_at};
 use crate::read::adopted_objects;
 use crate::{Options, generate_objects};
@@ -18,6 +21,9 @@ const STATE_ANNOTATIONS: [&str; 4] = [
     "cluster.x-k8s.io/conversion-data",
     APPROVED_ANNOTATION,
 ];
+
+/// The fields of a document that the nodes of all pools share. An imported document has the control plane's values.
+const SHARED_FIELDS: [&str; 4] = ["image", "kubernetes_version", "ntp_servers", "ssh_keys"];
 
 /// An existing object of the cluster.
 pub(crate) struct AdoptedObject {
@@ -72,7 +78,10 @@ pub(crate) fn update_adopted_objects(
         namespace: options.namespace.clone(),
         ..Options::default()
     };
-    let current = adopted_objects(&options.earlier, &plain)?;
+    let (imported, mut current) = adopted_objects(&options.earlier, &plain)?;
+    let earlier = earlier_shared_fields(&imported, document, &current);
+    rebase_workers(&mut current, &imported, &earlier, &plain);
+
     let desired = generate_objects(document, &plain);
     let mut names = BTreeMap::new();
     let mut objects = Vec::with_capacity(desired.len());
@@ -91,7 +100,66 @@ pub(crate) fn update_adopted_objects(
         rename_references(&mut object["spec"], &names);
     }
     label_machines_with_health_check(&mut objects, &desired);
+
+    let control_plane = objects
+        .iter_mut()
+        .find(|object| kind_of(object) == "KubeadmControlPlane");
+    if let Some(control_plane) = control_plane.filter(|_| !earlier.is_empty()) {
+        control_plane["metadata"]["annotations"][EARLIER_FIELDS_ANNOTATION] =
+            json!(earlier).to_string().into();
+    }
     Some(objects)
+}
+
+/// Returns the value that each shared field had before its latest edit.
+///
+/// The control plane gets an edit before the workers. Without this record, the workers' old values would then look like
+/// settings of their own, and would be kept.
+fn earlier_shared_fields(
+    imported: &ClusterDocument,
+    desired: &ClusterDocument,
+    current: &[AdoptedObject],
+) -> Map<String, Value> {
+    let mut recorded = current.iter().filter_map(|object| {
+        let text =
+            object.existing["metadata"]["annotations"][EARLIER_FIELDS_ANNOTATION].as_str()?;
+        serde_json::from_str::<Map<String, Value>>(text).ok()
+    });
+    let mut earlier = recorded.next().unwrap_or_default();
+
+    let (old, new) = (json!(imported), json!(desired));
+    for field in SHARED_FIELDS
+        .into_iter()
+        .filter(|field| old[field] != new[field])
+    {
+        earlier.insert(field.to_owned(), old[field].clone());
+    }
+    earlier
+}
+
+/// Makes the objects that the earlier values would generate the base of the workers' merge.
+fn rebase_workers(
+    current: &mut [AdoptedObject],
+    imported: &ClusterDocument,
+    earlier: &Map<String, Value>,
+    options: &Options,
+) {
+    let mut fields = json!(imported);
+    for (field, value) in earlier {
+        fields[field] = value.clone();
+    }
+    let Ok(document) = ClusterDocument::read(&Node::from_json(&fields)) else {
+        return;
+    };
+
+    let generated = generate_objects(&document, options);
+    for base in &generated {
+        let role = matching_key(base, &generated);
+        let same = current.iter_mut().find(|object| object.role == role);
+        if let Some(object) = same.filter(|_| role.contains("MachineDeployment")) {
+            object.generated.clone_from(base);
+        }
+    }
 }
 
 /// Adds the label by which a pool's MachineHealthCheck selects its machines. Labels propagate without a replacement.

@@ -4,7 +4,7 @@ use lifecycle_core::{Code, Finding};
 use serde_json::Value;
 
 use crate::flux::SUBSTITUTE_ANNOTATION;
-use crate::names::{APPROVED_ANNOTATION, POOL_LABEL};
+use crate::names::{APPROVED_ANNOTATION, EARLIER_FIELDS_ANNOTATION, POOL_LABEL};
 use crate::objects::display_name;
 
 /// Fields that only link objects, or that controllers fill in.
@@ -135,7 +135,13 @@ fn is_system_metadata(path: &str, name: &str) -> bool {
         Some("metadata") => !matches!(name, "labels" | "annotations"),
         Some("labels" | "annotations") if parent.contains("/metadata/") => {
             let domain = name.split('/').next().unwrap_or_default();
-            let is_ours = [POOL_LABEL, APPROVED_ANNOTATION, SUBSTITUTE_ANNOTATION].contains(&name);
+            let is_ours = [
+                POOL_LABEL,
+                APPROVED_ANNOTATION,
+                EARLIER_FIELDS_ANNOTATION,
+                SUBSTITUTE_ANNOTATION,
+            ]
+            .contains(&name);
             is_ours || domain.ends_with("k8s.io") || domain.ends_with("kubernetes.io")
         }
         _ => false,

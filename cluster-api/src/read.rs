@@ -556,7 +556,10 @@ impl<'v> ClusterObjects<'v> {
 }
 
 /// Returns the objects of an existing cluster, unless they were generated from a document.
-pub(crate) fn adopted_objects(objects: &[Value], options: &Options) -> Option<Vec<AdoptedObject>> {
+pub(crate) fn adopted_objects(
+    objects: &[Value],
+    options: &Options,
+) -> Option<(ClusterDocument, Vec<AdoptedObject>)> {
     let objects: Vec<Value> = flatten_lists(objects)
         .into_iter()
         .map(v1beta1::to_v1beta2)
@@ -579,7 +582,8 @@ pub(crate) fn adopted_objects(objects: &[Value], options: &Options) -> Option<Ve
             role: matching_key(generated, &all_generated),
         })
     });
-    Some(in_use.collect())
+    let in_use = in_use.collect();
+    Some((document, in_use))
 }
 
 impl<'v> DeploymentObjects<'v> {

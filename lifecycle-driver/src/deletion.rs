@@ -15,6 +15,7 @@ use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::safety_limits::OperationLimits;
+use crate::plan::settings::REGION_ERASES;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::{ObservedMachine, Status, count};
@@ -47,13 +48,27 @@ impl DeletionPreview {
         Self::new(proposal.effect.to_saved_plan(), verdict.blockers)
     }
 
+    /// Like [`Self::of`], for a deletion that releases machines. Its plan says whether MAAS erases their disks.
+    pub(crate) async fn with_erasure(mut proposal: Proposal, maas: &maas_client::Client) -> Self {
+        // The setting only informs the reader, so a failure to read it blocks nothing.
+        let setting = maas.configuration().get(ERASE_ON_RELEASE_SETTING).await;
+        let erases = setting.map_or_else(
+            |_| "unknown".to_owned(),
+            |value| (value != false).to_string(),
+        );
+        proposal.effect.settings.set(REGION_ERASES, erases);
+        Self::of(&proposal)
+    }
+
     /// Returns the gate's input for the verdict on several deletions. The blockers include the protected machines.
     pub(crate) fn into_proposal(self, name: &str) -> Proposal {
         let Some(needed) = self.agreement else {
             return Proposal::rejected(name, problems_to_error(&self.blockers));
         };
         let is_gone = needed.uid.is_none();
+        let settings = needed.planned_settings().unwrap_or_default();
         let mut proposal = Proposal::new(Effect::new(needed));
+        proposal.effect.settings = settings;
         if is_gone {
             proposal.progress = Progress::Cleanup;
         }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import Any
@@ -10,10 +11,10 @@ from . import errors
 from ._native import ANY
 from .lifecycle_types import ClusterPreview, DeletionPreview, PoolsPreview, ProfilePreview, SavedPlan, ServicePreview
 
-Agreed = (
-    SavedPlan | ClusterPreview | PoolsPreview | ProfilePreview | DeletionPreview | ServicePreview | Mapping[str, Any]
-)
-"""An approved plan: a preview or its `agreement` field, either as an object or as loaded from JSON."""
+_Preview = ClusterPreview | PoolsPreview | ProfilePreview | DeletionPreview | ServicePreview
+
+Agreed = SavedPlan | _Preview | Mapping[str, Any] | str | os.PathLike[str]
+"""An approved plan: a preview or its `agreement` field, as an object or loaded from JSON, or the path of a saved file."""
 
 
 def _milliseconds(name: str, value: float | timedelta) -> int:

@@ -18,8 +18,8 @@ AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocumen
 Source = str | os.PathLike[str] | Mapping[str, Any]
 """The path of a file or directory, or a document."""
 
-SetPlan = SetPreview | Mapping[str, Any] | Sequence[Mapping[str, Any]]
-"""An approved plan for a set: its preview, as an object or loaded from JSON, or a file that `plan --out` has saved."""
+SetPlan = SetPreview | Mapping[str, Any] | Sequence[Mapping[str, Any]] | str | os.PathLike[str]
+"""An approved plan for a set: its preview, the path of a saved file, or the loaded JSON of such a file."""
 
 _CLASSES: dict[str, type[AnyDocument]] = {
     "cluster": ClusterDocument,

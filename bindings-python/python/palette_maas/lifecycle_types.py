@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Literal, Union, overload
@@ -820,6 +821,15 @@ class ClusterPreview(Data):
         """Whether `apply` has anything to do."""
         return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
 
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
+
 
 class ClusterProfile(Data):
     """Reference to a Palette cluster profile by name or UID, with optional overrides."""
@@ -1066,6 +1076,15 @@ class DeletionPreview(Data):
     """The hostnames of the machines that will be released."""
     name: str
     """The name of the cluster, gateway or machine pools."""
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
 
 
 class Desired(TypedDict):
@@ -3068,6 +3087,15 @@ class PoolsPreview(Data):
         """Whether `apply` has anything to do."""
         return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
 
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
+
 
 class Position(Data):
     """A line and column in a source text."""
@@ -3233,6 +3261,15 @@ class ProfilePreview(Data):
     def has_changes(self) -> bool:
         """Whether `apply` has anything to do."""
         return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
 
 
 class Progress(Data):
@@ -3625,6 +3662,10 @@ class SavedPlan(Data):
     """The number of nodes that may be removed from each pool, where Palette or Cluster API chooses the nodes."""
     document: str
     """A fingerprint of the document or options that the plan was made for."""
+    earlier_values: dict[str, list[str]] | None = None
+    """The value that each setting had at planning, followed by those of intermediate steps. A value that may be secret is
+    a digest. Absent in a plan that does not restrict the present values.
+    """
     id: str
     """A checksum of the plan. Machines that are allocated under the plan are annotated with it."""
     lost: list[AffectedResource]
@@ -3712,6 +3753,15 @@ class ServicePreview(Data):
     warnings: list[Problem]
     """Warnings, such as machines that are skipped because they are locked or in maintenance."""
 
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
+
 
 class ServicedPools(Data):
     """The result of a rolling restart or rolling hardware tests."""
@@ -3753,6 +3803,15 @@ class SetPreview(Data):
     """Whether the run has anything to do."""
     needs_approval: bool
     """Whether a document replaces cluster or gateway nodes, and needs approval for that."""
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
 
 
 class Status(Data):

@@ -25,12 +25,13 @@ use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
 use crate::output::apply_report::RunReport;
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
-use crate::output::plan_text::log_plan;
+use crate::output::plan_text::{log_plan, log_totals};
 use crate::output::plans::shows_all;
 use crate::output::progress::{
     LogArgs, blocked_plan_error, finish_restoring, run_with_progress_and_event_callback,
 };
 use crate::output::{Attempt, can_prompt, prompt_for_plan_approval};
+use lifecycle_driver::stepwise::ReviewedPlan;
 
 const CLUSTER_OPTIONS: &str = "Cluster and gateway options";
 const POOL_OPTIONS: &str = "Machine pool options";
@@ -107,8 +108,9 @@ pub(crate) async fn run(
 pub(crate) async fn apply_documents(
     invocation: &Invocation,
     arguments: ApplyArguments,
-    documents: Vec<AnyDocument>,
+    mut documents: Vec<AnyDocument>,
 ) -> Result<(), ExitReason> {
+    let reviewed = arguments.plan.read(|plan| plan.arrange(&mut documents))?;
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }
@@ -128,8 +130,10 @@ pub(crate) async fn apply_documents(
         .create_set_members(&arguments.backend, documents, configure)
         .await?;
 
-    let mut approval_state =
-        show_plans_and_get_approval(invocation, &jobs, &arguments, Attempt::First).await?;
+    let mut approval_state = match reviewed {
+        Some(plans) => show_saved_plans(invocation, &jobs, &arguments, plans).await?,
+        None => show_plans_and_get_approval(invocation, &jobs, &arguments, Attempt::First).await?,
+    };
     let mut report = RunReport::create(arguments.report.clone())?;
     if let (true, [job]) = (arguments.watch, &*jobs) {
         report.record_document_start(job.document.name(), None);
@@ -200,19 +204,19 @@ async fn run_apply_jobs(
 
         let planned = approval_state.plans[step.index]
             .as_ref()
-            .map_or(0, count_planned_replacements);
-        let remaining = match step.planned_replacements {
-            None if planned > 0 && arguments.plan.has_plan_file() => {
-                job.count_remaining_replacements().await
-            }
-            counted => counted,
-        };
+            .map(count_planned_replacements);
+        let remaining = approval_state
+            .remaining_replacements
+            .get(step.index)
+            .copied()
+            .flatten();
+        let replacements = step.planned_replacements.or(remaining).or(planned);
 
         let outcome = run_step(
             invocation,
             job,
             step.operation,
-            remaining.unwrap_or(planned),
+            replacements.unwrap_or(0),
             report,
         )
         .await;
@@ -319,6 +323,8 @@ struct Approval {
     was_prompted: bool,
     /// The plan that was shown for each document, if it is feasible.
     plans: Vec<Option<SavedPlan>>,
+    /// The number of nodes that each saved plan has still to replace, if it is known.
+    remaining_replacements: Vec<Option<u32>>,
     /// Whether the run must fail if it needs more than `plans` contain.
     is_limited_to_plans: bool,
     /// The warnings that the plans have shown.
@@ -360,17 +366,30 @@ async fn preview_or_restore(
     previews
 }
 
-/// Shows the plans and prompts for approval, or reads the approved plans from `--plan`.
-async fn show_plans_and_get_approval(
+/// Shows the plans from `--plan` as they were reviewed, and marks the parts that are done.
+async fn show_saved_plans(
     invocation: &Invocation,
     jobs: &[SetMember],
     arguments: &ApplyArguments,
-    attempt: Attempt,
+    plans: Vec<ReviewedPlan>,
 ) -> Result<Approval, ExitReason> {
-    let names: Vec<&str> = jobs.iter().map(|job| job.document.name()).collect();
-    if let Some(plans) = arguments.plan.read_saved_plans(&names)? {
-        for (SetMember { document, driver }, saved) in jobs.iter().zip(&plans) {
-            let mut view = PlanView::of_saved_plan(saved, shows_all(invocation));
+    let members = jobs.iter().zip(&plans).map(|(job, plan)| SetMember {
+        document: job.document.clone(),
+        driver: job.driver.clone().with_limits(Some(&plan.saved), None),
+    });
+    // The run reports the errors of planning.
+    let current = preview_members(&members.collect::<Vec<_>>()).await;
+
+    let mut approval = Approval {
+        is_limited_to_plans: true,
+        ..Approval::default()
+    };
+    let mut views = Vec::new();
+    for ((SetMember { document, driver }, plan), current) in jobs.iter().zip(plans).zip(current) {
+        let mut view = if let Some(preview) = &plan.preview {
+            build_view(invocation, &arguments.backend, driver, document, preview).await?
+        } else {
+            let mut view = PlanView::of_saved_plan(&plan.saved, shows_all(invocation));
             set_target(
                 &mut view,
                 invocation,
@@ -378,16 +397,41 @@ async fn show_plans_and_get_approval(
                 driver,
                 Some(document),
             )?;
-            log_document_warnings(document, &[]);
-            log_plan(&view);
+            view
+        };
+        // Applying a saved plan approves the replacements in it.
+        view.needs_approval = false;
+
+        let current = current.ok();
+        if let Some(current) = &current {
+            plan.mark_progress(&mut view, current, shows_all(invocation));
         }
-        return Ok(Approval {
-            plans: plans.into_iter().map(Some).collect(),
-            is_limited_to_plans: true,
-            ..Approval::default()
-        });
+        log_document_warnings(document, view.problems_mut());
+        log_plan(&view);
+
+        let rest = current.as_ref().and_then(AnyPreview::agreement);
+        approval
+            .remaining_replacements
+            .push(rest.map(count_planned_replacements));
+        approval
+            .shown_warnings
+            .extend_from_slice(view.problems_mut());
+        approval.plans.push(Some(plan.saved));
+        views.push(view);
     }
 
+    log_totals(&views, 0);
+    invocation.remember_printed_plan_warnings(&approval.shown_warnings);
+    Ok(approval)
+}
+
+/// Shows the plans and prompts for approval.
+async fn show_plans_and_get_approval(
+    invocation: &Invocation,
+    jobs: &[SetMember],
+    arguments: &ApplyArguments,
+    attempt: Attempt,
+) -> Result<Approval, ExitReason> {
     let mut previews = preview_or_restore(invocation, jobs).await;
     if let Some(Err(error)) = previews.pop_if(|it| jobs.len() == 1 && it.is_err()) {
         return Err(error.into());
@@ -414,6 +458,7 @@ async fn show_plans_and_get_approval(
     }
 
     let mut shown_warnings = Vec::new();
+    let mut views = Vec::new();
     for (SetMember { document, driver }, preview) in jobs.iter().zip(&previews) {
         let preview = match preview {
             Ok(preview) => preview,
@@ -445,7 +490,9 @@ async fn show_plans_and_get_approval(
             AnyPreview::ProfilePreview(preview) => &preview.warnings,
             _ => &[],
         });
+        views.push(view);
     }
+    log_totals(&views, jobs.len() - views.len());
     invocation.remember_printed_plan_warnings(&shown_warnings);
 
     let planned = || previews.iter().flatten();
@@ -495,5 +542,6 @@ async fn show_plans_and_get_approval(
         shown_warnings,
         plans,
         is_limited_to_plans: !arguments.watch,
+        ..Approval::default()
     })
 }

@@ -14,12 +14,14 @@ use crate::commands::status::fetch_status;
 use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::{DocumentArgs, log_document_warnings};
-use crate::input::{inapplicable_options, saved_plan};
+use crate::input::inapplicable_options;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::format::Format;
 use crate::output::html_report::{Section, Timeline, render_page};
+use crate::output::plan_text::Layout;
 use crate::output::plans::{print_plans, shows_all};
+use lifecycle_driver::stepwise::PlanFile;
 
 #[derive(Args, Debug)]
 pub(crate) struct CheckArguments {
@@ -58,8 +60,8 @@ pub(crate) struct PlanArguments {
     /// The `--approve-repave` of `apply --dry-run`.
     #[arg(skip)]
     pub(crate) approve_repave: bool,
-    /// The `--max-lost` of `apply --dry-run`.
-    #[arg(skip)]
+    /// Check that the plan releases or redeploys at most COUNT in-use machines, such as 2 or 20%; overrides `max_lost` in the documents
+    #[arg(long, value_name = "COUNT")]
     pub(crate) max_lost: Option<Pct>,
     #[command(flatten)]
     pub(crate) bootstrap: BootstrapArgs,
@@ -130,7 +132,7 @@ pub(crate) async fn run(
     let out = arguments
         .out
         .as_deref()
-        .map(saved_plan::PlanOutputFile::remove_previous_plan)
+        .map(PlanFile::remove_previous_plan)
         .transpose()?;
 
     let documents = arguments.files.read_documents()?;
@@ -184,8 +186,11 @@ pub(crate) async fn run(
 
     match invocation.output.format {
         Some(Format::Html) if previews().all(|result| result.is_ok()) => {
+            let totals = Layout::default().format(&PlanView::totals_of_set(&views, 0));
             document_results::combine_print_result_with_exit_code(
-                invocation.output.print_text(&render_page(&sections)),
+                invocation
+                    .output
+                    .print_text(&render_page(&sections, &totals)),
                 code,
             )
         }
@@ -218,9 +223,9 @@ async fn plan_offline(
         log_document_warnings(&it.document, &[]);
     }
 
-    let spare_machines = arguments.spare_machines;
+    let (spare_machines, max_lost) = (arguments.spare_machines, arguments.max_lost);
     let (versions, previews) = run_cancellable(move |is_cancelled| {
-        let previews = preview_versions(&versions, spare_machines, is_cancelled);
+        let previews = preview_versions(&versions, spare_machines, max_lost, is_cancelled);
         (versions, previews)
     })
     .await?;

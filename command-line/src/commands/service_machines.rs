@@ -18,6 +18,7 @@ use crate::context::target_endpoints::TargetEndpoints;
 use crate::help::{APPROVAL_OPTIONS, HOOK_OPTIONS};
 use crate::input::documents::parse_name_or_document_file_argument;
 use crate::input::saved_plan::PlanFileArgs;
+use crate::input::saved_plan::PlanOutputArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plan, shows_all};
@@ -69,11 +70,13 @@ pub(crate) struct ServiceArguments {
     /// Run CMD to shut down a machine that MAAS cannot shut down gracefully, such as `ssh "$MACHINE_NAME" sudo poweroff`
     #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
     shut_down: Option<String>,
-    /// Show the plan without changing anything. To save it for --plan, add `-o json`
+    /// Show the plan without changing anything
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
     #[command(flatten)]
     plan: PlanFileArgs,
+    #[command(flatten)]
+    output: PlanOutputArgs,
     /// Skip the confirmation prompt
     #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
     yes: bool,
@@ -151,6 +154,9 @@ pub(crate) async fn run(
     invocation: &Invocation,
     arguments: ServiceArguments,
 ) -> Result<(), ExitReason> {
+    let file = arguments.output.prepare()?;
+    let is_dry_run = arguments.dry_run || file.is_some();
+
     let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
     let (backend, options) = (&arguments.backend, arguments.to_service_options());
     let document = document.as_ref();
@@ -163,7 +169,7 @@ pub(crate) async fn run(
                 .servers(&name, document)?,
         );
         match servers.preview_service(&options).await {
-            Err(error) if !arguments.dry_run => {
+            Err(error) if !is_dry_run => {
                 let work = InterruptedWork::Service(options.clone());
                 Err(
                     finish_restoring(invocation, restore_after_failed_plan(&servers, work, error))
@@ -196,7 +202,10 @@ pub(crate) async fn run(
         view
     };
     let shows_all = shows_all(invocation);
-    if arguments.dry_run {
+    if is_dry_run {
+        if let Some(file) = file.filter(|_| preview.feasible()) {
+            file.save(&[&preview])?;
+        }
         let (view, code) = (
             on_targets(preview.view(shows_all)),
             u8::from(!preview.feasible()),

@@ -1,14 +1,11 @@
 //! Saved plans: the JSON or YAML output of `plan`, or of `--dry-run` in other commands.
 
-use std::fs::{self, Permissions};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use clap::Args;
-use lifecycle_driver::stepwise::text_is_saved_plan;
-use lifecycle_driver::stored_file::{self, Readers};
+use lifecycle_driver::stepwise::PlanFile;
 use lifecycle_driver::{SavedPlan, SetPlan};
 use sdk_transport::Error;
-use serde::Serialize;
 
 use crate::help::APPROVAL_OPTIONS;
 use crate::input::documents::read_file_or_stdin;
@@ -34,15 +31,15 @@ impl PlanFileArgs {
     }
 
     /// Reads the file, and selects plans from it. Returns `None` without `--plan`.
-    pub(crate) fn read(
+    pub(crate) fn read<T>(
         &self,
-        select: impl FnOnce(&SetPlan) -> Result<Vec<SavedPlan>, Error>,
-    ) -> Result<Option<Vec<SavedPlan>>, Error> {
+        select: impl FnOnce(&SetPlan) -> Result<T, Error>,
+    ) -> Result<Option<T>, Error> {
         let Some(path) = &self.plan else {
             return Ok(None);
         };
         let hint = format!(
-            "save a new plan with `{}`, or with `--dry-run -o json` for `delete` and `service`",
+            "save a new plan with `{}`, or with `--out` in `delete` and `service`",
             command!("plan", "FILE", "--out", "plan.json")
         );
         let plans = read_file_or_stdin(path)
@@ -51,59 +48,20 @@ impl PlanFileArgs {
     }
 }
 
-/// The file that `plan --out` writes.
-pub(crate) struct PlanOutputFile {
-    path: PathBuf,
-    /// The permissions of the previous plan file.
-    permissions: Option<Permissions>,
+/// The option with which `delete` and `service` save their plan.
+#[derive(Args, Debug, Default)]
+pub(crate) struct PlanOutputArgs {
+    /// Save the plan to FILE for --plan, and change nothing; implies --dry-run
+    #[arg(long, value_name = "FILE", conflicts_with = "plan", help_heading = APPROVAL_OPTIONS)]
+    out: Option<PathBuf>,
 }
 
-impl PlanOutputFile {
-    /// Removes the previous plan, so that it cannot be applied if planning fails. A symbolic link to it stays.
-    ///
-    /// Fails if the file exists and is not a plan, because it may be the document.
-    pub(crate) fn remove_previous_plan(path: &Path) -> Result<Self, Error> {
-        let mut output = Self {
-            path: path.to_owned(),
-            permissions: None,
-        };
-        let previous = path.metadata().ok().filter(|previous| previous.len() > 0);
-        let Some(previous) =
-            previous.filter(|metadata| metadata.is_dir() || stored_file::is_regular(path))
-        else {
-            return Ok(output);
-        };
-        let (text, file) = read_file_or_stdin(path)?;
-        if !text_is_saved_plan(&text) {
-            let error =
-                Error::invalid_input(format!("cannot overwrite {file}: it is not a saved plan"));
-            return Err(error.with_hint("pass another file name to `--out`"));
-        }
-        let failed = |error| Error::invalid_input(format!("cannot replace {file}: {error}"));
-        path.canonicalize()
-            .and_then(fs::remove_file)
-            .map_err(failed)?;
-        output.permissions = Some(previous.permissions());
-        Ok(output)
-    }
-
-    /// Writes the plans atomically.
-    pub(crate) fn save(self, plans: &[impl Serialize]) -> Result<(), Error> {
-        let file = self.path.display();
-        let failed =
-            |reason: String| Error::invalid_input(format!("cannot write {file}: {reason}"));
-        let text = match plans {
-            [plan] => serde_json::to_string_pretty(plan),
-            plans => serde_json::to_string_pretty(plans),
-        };
-        let text = text.map_err(|error| failed(error.to_string()))? + "\n";
-        let write = |readers| stored_file::replace(&self.path, text.as_bytes(), readers);
-        let written = match self.permissions {
-            Some(previous) => {
-                write(Readers::Owner).and_then(|()| fs::set_permissions(&self.path, previous))
-            }
-            None => write(Readers::Usual),
-        };
-        written.map_err(|error| failed(error.to_string()))
+impl PlanOutputArgs {
+    /// Removes the previous plan from the file. Returns `None` without `--out`.
+    pub(crate) fn prepare(&self) -> Result<Option<PlanFile>, Error> {
+        self.out
+            .as_deref()
+            .map(PlanFile::remove_previous_plan)
+            .transpose()
     }
 }

@@ -74,7 +74,7 @@ fn write_html_report(file: &Path, runs: &[DocumentRun]) -> Result<(), Error> {
         },
         timeline: Timeline::from_events(&run.events, run.before.as_ref()),
     });
-    let page = render_page(&sections.collect::<Vec<_>>());
+    let page = render_page(&sections.collect::<Vec<_>>(), "");
     stored_file::replace(file, page.as_bytes(), Readers::Usual).map_err(|error| {
         let message = format!("cannot write the report to {}: {error}", file.display());
         Error::invalid_input(message).with_hint("pass a writable path to `--report`")

@@ -317,20 +317,38 @@ impl Section {
             let (class, name) = (phase.css_class(), phase.name());
             format!("<span style=\"background: var(--{class})\"></span>{name}")
         });
+        if self.timeline.steps.is_empty() {
+            return format!("<h1>{title}</h1>\n<pre>{summary}</pre>\n");
+        }
+
+        let chart = if self.timeline.nodes.is_empty() {
+            String::new()
+        } else {
+            format!(
+                "<p class=\"key\">Node states:{}</p>\n{}\n",
+                key.concat(),
+                self.timeline.to_svg()
+            )
+        };
         format!(
-            "<h1>{title}</h1>\n<p>Start time: {}</p>\n<pre>{summary}</pre>\n<p class=\"key\">Node states:{}</p>\n{}\n\
+            "<h1>{title}</h1>\n<p>Start time: {}</p>\n<pre>{summary}</pre>\n{chart}\
              <h2>Steps</h2>\n<table>\n<tr><th>Elapsed<th>Step\n{}\n</table>\n",
             start.strftime("%Y-%m-%d %H:%M:%S %:z"),
-            key.concat(),
-            self.timeline.to_svg(),
             steps.join("\n"),
         )
     }
 }
 
-pub(crate) fn render_page(sections: &[Section]) -> String {
+/// `totals` ends the page, unless it is empty.
+pub(crate) fn render_page(sections: &[Section], totals: &str) -> String {
     let titles: Vec<&str> = sections.iter().map(|section| &*section.title).collect();
-    let sections: Vec<String> = sections.iter().map(Section::to_html).collect();
+    let mut sections: Vec<String> = sections.iter().map(Section::to_html).collect();
+    if !totals.is_empty() {
+        sections.push(format!(
+            "<h1>All documents</h1>\n<pre>{}</pre>\n",
+            escape_html(totals.trim_end())
+        ));
+    }
     format!(
         "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n\
          <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n<style>\n{}</style>\n{}</html>\n",
@@ -423,11 +441,14 @@ mod tests {
         ];
         assert_eq!(timeline.ready_node_counts_over_time(), ready);
 
-        let page = render_page(&[Section {
-            title: "a & b".to_owned(),
-            summary: "done".to_owned(),
-            timeline,
-        }]);
+        let page = render_page(
+            &[Section {
+                title: "a & b".to_owned(),
+                summary: "done".to_owned(),
+                timeline,
+            }],
+            "",
+        );
         assert!(
             page.contains("&lt;new&gt; (workers): deploying from 1m to 2m"),
             "{page}"

@@ -17,7 +17,7 @@ const BLOCK_LAYOUT: Layout = Layout {
     has_colour: false,
 };
 
-/// GitHub allows 65,536 characters in a comment. The rest is for a heading that a workflow adds.
+/// GitHub allows 65,536 characters in a comment. The rest is for the totals, and a heading that a workflow adds.
 const MAX_BYTES: usize = 64_000;
 const MAX_LINE_BYTES: usize = 1000;
 /// The numbers of steps and of other list items to try, until the text fits.
@@ -32,7 +32,10 @@ const LIST_LIMITS: [(usize, usize); 7] = [
 ];
 
 /// Formats the plans of several documents as one comment. An error comes with the name of its document.
-pub(crate) fn format_comment(plans: &[Result<&PlanView, (&str, &Error)>]) -> String {
+pub(crate) fn format_comment(
+    plans: &[Result<&PlanView, (&str, &Error)>],
+    totals: &[Line],
+) -> String {
     let separate = LIST_LIMITS.iter().map(|(steps, items)| {
         let texts = plans.iter().map(|plan| match plan {
             Ok(view) => format_plan(&view.shortened(*steps, *items)),
@@ -49,9 +52,22 @@ pub(crate) fn format_comment(plans: &[Result<&PlanView, (&str, &Error)>]) -> Str
     let mut texts = separate
         .chain([500, 100, 20, 1].into_iter().map(combined))
         .map(|it| mask_secrets(&it));
-    texts
+    let text = texts
         .find(|it| it.len() <= MAX_BYTES)
-        .unwrap_or_else(|| combined(0))
+        .unwrap_or_else(|| combined(0));
+    if totals.is_empty() {
+        return text;
+    }
+
+    let totals: Vec<String> = totals.iter().map(format_total).collect();
+    format!("{text}\n### All documents\n\n{}", totals.join("\n"))
+}
+
+fn format_total(line: &Line) -> String {
+    match &*line.label {
+        "" => format!("{}\n", line.text),
+        label => format!("**{label}** {}\n", line.text),
+    }
 }
 
 /// Keeps both ends of a long line, because a problem's code is at its end.
@@ -94,10 +110,7 @@ fn format_plan(view: &PlanView) -> String {
             "<details><summary>Steps</summary>\n\n{steps}\n</details>\n"
         ));
     }
-    parts.extend(view.totals().iter().map(|line| match &*line.label {
-        "" => format!("{}\n", line.text),
-        label => format!("**{label}** {}\n", line.text),
-    }));
+    parts.extend(view.totals().iter().map(format_total));
     parts.join("\n")
 }
 

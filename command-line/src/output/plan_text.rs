@@ -63,7 +63,22 @@ pub(crate) fn log_plan(view: &PlanView) {
     if are_json_logs_enabled() {
         return log_lines!("{view}");
     }
-    let mut lines = view.lines();
+    log_plan_lines(view.lines());
+}
+
+/// Writes the totals of several plans to standard error. `failed` documents have no plan.
+pub(crate) fn log_totals(views: &[PlanView], failed: usize) {
+    let lines = PlanView::totals_of_set(views, failed);
+    if lines.is_empty() {
+        return;
+    }
+    if are_json_logs_enabled() {
+        return log_lines!("{}", Layout::default().format(&lines));
+    }
+    log_plan_lines(lines);
+}
+
+fn log_plan_lines(mut lines: Vec<Line>) {
     for line in &mut lines {
         for part in [&mut line.label, &mut line.columns, &mut line.text] {
             *part = mask_secrets(part);

@@ -29,6 +29,7 @@ pub(crate) fn print_plans<T: Serialize + Display>(
         return document_results::print_results(invocation, previews, code);
     }
 
+    let totals = PlanView::totals_of_set(views, previews.len() - views.len());
     let mut views = views.iter();
     let plans = previews.iter().filter_map(|preview| match &preview.result {
         Ok(_) => views.next().map(Ok),
@@ -36,7 +37,7 @@ pub(crate) fn print_plans<T: Serialize + Display>(
         Err(error) => Some(Err((&*preview.heading, error))),
     });
     let text = if is_markdown {
-        plan_markdown::format_comment(&Vec::from_iter(plans))
+        plan_markdown::format_comment(&Vec::from_iter(plans), &totals)
     } else {
         let texts = plans.map(|plan| match plan {
             Ok(view) => Layout::of_stdout().format(&view.lines()),
@@ -44,7 +45,8 @@ pub(crate) fn print_plans<T: Serialize + Display>(
                 escape_control_chars(&format!("{heading}\n{}\n", error.report()))
             }
         });
-        mask_secrets(&Vec::from_iter(texts).join("\n"))
+        let totals = (!totals.is_empty()).then(|| Layout::of_stdout().format(&totals));
+        mask_secrets(&texts.chain(totals).collect::<Vec<_>>().join("\n"))
     };
 
     let written = invocation.output.write(text.as_bytes());

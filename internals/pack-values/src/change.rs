@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
+use crate::MASK;
 use crate::display::{format_redacted, shorten};
 use crate::secrets::{may_split_password, redact_key};
 use crate::value::{Map, Value};
@@ -112,6 +113,16 @@ impl Change {
         let (old, new) = (self.old.as_ref(), self.new.as_ref());
         [(old, new), (new, old)]
             .map(|(value, other)| Some(format_redacted(&self.path.0, value?, other)))
+    }
+
+    /// Returns a text that identifies the old value, and may be secret. Returns `None` if a part of it is masked.
+    #[must_use]
+    pub fn old_value_unless_masked(&self) -> Option<String> {
+        let text = self
+            .old
+            .as_ref()
+            .map_or_else(String::new, Value::to_flow_yaml);
+        (!text.contains(MASK)).then_some(text)
     }
 
     /// Returns whether the change only writes null for a key that is missing.

@@ -24,7 +24,7 @@ pub const HOSTNAME: Key<Text> = Key::new("hostname");
 /// Image of the machine's pool.
 pub const IMAGE: Key<Text> = Key::new("image");
 /// Revision of the pool.
-pub(crate) const REVISION: Key<Text> = Key::new("revision");
+pub const REVISION: Key<Text> = Key::new("revision");
 /// JSON pointer to the invalid input.
 pub(crate) const PATH: Key<Text> = Key::new("path");
 /// Name of the invalid argument of a call.

@@ -268,6 +268,7 @@ impl OfflinePreview {
             view.summary = format_count(view.rows.len(), "change");
         }
 
+        view.is_repave = !is_pools && view.counts[1] > 0;
         view.is_serial &= self.managed_by != ManagedBy::Palette;
         view.notes.clone_from(&self.plan.notes);
         view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));

@@ -14,6 +14,7 @@ use super::object::{CLUSTER, DELETE_FIRST_ANNOTATION, Kind, MACHINE, Object, REQ
 use crate::gate::Permit;
 use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
+use crate::plan::digest::{CachedKey, DigestKey};
 use crate::plan::safety_limits::OperationLimits;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::{Reporter, retry_with_limit};
@@ -39,6 +40,7 @@ pub(crate) struct Context {
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
     pub(crate) forecast: Forecast,
+    pub(super) digest_key: CachedKey,
 }
 
 impl Context {
@@ -56,6 +58,19 @@ impl Context {
             management_cluster: Some(format!("{uid}/{}", self.namespace)),
             ..Endpoints::for_maas(&self.maas)
         })
+    }
+
+    /// Returns the key for the digests in saved plans, which is the UID of the namespace `default`.
+    pub(super) async fn digest_key(&self) -> Result<Option<DigestKey>, Error> {
+        let read = async {
+            let found = self
+                .api
+                .get::<Object>("kubernetes.get", "/api/v1/namespaces/default")
+                .await;
+            let found = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
+            Ok(found.and_then(|namespace| DigestKey::new(namespace.uid())))
+        };
+        self.digest_key.get_or_read(Box::pin(read)).await
     }
 
     pub(super) async fn get_with_server_time(

@@ -41,7 +41,7 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     let proposal = propose_deletion(ctx, observed, cluster).await?;
-    Ok(DeletionPreview::of(&proposal))
+    Ok(DeletionPreview::with_erasure(proposal, &ctx.maas).await)
 }
 
 async fn propose_deletion(

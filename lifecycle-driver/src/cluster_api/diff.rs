@@ -10,6 +10,7 @@ use serde_json::Value;
 use super::object::{Object, ObjectDiff, ObjectKey, TEMPLATE_REFS, is_node_pool_object};
 use super::observe::{has_on_delete_strategy, pool_name};
 use super::scaling::Scaling;
+use crate::plan::diff::FieldDiff;
 use crate::plan::diff::{Change, diff_fields};
 use crate::plan::pointer::unescape_pointer;
 
@@ -25,8 +26,8 @@ impl ObjectDiff {
         })
     }
 
-    /// Returns the JSON pointers of the changed fields. Those of a template follow the pointer of its reference.
-    pub(super) fn changed_pointers(&self, templates: &Templates) -> Vec<String> {
+    /// Returns the changed fields. The JSON pointers of a template's fields follow the pointer of its reference.
+    pub(super) fn changed_fields(&self, templates: &Templates) -> Vec<FieldDiff> {
         let fields = |object: &Object| {
             let mut fields = comparable_fields(object);
             fields["metadata"]["labels"] = object.0["metadata"]["labels"].clone();
@@ -34,17 +35,23 @@ impl ObjectDiff {
         };
         let before = self.before.as_ref().map_or(Value::Null, fields);
 
-        let mut pointers = Vec::new();
+        let mut changed = Vec::new();
         for difference in diff_fields(&before, &fields(&self.after)) {
             if TEMPLATE_REFS.iter().any(|(_, at)| *at == difference.path) {
                 let [now, wanted] = [&difference.current, &difference.desired]
                     .map(|name| machine_template_spec(templates, name));
-                let parts = diff_fields(&now, &wanted).into_iter();
-                pointers.extend(parts.map(|it| format!("{}{}", difference.path, it.path)));
+                changed.extend(
+                    diff_fields(&now, &wanted)
+                        .into_iter()
+                        .map(|part| FieldDiff {
+                            path: format!("{}{}", difference.path, part.path),
+                            ..part
+                        }),
+                );
             }
-            pointers.push(difference.path);
+            changed.push(difference);
         }
-        pointers
+        changed
     }
 }
 
@@ -321,6 +328,13 @@ fn objects_to_document(
     let pools = pools.chain([control_plane]);
     let named = pools.filter_map(|mut pool| {
         let name = pool["name"].as_str()?.to_owned();
+        // The order of the zones has no meaning.
+        if let Some(zones) = pool
+            .pointer_mut("/machines/availability_zones")
+            .and_then(Value::as_array_mut)
+        {
+            zones.sort_by_cached_key(Value::to_string);
+        }
         if !pool["max_size"].is_null() {
             pool["size"] = size_of(&name).into();
         }

@@ -13,7 +13,7 @@ use crate::plan::approval::ReplacementTargets;
 use crate::plan::loss_limit::PoolSize;
 use crate::plan::settings::repeated_replacement_path;
 use crate::status::count;
-use crate::{Endpoints, ObservedNode, SavedPlan};
+use crate::{Endpoints, ObservedNode};
 
 /// Returns the replacement that the approval annotation records for an effect.
 pub(super) fn replacement_targets(
@@ -53,7 +53,7 @@ impl StagedChanges {
 
     pub(super) fn to_effect(&self, document: &ClusterDocument, place: Endpoints) -> Effect {
         let cluster = self.observed.cluster.as_ref();
-        let mut effect = Effect::new(SavedPlan::for_apply(document, place));
+        let mut effect = Effect::for_cluster(document, place, self.digest_key.clone());
         effect.base.uid = cluster.map(|cluster| cluster.uid().to_owned());
 
         let mut settings = self.settings.clone();
@@ -67,7 +67,7 @@ impl StagedChanges {
                 settings.set(repeated_replacement_path(&owner.pool), "repeated");
             }
         }
-        effect.base.add_settings(settings);
+        effect.settings = settings;
 
         let orphans = self.observed.machines.iter().filter(|machine| {
             self.observed.has_maas_machine(machine.uid()) && self.is_orphan(machine)
@@ -115,7 +115,9 @@ impl StagedChanges {
             let mut named = self.leaving.iter();
             let is_marked = machine.annotation(DELETE_FIRST_ANNOTATION).is_some();
             if named.any(|target| target.machine == machine.name())
-                || (is_marked && !machine.is_deleting())
+                || (is_marked
+                    && !machine.is_deleting()
+                    && self.observed.can_be_removed_first(machine))
             {
                 change.removed_first.insert(node.name);
             }

@@ -115,6 +115,7 @@ impl ClusterApiDriver {
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
             forecast: Forecast::default(),
+            digest_key: crate::plan::digest::CachedKey::default(),
         };
         Ok(Self { context })
     }

@@ -12,9 +12,11 @@ use super::object::{
     CLUSTER, CONTROL_PLANE, CONTROL_PLANE_TEMPLATE_REF, MAAS_MACHINE, MACHINE, MACHINE_DEPLOYMENT,
     Object, ObjectKey, WORKER_TEMPLATE_REF, is_control_plane, is_worker_pool,
 };
+use super::object::{MACHINE_SET, template_refs};
 use crate::inventory::{
     convert_machine_status, is_being_released, is_free, is_in_use, list_machines_by_filter,
 };
+use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
@@ -25,6 +27,8 @@ pub(super) const CLONED_FROM: &str = "cluster.x-k8s.io/cloned-from-name";
 
 /// The time within which a new control plane adds its next node, once the previous one is ready.
 const NEXT_NODE_DELAY_MS: Millis = 60_000;
+
+const SET_LABEL: &str = "cluster.x-k8s.io/set-name";
 
 /// Cluster conditions whose changes become events.
 const REPORTED_CONDITIONS: [&str; 4] = [
@@ -63,6 +67,8 @@ pub(super) struct Snapshot {
     pub(super) cluster: Option<Object>,
     pub(super) control_plane: Option<Object>,
     pub(super) deployments: Vec<Object>,
+    /// Empty if the user may not list them.
+    pub(super) machine_sets: Vec<Object>,
     pub(super) machines: Vec<Object>,
     pub(super) maas_machines: Vec<Object>,
 }
@@ -197,13 +203,45 @@ impl Snapshot {
         let (version, template) = (owner.str_at(version), owner.str_at(template));
         let matches_owner = |machine: &Object| {
             let maas_machine = self.maas_machine(machine);
-            machine.str_at("/spec/version") == version
+            let set = self.machine_set_of(machine);
+            !machine.is_machine_outdated()
+                && set.is_none_or(|set| template_refs(set).eq(template_refs(owner)))
+                && machine.str_at("/spec/version") == version
                 && maas_machine.and_then(|it| it.annotation(CLONED_FROM)) == Some(template)
         };
         let key = owner.kind_and_name();
         let mut machines = self.machines_of(&key);
         pool_status_is_rolled_out(owner)
             && (has_on_delete_strategy(owner) || machines.all(matches_owner))
+    }
+
+    fn machine_set_of(&self, machine: &Object) -> Option<&Object> {
+        let name = machine.label(SET_LABEL)?;
+        self.machine_sets.iter().find(|set| set.name() == name)
+    }
+
+    /// Returns whether a scale-down removes this Machine first if it is marked for deletion.
+    ///
+    /// The mark counts only within a MachineSet. With `OnDelete`, the outdated sets shrink before the current one. During
+    /// a rolling update, all sets shrink in proportion.
+    pub(super) fn can_be_removed_first(&self, machine: &Object) -> bool {
+        let mut deployments = self.deployments.iter();
+        let Some(owner) = deployments.find(|owner| is_owned_by(machine, &owner.kind_and_name()))
+        else {
+            return true;
+        };
+
+        let key = owner.kind_and_name();
+        let is_in_other_set = |other: &&Object| {
+            other.label(SET_LABEL) != machine.label(SET_LABEL)
+                || other.is_machine_outdated() != machine.is_machine_outdated()
+        };
+        let mut others = self
+            .machines_of(&key)
+            .filter(|other| !other.is_deleting())
+            .filter(is_in_other_set);
+        let goes_earlier = has_on_delete_strategy(owner) && machine.is_machine_outdated();
+        others.all(|other| goes_earlier && !other.is_machine_outdated())
     }
 
     pub(super) fn is_rollout_complete(&self) -> bool {
@@ -466,6 +504,7 @@ impl Snapshot {
                 "Cluster" => observed.cluster = Some(object),
                 "KubeadmControlPlane" => observed.control_plane = Some(object),
                 "MachineDeployment" => observed.deployments.push(object),
+                "MachineSet" => observed.machine_sets.push(object),
                 "Machine" => observed.machines.push(object),
                 "MaasMachine" => observed.maas_machines.push(object),
                 _ => {}
@@ -508,10 +547,15 @@ async fn check_region(ctx: &Context, observed: &Snapshot) -> Result<(), Error> {
 }
 
 async fn read_objects(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
-    let ((cluster, at_ms), control_planes, deployments, machines, maas_machines) = tokio::try_join!(
+    let list_machine_sets = async {
+        let sets = ctx.list_cluster_objects(&MACHINE_SET, name).await;
+        Ok(ignore_error_kinds(&[ErrorKind::Forbidden], sets)?.unwrap_or_default())
+    };
+    let ((cluster, at_ms), control_planes, deployments, machine_sets, machines, maas_machines) = tokio::try_join!(
         ctx.get_with_server_time(&CLUSTER, name),
         ctx.list_cluster_objects(&CONTROL_PLANE, name),
         ctx.list_cluster_objects(&MACHINE_DEPLOYMENT, name),
+        list_machine_sets,
         ctx.list_cluster_objects(&MACHINE, name),
         ctx.list_cluster_objects(&MAAS_MACHINE, name),
     )?;
@@ -520,6 +564,7 @@ async fn read_objects(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
         cluster,
         control_plane: control_planes.into_iter().next(),
         deployments,
+        machine_sets,
         machines,
         maas_machines,
     })

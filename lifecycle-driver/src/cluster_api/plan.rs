@@ -29,7 +29,9 @@ use super::rollout_stages::{
     multi_step_upgrade_warning,
 };
 use super::scaling::{Scaling, select_scale_down_targets};
+use super::scaling::{carry_over_autoscaled_nodes, warn_about_sizes_out_of_bounds};
 use super::settings::planned_settings;
+use super::takeover::explain_foreign_pool;
 use super::takeover::{
     check_control_plane_name, has_foreign_objects, has_other_references, may_be_unrelated,
     name_taken_problem, warn_about_kept_settings,
@@ -147,7 +149,23 @@ pub(super) async fn plan_changes(
         step_objects.push((step, objects));
     }
 
-    let surplus = objects_to_prune(&objects, &others, &mut warnings);
+    let (surplus, skipped) = objects_to_prune(&objects, &others, &observed);
+    for problem in skipped {
+        if problem.is_error() {
+            &mut blockers
+        } else {
+            &mut warnings
+        }
+        .push(problem);
+    }
+    for (_, objects) in &mut step_objects {
+        carry_over_autoscaled_nodes(objects, &surplus, &observed);
+    }
+    // Ready nodes have a network plugin, whoever has installed it.
+    if document.addons.is_empty() && observed.nodes().iter().any(|node| node.ready) {
+        warnings.retain(|warning| warning.path != "/addons");
+    }
+
     let mut staged = StagedChanges {
         observed,
         surplus,
@@ -156,6 +174,7 @@ pub(super) async fn plan_changes(
             .map(|warning| warning.with_position(positions)),
         intermediate_versions: count(steps.iter()) - 1,
         blockers,
+        digest_key: ctx.digest_key().await?,
         ..StagedChanges::default()
     };
 
@@ -248,6 +267,9 @@ async fn compare_with_dry_run(
     }
     staged.leaving = leaving;
     staged.warnings.extend(unknown);
+    staged
+        .warnings
+        .extend(warn_about_sizes_out_of_bounds(&pairs));
     Ok(())
 }
 
@@ -420,26 +442,25 @@ async fn list_cluster_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<
     ctx.list_by_kinds(&kinds, cluster.name()).await
 }
 
-/// Returns the driver's objects that the document no longer contains. Warns about pools that other tools manage.
+/// Returns the driver's objects that the document no longer contains, and a problem for each such pool of another tool.
 fn objects_to_prune(
     wanted: &[Object],
     others: &[Object],
-    warnings: &mut Vec<Problem>,
-) -> Vec<Object> {
+    observed: &Snapshot,
+) -> (Vec<Object>, Vec<Problem>) {
     let found = others.iter().cloned();
-    let wanted: BTreeSet<_> = wanted.iter().map(Object::kind_and_name).collect();
+    let keys: BTreeSet<_> = wanted.iter().map(Object::kind_and_name).collect();
     let (ours, foreign): (Vec<Object>, Vec<Object>) = found
-        .filter(|object| !wanted.contains(&object.kind_and_name()) && !object.is_deleting())
+        .filter(|object| !keys.contains(&object.kind_and_name()) && !object.is_deleting())
         .partition(|object| object.field_managers().contains(&FIELD_MANAGER));
-    for pool in foreign.iter().filter(|it| is_worker_pool(it)) {
-        let message = format!(
-            "skipping MachineDeployment \"{}\": it is not in the document, and another tool manages it",
-            pool.name()
-        );
-        let problem = Problem::new(Code::LeftOut, "/workers", message);
-        warnings.push(problem.hint("change or delete it with the tool that created it"));
-    }
-    ours
+
+    let pools = foreign.iter().filter(|object| is_worker_pool(object));
+    (
+        ours,
+        pools
+            .map(|pool| explain_foreign_pool(pool, wanted, observed))
+            .collect(),
+    )
 }
 
 /// Returns the preflight problems in MAAS. Capacity is ignored for an existing cluster, whose machines are already

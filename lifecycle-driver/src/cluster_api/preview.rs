@@ -12,6 +12,7 @@ use super::observe::{ClusterState, Snapshot, pool_name};
 use super::plan::plan_changes;
 use super::preflight;
 use super::rollout_stages::{StagedChanges, is_capacity_problem};
+use super::stall_detection::find_pauses;
 use crate::gate::Assessment;
 use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
@@ -57,6 +58,10 @@ pub(super) fn assess_apply<'a>(
         }
         preview.warnings.extend(staged.warnings);
         preview.warnings.extend(staged.multi_step_warning);
+        let pauses = find_pauses(observed).into_iter();
+        preview
+            .warnings
+            .extend(pauses.map(|pause| pause.to_warning(observed.at_ms)));
 
         let mut assessed = Assessment::of_cluster(preview, proposal, &ctx.limits);
         let preview = &mut assessed.preview;
@@ -146,6 +151,17 @@ pub(super) async fn simulate_rollout(
         ..target.clone()
     };
     let mut plan = plan_update(&world, target);
+    // The engine expects an even spread over the zones, which an autoscaler does not keep.
+    if staged.changes.is_empty()
+        && observed.is_rollout_complete()
+        && !(plan.feasible && plan.steps.is_empty())
+    {
+        return Ok(Plan {
+            planner: plan.planner,
+            feasible: true,
+            ..Plan::default()
+        });
+    }
     if staged.intermediate_versions > 0 {
         let once = planned(Request::update(control_plane_only));
         plan.duration_p50_s += staged.intermediate_versions * once.duration_p50_s;

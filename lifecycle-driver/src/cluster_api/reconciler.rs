@@ -115,14 +115,10 @@ impl<'a> ApplyReconciler<'a> {
         self.losses.check(self.source.name(), &sizes)?;
 
         let limits = &self.ctx.limits;
-        let mut needed = effect.to_saved_plan();
-        if limits.resumes_creation(&needed) {
-            needed.uid = None;
-        }
         let has_started =
             !self.stages.is_empty() || matches!(proposal.progress, Progress::Resumed { .. });
-        limits.check_request(&needed, has_started.then_some(&sizes))?;
-        limits.check_nodes_by_name(&needed, &self.unchanged_pools)
+        limits.check_request(effect, has_started.then_some(&sizes))?;
+        limits.check_nodes_by_name(effect, &self.unchanged_pools)
     }
 
     /// Waits for `awaited` from now on. Returns whether it has already settled.
@@ -303,7 +299,10 @@ impl Reconciler for ApplyReconciler<'_> {
                 self.apply_rollout_stage(stage, &leaving, report).await?;
             }
             Step::Remove(surplus) => {
-                let names: Vec<&str> = surplus.iter().map(Object::name).collect();
+                let names = surplus
+                    .iter()
+                    .map(|object| format!("{} {}", object.kind(), object.name()));
+                let names: Vec<String> = names.collect();
                 let message = format!("{}: deleting {}", self.source.name(), names.join(", "));
                 report.announce_step(message).await;
                 for object in &surplus {

@@ -11,6 +11,7 @@ use super::object::{Object, ObjectKey, is_worker_pool};
 use super::observe::{Snapshot, is_owned_by, pool_name};
 use super::scaling::{ScaleDownTarget, Scaling};
 use crate::gate::Protections;
+use crate::plan::digest::DigestKey;
 use crate::plan::settings::PlannedSettings;
 use crate::{Change, Problem};
 
@@ -23,6 +24,7 @@ pub(super) struct StagedChanges {
     pub(super) leaving: Vec<ScaleDownTarget>,
     pub(super) changes: Vec<Change>,
     pub(super) settings: PlannedSettings,
+    pub(super) digest_key: Option<DigestKey>,
     pub(super) scaling: Scaling,
     /// The KubeadmControlPlane and the MachineDeployments whose Machines are all replaced.
     pub(super) replaced_owners: BTreeSet<ObjectKey>,

@@ -10,7 +10,9 @@ use lifecycle_core::spec::ClusterDocument;
 
 use super::object::{Object, ObjectDiff, ObjectKey, is_node_pool_object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
+use crate::status::count;
 use crate::{Change, Problem};
+use sdk_transport::Suggestion;
 
 /// The size of an object that owns Machines.
 #[derive(Debug)]
@@ -106,12 +108,67 @@ impl Scaling {
 
 /// Returns the size that Cluster API's webhook gives to a MachineDeployment without `replicas`.
 fn clamp_to_autoscaler_bounds(current: u32, deployment: &Object) -> u32 {
+    autoscaler_bounds(deployment).map_or(1, |(min, max)| current.max(min).min(max))
+}
+
+pub(super) fn autoscaler_bounds(deployment: &Object) -> Option<(u32, u32)> {
     let bound = |end: &str| {
         let name = format!("cluster.x-k8s.io/cluster-api-autoscaler-node-group-{end}-size");
         deployment.annotation(&name)?.parse::<u32>().ok()
     };
-    let bounds = bound("min").zip(bound("max"));
-    bounds.map_or(1, |(min, max)| current.max(min).min(max))
+    bound("min").zip(bound("max"))
+}
+
+/// Gives the nodes of an autoscaled pool's removed zones to its new zones, which would otherwise start at their minimum.
+///
+/// The next request omits `replicas` again, and Cluster API's webhook then keeps the number.
+pub(super) fn carry_over_autoscaled_nodes(
+    wanted: &mut [Object],
+    surplus: &[Object],
+    observed: &Snapshot,
+) {
+    let mut leaving: BTreeMap<String, u32> = BTreeMap::new();
+    for deployment in surplus.iter().filter(|object| is_worker_pool(object)) {
+        *leaving.entry(pool_name(deployment).to_owned()).or_default() +=
+            deployment.desired_replicas();
+    }
+
+    for (pool, nodes) in leaving {
+        let is_new_zone = |object: &&mut Object| {
+            is_worker_pool(object)
+                && pool_name(object) == pool
+                && observed.owner(&object.kind_and_name()).is_none()
+        };
+        let zones = wanted.iter_mut().filter(is_new_zone);
+        let zones: Vec<_> = zones
+            .filter_map(|zone| Some((autoscaler_bounds(zone)?, zone)))
+            .collect();
+
+        let mut left = nodes;
+        let mut remaining_zones = count(zones.iter());
+        for ((min, max), zone) in zones {
+            let share = left.div_ceil(remaining_zones).max(min).min(max);
+            zone.0["spec"]["replicas"] = share.into();
+            left = left.saturating_sub(share);
+            remaining_zones -= 1;
+        }
+    }
+}
+
+/// Warns about each zone whose size the autoscaler has set, so that new bounds do not change it.
+pub(super) fn warn_about_sizes_out_of_bounds(
+    pairs: &[ObjectDiff],
+) -> impl Iterator<Item = Problem> {
+    pairs.iter().filter_map(|pair| {
+        let (min, max) = autoscaler_bounds(&pair.after)?;
+        let (name, size) = (pair.after.name(), pair.after.number_at("/spec/replicas")?);
+        let bounded = size.max(min).min(max);
+        let message = format!("MachineDeployment \"{name}\" stays at size {size}, outside its bounds of {min} to {max}");
+        let scale = Suggestion::kubectl(["scale", "machinedeployment", name, &format!("--replicas={bounded}")]);
+        let effect = if bounded < size { "removes nodes without any check" } else { "adds nodes" };
+        let hint = format!("the autoscaler owns the size; wait for it, or run `{scale}`, which {effect}");
+        (bounded != size).then(|| Problem::new(Code::LeftOut, "/workers", message).hint(hint).into_warning())
+    })
 }
 
 #[derive(Debug, PartialEq)]
@@ -157,7 +214,20 @@ pub(super) fn select_scale_down_targets(
             let machine = machines.find(|it| observed.to_node(it).name == host);
             let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
 
+            let place = format!("/workers/{index}/remove_first");
             match (machine, of_zone) {
+                (Some(machine), Some(count))
+                    if *count > 0 && !observed.can_be_removed_first(machine) =>
+                {
+                    let message = format!(
+                        "Cluster API may remove another node than {host}, because the pool has nodes of several revisions"
+                    );
+                    let problem = Problem::new(Code::LeftOut, place, message).into_warning();
+                    problems.push(
+                        problem
+                            .hint("name an outdated node, or update all nodes of the pool first"),
+                    );
+                }
                 (Some(machine), Some(count)) if *count > 0 => {
                     *count -= 1;
                     leaving.push(ScaleDownTarget {
@@ -176,7 +246,6 @@ pub(super) fn select_scale_down_targets(
                             pool.name
                         ),
                     };
-                    let place = format!("/workers/{index}/remove_first");
                     let problem = Problem::new(Code::LeftOut, place, message).into_warning();
                     problems.push(problem.hint("in `remove_first`, list hostnames of this pool's nodes in the zones that are scaled down"));
                 }

@@ -1,12 +1,13 @@
 //! The entries of a saved plan for the objects of a cluster. Performs no I/O.
 //!
-//! The document's fingerprint fixes the new values, which may be secret, so the entries name only the fields.
+//! Add-ons and kubeadm settings may be secret, so their entries have only a digest of the earlier value.
 
 use lifecycle_core::spec::ClusterDocument;
 
 use super::diff::{Templates, is_template_object};
-use super::object::{Object, ObjectDiff};
-use crate::plan::settings::{ADDED, CHANGED, PlannedSettings, REMOVED};
+use super::object::{Object, ObjectDiff, is_worker_pool};
+use super::scaling::autoscaler_bounds;
+use crate::plan::settings::{ADDED, PlannedSettings, REMOVED};
 
 /// `steps` has the document and the objects of each Kubernetes minor version on the way.
 pub(super) fn planned_settings(
@@ -20,7 +21,12 @@ pub(super) fn planned_settings(
         add_object(&mut settings, pair, templates);
     }
     for object in surplus {
-        settings.set(object_path(object), REMOVED);
+        // The plan names the nodes of a pool.
+        if is_worker_pool(object) {
+            settings.set(object_path(object), REMOVED);
+        } else {
+            settings.remove_secret(object_path(object), &[&object.0["spec"], &object.0["data"]]);
+        }
     }
 
     for ((step, before), (_, after)) in steps.iter().zip(steps.iter().skip(1)) {
@@ -51,12 +57,31 @@ fn add_object(settings: &mut PlannedSettings, pair: &ObjectDiff, templates: &Tem
         return;
     }
     let path = object_path(&pair.after);
-    if pair.before.is_none() {
+    let Some(before) = &pair.before else {
         return settings.set(path, ADDED);
+    };
+
+    for field in pair.changed_fields(templates) {
+        let path = format!("{path}{}", field.path);
+        if may_be_secret(&field.path) {
+            settings.change_secret(path, Some(&field.current));
+        } else {
+            settings.change_value(path, &field.current, &field.desired);
+        }
     }
-    for pointer in pair.changed_pointers(templates) {
-        settings.set(format!("{path}{pointer}"), CHANGED);
+    if autoscaler_bounds(before).is_some() {
+        settings.allow_any_earlier_value(&format!("{path}/spec/replicas"));
     }
+}
+
+fn may_be_secret(pointer: &str) -> bool {
+    let parents = [
+        "/data",
+        "/stringData",
+        "/spec/kubeadmConfigSpec",
+        "/spec/template/spec/bootstrap",
+    ];
+    parents.iter().any(|parent| pointer.starts_with(parent))
 }
 
 fn object_path(object: &Object) -> String {

@@ -7,6 +7,7 @@ use lifecycle_core::{Millis, arg, duration_text};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use super::object::Object;
+use super::object::is_node_pool_object;
 use super::observe::{Snapshot, flatten_message, pool_name};
 use crate::Problem;
 
@@ -262,6 +263,40 @@ fn detect_stalled_deletion(machine: &Object, subject: &str) -> Option<Stall> {
     has_message.then(|| stall.starting_at(Some(since_ms)).warn_after(5 * MINUTE_MS))
 }
 
+/// Returns the pauses of the cluster and its pools, during which Cluster API changes no node.
+pub(super) fn find_pauses(observed: &Snapshot) -> Vec<Stall> {
+    const ANNOTATION: &str = "cluster.x-k8s.io/paused";
+
+    let objects = observed.cluster.iter().chain(observed.node_pool_objects());
+    let pauses = objects.filter_map(|object| {
+        let (kind, name) = (object.kind().to_lowercase(), object.name());
+        let resume = if object.0.pointer("/spec/paused") == Some(&true.into()) {
+            Suggestion::kubectl([
+                "patch",
+                &kind,
+                name,
+                "--type=merge",
+                "-p",
+                r#"{"spec":{"paused":false}}"#,
+            ])
+        } else {
+            object.annotation(ANNOTATION)?;
+            Suggestion::kubectl(["annotate", &kind, name, &format!("{ANNOTATION}-")])
+        };
+        let subject = if is_node_pool_object(object) {
+            format!("pool \"{}\"", pool_name(object))
+        } else {
+            format!("cluster \"{name}\"")
+        };
+        Some(Stall::new(
+            &subject,
+            "it is paused",
+            format!("resume it with `{resume}`"),
+        ))
+    });
+    pauses.collect()
+}
+
 /// Returns each cause once for each pool, oldest first.
 pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
     let mut stalls: Vec<Stall> = Vec::new();
@@ -271,12 +306,7 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
 
     let name = cluster.name();
     let subject = format!("cluster \"{name}\"");
-    if cluster.0.pointer("/spec/paused") == Some(&true.into()) {
-        let patch = r#"{"spec":{"paused":false}}"#;
-        let resume = Suggestion::kubectl(["patch", "cluster", name, "--type=merge", "-p", patch]);
-        let help = format!("resume it with `{resume}`");
-        stalls.push(Stall::new(&subject, "it is paused", help));
-    }
+    stalls.extend(find_pauses(observed));
     stalls.extend(detect_unreachable_api_server(cluster, &subject));
 
     for machine in &observed.machines {

@@ -9,6 +9,7 @@ use lifecycle_core::spec::ClusterDocument;
 use super::context::FIELD_MANAGER;
 use super::diff::describe_differences;
 use super::field_ownership::{handover_command, kubectl_managers};
+use super::object::is_worker_pool;
 use super::object::{Object, ObjectDiff};
 use super::observe::{Snapshot, pool_name};
 use crate::Problem;
@@ -113,4 +114,38 @@ pub(super) fn warn_about_kept_settings(pairs: &[ObjectDiff], wanted: &[Object]) 
             .with_evidence("changes", fields.join(", "))
             .hint(hint),
     )
+}
+
+/// Explains why a MachineDeployment that the document lacks is not deleted. That is an error if the document moves its
+/// pool to another zone, because the pool would get its nodes twice.
+pub(super) fn explain_foreign_pool(
+    deployment: &Object,
+    wanted: &[Object],
+    observed: &Snapshot,
+) -> Problem {
+    let (name, pool) = (deployment.name(), pool_name(deployment));
+    let is_new_zone = |object: &Object| {
+        is_worker_pool(object)
+            && pool_name(object) == pool
+            && observed.owner(&object.kind_and_name()).is_none()
+    };
+    let problem = if wanted.iter().any(is_new_zone) {
+        let message = format!(
+            "cannot move pool \"{pool}\" to other zones: another tool manages its MachineDeployment \"{name}\""
+        );
+        Problem::new(Code::Unsupported, "/workers", message)
+    } else {
+        let message = format!(
+            "skipping MachineDeployment \"{name}\": it is not in the document, and another tool manages it"
+        );
+        Problem::new(Code::LeftOut, "/workers", message).into_warning()
+    };
+
+    let hint = "change or delete it with the tool that created it";
+    match handover_command(deployment, &kubectl_managers(deployment)) {
+        Some(command) => problem.hint(format!(
+            "{hint}, or hand it over with `{command}`, after which `apply` removes its nodes"
+        )),
+        None => problem.hint(hint),
+    }
 }

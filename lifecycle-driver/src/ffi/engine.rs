@@ -18,8 +18,10 @@ use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
 use crate::any::offline_preview::{plan_documents, to_world_source};
 use crate::problem::bad_argument_to_error;
+use crate::set::plan_file::save_preview;
 use crate::set::preview_change;
 use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
+use std::path::PathBuf;
 
 /// Calls `plan_rollout`, `can_delete` or another of the engine's short calls, and returns its result as JSON.
 ///
@@ -95,6 +97,10 @@ pub fn call_engine(
             args.required("size")?,
             args.optional("strategy")?.unwrap_or_default(),
         )),
+        "save_plan" => {
+            let path: PathBuf = args.required("path")?;
+            to_json(&save_preview(&args.required("preview")?, &path)?)
+        }
         "ClusterPreview.has_changes" => {
             to_json(&args.required::<ClusterPreview>("preview")?.has_changes())
         }

@@ -13,7 +13,7 @@ use super::documents::{DocumentArg, Target, WatchSource, parse_request};
 use crate::any::AnyDriver;
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
-use crate::{ApplyOptions, Operation, SavedPlan, UpdateOptions};
+use crate::{ApplyOptions, Operation, SavedPlan, SetPlan, UpdateOptions};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -44,7 +44,7 @@ enum OperationRequest {
 pub struct Limits {
     #[serde(alias = "timeoutMs")]
     timeout_ms: Option<u64>,
-    /// A saved plan, or a preview that contains one.
+    /// A saved plan, a preview that contains one, or the path of its file.
     #[serde(deserialize_with = "deserialize_rejecting_null")]
     plan: Option<Value>,
     /// The former name of `plan`.
@@ -66,6 +66,9 @@ pub(super) fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializ
 }
 
 fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
+    if let Value::String(path) = arguments {
+        return SetPlan::read(path)?.into_single();
+    }
     if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
         let error =
             Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));

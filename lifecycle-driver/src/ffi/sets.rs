@@ -58,7 +58,10 @@ struct OptionsArg {
 
 impl OptionsArg {
     fn parse(self) -> Result<SetOptions, Error> {
-        let plan = self.plan.map(|it| SetPlan::from_json(&it, "`plan`"));
+        let plan = self.plan.map(|plan| match plan {
+            Value::String(path) => SetPlan::read(path),
+            preview => SetPlan::from_json(&preview, "`plan`"),
+        });
         Ok(SetOptions {
             plan: plan.transpose()?,
             max_lost: self.max_lost,

@@ -34,6 +34,7 @@ impl Assessment<ClusterPreview> {
         preview.replaces = proposal.effect.replaced_nodes();
         preview.in_use = proposal.in_use;
         preview.agreement = preview.feasible.then(|| proposal.effect.to_saved_plan());
+        proposal.effect.hide_revisions(&mut preview.plan);
         preview.blockers = verdict.blockers;
         preview.warnings.extend(verdict.limit_warning);
         Self { preview, proposal }

@@ -1,8 +1,10 @@
 //! What an operation would do to machines. The printed plan, the saved plan and the gate all read this one value.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::plan::digest::DigestKey;
 use crate::plan::saved_plan::{AffectedResource, SavedPlan};
+use crate::plan::settings::PlannedSettings;
 use crate::status::{ObservedMachine, count};
 use crate::{ObservedNode, ResourceKind};
 
@@ -42,6 +44,8 @@ pub(crate) struct Target {
     pub(crate) system_id: Option<String>,
     pub(crate) hostname: String,
     is_deleting: bool,
+    /// Whether it is a cluster's node that has not joined yet. The back end may try another machine at any time.
+    pub(super) is_joining: bool,
 }
 
 impl Target {
@@ -51,6 +55,7 @@ impl Target {
             system_id: Some(resource.uid.clone()),
             hostname: resource.name.clone(),
             is_deleting: false,
+            is_joining: false,
             resource,
         }
     }
@@ -85,10 +90,11 @@ impl Target {
                 .map_or(&node.name, |machine| &machine.hostname)
                 .clone(),
             is_deleting: node.is_deleting(),
+            is_joining: !node.has_joined() && !node.is_deleting(),
         }
     }
 
-    fn pool(&self) -> &str {
+    pub(super) fn pool(&self) -> &str {
         self.resource.pool.as_deref().unwrap_or_default()
     }
 }
@@ -145,12 +151,28 @@ impl PoolChange<'_> {
     }
 }
 
+/// The numbers of nodes, by pool, that the back end removes and adds to reach the size that it was asked for earlier.
+/// They change at each step of a rolling update.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Unrequested {
+    pub(super) removals: BTreeMap<String, u32>,
+    pub(super) allocations: BTreeMap<String, u32>,
+}
+
 /// The machines that an operation takes down and allocates.
 #[derive(Clone, Debug)]
 pub(crate) struct Effect {
-    /// The rest of the saved plan: its target, settings and allocations, and deleted resources other than machines.
+    /// The rest of the saved plan: its target and allocations, and deleted resources other than machines.
     pub(crate) base: SavedPlan,
-    takedowns: Vec<Takedown>,
+    pub(crate) settings: PlannedSettings,
+    /// Absent if the servers offer no key for the plan's digests.
+    pub(super) key: Option<DigestKey>,
+    /// The fingerprint of the document in the plans of earlier releases, if it can differ from that in `base`.
+    pub(super) former_fingerprint: Option<String>,
+    pub(super) takedowns: Vec<Takedown>,
+    pub(super) unrequested: Unrequested,
+    /// The size that each pool has been asked for, if this operation removes all its nodes.
+    pub(super) emptied_pools: BTreeMap<String, u32>,
     /// The pools in which this operation replaces nodes.
     replaced_pools: BTreeSet<String>,
     /// The pools for which this operation, and not only an earlier request, makes the back end allocate machines.
@@ -158,9 +180,14 @@ pub(crate) struct Effect {
 }
 
 impl Effect {
-    pub(crate) const fn new(base: SavedPlan) -> Self {
+    pub(crate) fn new(base: SavedPlan) -> Self {
         Self {
             base,
+            settings: PlannedSettings::default(),
+            key: None,
+            former_fingerprint: None,
+            unrequested: Unrequested::default(),
+            emptied_pools: BTreeMap::new(),
             takedowns: Vec::new(),
             replaced_pools: BTreeSet::new(),
             allocating_pools: BTreeSet::new(),
@@ -212,7 +239,27 @@ impl Effect {
             self.allocating_pools.insert(change.pool.to_owned());
         }
         let staying = count(remaining.iter().filter(|node| !node.is_deleting));
-        self.add_allocations(change.pool, change.size.saturating_sub(staying));
+        let missing = change.size.saturating_sub(staying);
+        self.add_allocations(change.pool, missing);
+
+        let is_replaced = change
+            .nodes
+            .iter()
+            .any(|(_, cause)| *cause == Some(Cause::Replacement));
+        if !is_replaced {
+            let growth = change.size.saturating_sub(change.requested);
+            add_count(
+                &mut self.unrequested.allocations,
+                change.pool,
+                missing.saturating_sub(growth),
+            );
+        }
+        if change.size == 0 && change.moved == 0 {
+            *self
+                .emptied_pools
+                .entry(change.pool.to_owned())
+                .or_default() += change.requested;
+        }
         self.add_surplus(change, remaining);
     }
 
@@ -222,6 +269,11 @@ impl Effect {
         if chosen == 0 {
             return;
         }
+        add_count(
+            &mut self.unrequested.removals,
+            change.pool,
+            chosen.saturating_sub(change.surplus()),
+        );
         if change.surplus() > 0 {
             remaining.retain(|node| node.is_deleting || change.may_be_surplus(node));
         }
@@ -235,17 +287,13 @@ impl Effect {
     }
 
     fn add_allocations(&mut self, pool: &str, machines: u32) {
-        if machines > 0 {
-            *self.base.taken.entry(pool.to_owned()).or_default() += machines;
-        }
+        add_count(&mut self.base.taken, pool, machines);
     }
 
     /// Adds nodes that the operation creates and then replaces again. They have no names yet.
     pub(crate) fn add_repeated_replacements(&mut self, pool: &str, nodes: u32) {
-        if nodes > 0 {
-            *self.base.chosen.entry(pool.to_owned()).or_default() += nodes;
-            self.add_allocations(pool, nodes);
-        }
+        add_count(&mut self.base.chosen, pool, nodes);
+        self.add_allocations(pool, nodes);
     }
 
     /// Adds the replacement of nodes that do not exist yet, because the cluster is still being created.
@@ -307,23 +355,10 @@ impl Effect {
         let repeated = self.base.chosen.values().copied();
         counts.chain(repeated).fold(0, u32::saturating_add)
     }
+}
 
-    pub(crate) fn to_saved_plan(&self) -> SavedPlan {
-        let mut plan = self.base.clone();
-        for takedown in &self.takedowns {
-            let resources = takedown
-                .machines
-                .iter()
-                .map(|machine| machine.resource.clone());
-            match takedown.chosen {
-                Some(chosen) => {
-                    let pool = takedown.machines.first().map_or("", Target::pool);
-                    *plan.chosen.entry(pool.to_owned()).or_default() += chosen;
-                }
-                None if takedown.cause == Cause::Unfinished => plan.unfinished.extend(resources),
-                None => plan.lost.extend(resources),
-            }
-        }
-        plan.sort_and_compute_id()
+pub(super) fn add_count(counts: &mut BTreeMap<String, u32>, pool: &str, count: u32) {
+    if count > 0 {
+        *counts.entry(pool.to_owned()).or_default() += count;
     }
 }

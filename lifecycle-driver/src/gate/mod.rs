@@ -11,6 +11,7 @@ pub(crate) mod effect;
 pub(crate) mod proposal;
 pub(crate) mod protections;
 pub(crate) mod repave;
+mod saved_plans;
 #[cfg(test)]
 mod tests;
 pub(crate) mod verdict;

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::arg;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
+use super::effect::Cause;
 use super::effect::{Effect, Target};
 use crate::inventory::vm_hosts::Guests;
 use crate::{ObservedMachine, Problem, Purpose, ResourceKind};
@@ -58,6 +59,17 @@ impl Protections {
             .unwrap_or("cannot replace or remove nodes");
         if let Err(error) = reject_locked_machines(locked, failure) {
             problems.push(Problem::from_error(&error));
+        }
+
+        if effect
+            .own_takedowns()
+            .any(|takedown| takedown.chosen.is_some() && takedown.cause == Cause::Removal)
+        {
+            for problem in &mut problems {
+                problem
+                    .hint
+                    .push_str("; or name the nodes of a scale-down in `remove_first`");
+            }
         }
 
         let is_allocating = |problem: &&Problem| {

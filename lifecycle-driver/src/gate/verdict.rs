@@ -55,7 +55,11 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
     let saved = limits.agreement.as_deref();
     let saved = saved.filter(|_| !matches!(proposal.progress, Progress::OpenEnded));
     let (wrong_plan, unplanned) = saved.map_or_else(Default::default, |saved| {
-        let needed = effect.to_saved_plan();
+        let has_started = matches!(
+            proposal.progress,
+            Progress::Resumed { .. } | Progress::AwaitsCreation
+        );
+        let needed = effect.needs_of(saved, has_started);
         let wrong_plan = saved.check_made_for_operation(&needed).err();
         (
             wrong_plan,
@@ -93,12 +97,7 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
 fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress) -> Vec<String> {
     match progress {
         Progress::Fresh => saved.describe_unplanned_changes(&needed),
-        Progress::FreshOrInterruptedCreation => {
-            if saved.covers_rest_of_creation(&needed) {
-                needed.uid = None;
-            }
-            saved.describe_unplanned_changes(&needed)
-        }
+        Progress::FreshOrInterruptedCreation => saved.describe_excess_at_start(needed),
         Progress::Allocated(earlier) => {
             for (pool, count) in &mut needed.taken {
                 *count += earlier.get(pool).copied().unwrap_or(0);
@@ -118,7 +117,7 @@ fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress)
             }
         }
         Progress::AwaitsCreation => {
-            let settings = needed.settings();
+            let settings = needed.planned_settings();
             settings.map_or_else(Vec::new, |settings| {
                 saved.describe_unplanned_settings(settings)
             })

@@ -8,6 +8,7 @@ use super::stored_forms::FoundForms;
 use crate::WatchOptions;
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
+use crate::plan::digest::{CachedKey, DigestKey};
 use crate::plan::endpoints::{Endpoints, normalize_url};
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
@@ -84,6 +85,7 @@ pub(crate) struct Context {
     /// Whether the findings of Palette's validation routes are only warnings.
     pub(crate) ignores_validation: bool,
     pub(crate) stored_forms: FoundForms,
+    pub(crate) digest_key: CachedKey,
 }
 
 impl Context {
@@ -105,6 +107,7 @@ impl Context {
             written_profiles: Vec::new(),
             forecast: Forecast::default(),
             ignores_validation: false,
+            digest_key: CachedKey::default(),
             stored_forms: FoundForms::default(),
         }
     }
@@ -151,6 +154,12 @@ impl Context {
             project: self.project.name().map(str::to_owned),
             ..Endpoints::for_maas(&self.maas)
         }
+    }
+
+    /// Returns the key for the digests in saved plans, which is the tenant's UID.
+    pub(crate) async fn digest_key(&self) -> Result<Option<DigestKey>, Error> {
+        let read = async { Ok(DigestKey::new(&self.palette.whoami().await?.tenant_uid)) };
+        self.digest_key.get_or_read(Box::pin(read)).await
     }
 
     pub(crate) fn build_planning_input(&self, parts: EngineInput<'_>) -> World {

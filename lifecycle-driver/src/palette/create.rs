@@ -309,8 +309,8 @@ pub(crate) async fn submit_new_cluster(
     }
     // The account was deleted together with another cluster that used it.
     palette.accounts = Ok(accounts);
-    let required = new_cluster_effect(context, document, &palette).to_saved_plan();
-    context.limits.check_request(&required, None)?;
+    let effect = new_cluster_effect(context, document, &palette);
+    context.limits.check_request(&effect, None)?;
     let account = ensure_cloud_account(context, document, &palette, permit, report).await?;
 
     let uid = send_create_cluster(context, document, &account, &palette, permit, report).await?;

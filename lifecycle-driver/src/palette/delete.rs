@@ -133,7 +133,7 @@ pub(crate) async fn preview_deletion(
     // A blocked preview has no saved plan, which would name the scope.
     let scope = scoped.project.format_project_phrase().unwrap_or_default();
     let target = format!("{name} {scope}");
-    let mut preview = DeletionPreview::of(&planned.proposal);
+    let mut preview = DeletionPreview::with_erasure(planned.proposal, &context.maas).await;
     for blocker in &mut preview.blockers {
         *blocker = blocker.clone().with_evidence("cluster", target.trim_end());
     }

@@ -165,8 +165,12 @@ impl ChangeSet {
         let form = stored.stored_forms.find(&setting, field).cloned();
         let form = form.or_else(|| StoredForm::from_labels(&stored.record_labels, &setting, field));
         let Some(form) = form else {
-            self.settings
+            let paths = self
+                .settings
                 .add_field(&setting, &field.current, &field.desired);
+            if StoredForm::of(field).is_some() {
+                self.settings.mark_as_possible_defaults(paths);
+            }
             self.fields.insert(setting, field.clone());
             return true;
         };

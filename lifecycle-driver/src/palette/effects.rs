@@ -12,12 +12,19 @@ use super::profiles::compare::ProfileComparison;
 use super::profiles::settings::profile_settings;
 use super::stored_cluster::{ClusterState, StoredCluster, is_deletion_started};
 use crate::gate::{Cause, Effect, PoolChange, Target};
+use crate::plan::digest::DigestKey;
 use crate::plan::settings::{ADDED, PlannedSettings};
 use crate::{AffectedResource, Purpose, Resource, SavedPlan, Status};
 
 /// Returns the allocations of a new cluster or gateway.
 pub(crate) fn creation_effect(context: &Context, document: &ClusterDocument) -> Effect {
-    let mut effect = Effect::new(SavedPlan::for_apply(document, context.endpoints()));
+    with_new_pools(
+        Effect::for_cluster(document, context.endpoints(), None),
+        document,
+    )
+}
+
+fn with_new_pools(mut effect: Effect, document: &ClusterDocument) -> Effect {
     for pool in document.plan().pools() {
         effect.add_pool(&PoolChange {
             pool: &pool.id,
@@ -51,9 +58,10 @@ pub(crate) fn new_cluster_effect(
         settings.set(format!("cloud_account/{}", account.name), ADDED);
     }
 
-    let mut effect = creation_effect(context, document);
-    effect.base.add_settings(settings);
-    effect
+    let key = DigestKey::new(&inventory.user.tenant_uid);
+    let mut effect = Effect::for_cluster(document, context.endpoints(), key);
+    effect.settings = settings;
+    with_new_pools(effect, document)
 }
 
 /// A cluster as Palette has it, and how an update changes it.
@@ -67,15 +75,23 @@ pub(crate) struct Update<'a> {
 }
 
 impl Update<'_> {
-    pub(crate) fn to_effect(&self, context: &Context) -> Effect {
-        let mut base = SavedPlan::for_apply(self.document, context.endpoints());
-        base.uid = Some(self.stored.uid.clone());
-        base.add_settings(self.changes.settings.clone());
-        let mut effect = Effect::new(base);
+    pub(crate) fn to_effect(&self, context: &Context, key: Option<DigestKey>) -> Effect {
+        let mut effect = Effect::for_cluster(self.document, context.endpoints(), key);
+        effect.base.uid = Some(self.stored.uid.clone());
+        effect.settings = self.changes.settings.clone();
 
         let is_being_created = ClusterState::from_status(self.status) == ClusterState::Creating;
         for pool in self.target.pools() {
             effect.add_pool(&self.pool_change(&pool.id, pool.size));
+            if self
+                .stored
+                .pool(&pool.id)
+                .is_some_and(|stored| stored.max_size.is_some_and(|size| size > 0))
+            {
+                effect
+                    .settings
+                    .allow_any_earlier_value(&format!("pools/{}/size", pool.id));
+            }
             if self.changes.replaced_twice.contains(&pool.id) {
                 effect.add_repeated_replacements(&pool.id, pool.size);
             }

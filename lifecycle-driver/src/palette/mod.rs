@@ -27,7 +27,7 @@ mod plan;
 mod preflight;
 mod preview;
 mod profile_document;
-mod profiles;
+pub(crate) mod profiles;
 mod project;
 mod readiness;
 mod reconciler;

@@ -42,6 +42,7 @@ use crate::gate::Protections;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
+use crate::plan::digest::DigestKey;
 use crate::plan::plan_update;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::settings::repeated_replacement_path;
@@ -229,6 +230,7 @@ pub(crate) fn blocked_plan_error(blockers: &[Problem]) -> Option<Error> {
 /// The data from MAAS and Palette about an existing cluster and the resources that its document names.
 #[derive(Clone)]
 pub(crate) struct ObservedCluster {
+    digest_key: Option<DigestKey>,
     stored: StoredCluster,
     details: ClusterDetails,
     profiles: ObservedProfiles,
@@ -330,7 +332,15 @@ async fn observe_cluster(
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
 
+    // A gateway's document has no secrets, and its installation uses no key.
+    let digest_key = if is_gateway_cluster(document) {
+        None
+    } else {
+        context.digest_key().await?
+    };
+
     Ok(ObservedCluster {
+        digest_key,
         stored,
         details,
         profiles,
@@ -395,7 +405,7 @@ fn diff_cluster(
         changes: &changes,
         target: &target,
     };
-    let effect = update.to_effect(context);
+    let effect = update.to_effect(context, observed.digest_key);
     let guest_problem = observed.guests.check_effect(&effect, scaled.vm_hosts);
     changes.problems.extend(guest_problem);
     let protections = Protections {

@@ -381,11 +381,10 @@ impl<'a> UpdateReconciler<'a> {
             return Err(problems_to_error(&problems));
         }
 
-        let required = final_diff.effect.to_saved_plan();
         let has_sent = !self.sent.is_empty() || !self.unconfirmed.is_empty();
         let has_started = self.is_created || has_sent || final_diff.resumes_approved_repave();
         self.losses
-            .check(&required.name, &final_diff.pool_sizes())?;
+            .check(self.source.name(), &final_diff.pool_sizes())?;
 
         let limits = &self.context.limits;
         // A cluster that was still being created had no nodes to count at the start.
@@ -394,7 +393,7 @@ impl<'a> UpdateReconciler<'a> {
         {
             let lost = final_diff.effect.count_lost();
             limit.claim(
-                &required.name,
+                self.source.name(),
                 lost,
                 final_diff.count_nodes_in_use(),
                 "nothing was changed",
@@ -402,8 +401,8 @@ impl<'a> UpdateReconciler<'a> {
         }
 
         let current = has_started.then(|| final_diff.pool_sizes());
-        limits.check_request(&required, current.as_deref())?;
-        limits.check_nodes_by_name(&required, &self.unchanged_pools)
+        limits.check_request(&final_diff.effect, current.as_deref())?;
+        limits.check_nodes_by_name(&final_diff.effect, &self.unchanged_pools)
     }
 
     fn record_changed_pools(&mut self, requested: &ClusterDiff) {

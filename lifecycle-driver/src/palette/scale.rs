@@ -32,7 +32,6 @@ use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{list_candidate_machines, list_resource_pools};
 use crate::plan::plan_update;
-use crate::plan::settings::PlannedSettings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
 use crate::status::count;
@@ -262,14 +261,16 @@ impl Resize {
         let endpoints = self.context.endpoints();
         let mut base = SavedPlan::new(Purpose::Apply, &self.stored.name, endpoints, request);
         base.uid = Some(self.stored.uid.clone());
+
+        let mut effect = Effect::new(base);
         if current != self.size {
-            let mut settings = PlannedSettings::default();
-            settings.set(format!("pools/{}/size", self.pool), self.size.to_string());
-            base.add_settings(settings);
+            let path = format!("pools/{}/size", self.pool);
+            effect
+                .settings
+                .change(path, current.to_string(), self.size.to_string());
         }
 
         let nodes = Target::of_nodes(self.status.pool(&self.pool), &self.status.machines);
-        let mut effect = Effect::new(base);
         effect.add_pool(&PoolChange {
             pool: &self.pool,
             nodes: nodes.into_iter().map(|node| (node, None)).collect(),

@@ -45,7 +45,7 @@ fn extra_items<'a>(list: &'a Value, other: &Value) -> Vec<&'a Value> {
 
 impl StoredForm {
     /// Returns the form if Palette may have made this difference. It drops and adds values, but replaces none.
-    fn of(field: &FieldDiff) -> Option<Self> {
+    pub(crate) fn of(field: &FieldDiff) -> Option<Self> {
         let FieldDiff {
             path,
             current,

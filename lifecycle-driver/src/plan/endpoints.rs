@@ -20,6 +20,10 @@ pub struct Endpoints {
     #[doc(hidden)]
     #[serde(skip)]
     pub approved_settings: Option<BTreeMap<String, String>>,
+    /// Holds [`SavedPlan::earlier_values`](crate::SavedPlan::earlier_values), for the same reason.
+    #[doc(hidden)]
+    #[serde(skip)]
+    pub earlier_values: Option<BTreeMap<String, Vec<String>>>,
 }
 
 impl Endpoints {
@@ -39,7 +43,7 @@ pub(crate) fn normalize_url(url: &url::Url) -> String {
     url.as_str().trim_end_matches('/').to_owned()
 }
 
-// The two fields of a serialized plan that `SavedPlan::place` stands for.
+// The fields of a serialized plan that `SavedPlan::place` stands for.
 #[data]
 pub(super) struct PlaceAndSettings {
     /// The endpoints that the plan is valid for.
@@ -47,6 +51,9 @@ pub(super) struct PlaceAndSettings {
     /// The settings that may change, and the versions that names resolved to. A value that may be secret is `changed`.
     /// Absent in a plan that does not restrict settings.
     settings: Option<BTreeMap<String, String>>,
+    /// The value that each setting had at planning, followed by those of intermediate steps. A value that may be secret is
+    /// a digest. Absent in a plan that does not restrict the present values.
+    earlier_values: Option<BTreeMap<String, Vec<String>>>,
 }
 
 pub(super) fn serialize_with_settings<S: Serializer>(
@@ -54,8 +61,12 @@ pub(super) fn serialize_with_settings<S: Serializer>(
     serializer: S,
 ) -> Result<S::Ok, S::Error> {
     let mut place = place.clone();
-    let settings = place.approved_settings.take();
-    PlaceAndSettings { place, settings }.serialize(serializer)
+    let fields = PlaceAndSettings {
+        settings: place.approved_settings.take(),
+        earlier_values: place.earlier_values.take(),
+        place,
+    };
+    fields.serialize(serializer)
 }
 
 pub(super) fn deserialize_with_settings<'de, D: Deserializer<'de>>(
@@ -64,6 +75,7 @@ pub(super) fn deserialize_with_settings<'de, D: Deserializer<'de>>(
     let fields = PlaceAndSettings::deserialize(deserializer)?;
     Ok(Endpoints {
         approved_settings: fields.settings,
+        earlier_values: fields.earlier_values,
         ..fields.place
     })
 }

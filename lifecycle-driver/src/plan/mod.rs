@@ -2,6 +2,7 @@
 
 pub(crate) mod approval;
 pub(crate) mod diff;
+pub(crate) mod digest;
 pub(crate) mod endpoints;
 pub(crate) mod line;
 pub(crate) mod loss_limit;
@@ -12,6 +13,8 @@ pub(crate) mod preview;
 pub(crate) mod render;
 pub(crate) mod safety_limits;
 pub(crate) mod saved_plan;
+pub(crate) mod saved_plan_view;
+mod set_totals;
 pub(crate) mod settings;
 mod shortened;
 pub(crate) mod steps;

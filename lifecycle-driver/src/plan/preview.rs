@@ -127,6 +127,7 @@ impl ClusterPreview {
         }
         view.project.clone_from(&self.project);
         view.needs_approval = self.needs_approval;
+        view.is_repave = self.needs_approval;
         let bootstrap = self
             .agreement
             .as_ref()

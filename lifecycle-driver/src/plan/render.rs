@@ -12,11 +12,9 @@ use sdk_transport::text::{OneLine, into_one_line};
 use super::format_count;
 use super::line::{Line, LineKind};
 use super::pace::Pace;
-use super::pointer::unescape_pointer;
 use super::saved_plan::PoolTurnover;
-use super::settings::{is_digest, pool_of_preferred_machines};
 use super::text::{MAX_LISTED_NAMES, join_names, with_remarks};
-use crate::{Problem, Purpose, ResourceKind, SavedPlan};
+use crate::{Problem, ResourceKind, SavedPlan};
 
 const MAX_SIMILAR_PROBLEMS: usize = 3;
 
@@ -53,6 +51,11 @@ pub struct PlanView {
     pub(crate) shows_steps: bool,
     /// The numbers of machines to add, to replace and to remove.
     pub(crate) counts: [usize; 3],
+    /// The median and the 90th percentile of the duration, in seconds.
+    pub(super) duration_s: [u32; 2],
+    pub(super) waits_for_windows: bool,
+    /// Whether the plan needs an approval, even if the user is not told how to give it.
+    pub(crate) is_repave: bool,
     pub(super) problems: Vec<Problem>,
 }
 
@@ -92,66 +95,23 @@ impl PlanView {
         view
     }
 
-    /// Returns the view of a saved plan, which lists everything that the operation may affect.
-    #[must_use]
-    pub fn of_saved_plan(saved: &SavedPlan, shows_all: bool) -> Self {
-        let mut view = Self::new(&saved.name, Some(saved), shows_all);
-        let mut pools = saved.turnover();
-        if saved.purpose == Purpose::Apply {
-            let noun = if view.endpoints.len() == 1 {
-                "machine"
-            } else {
-                "node"
-            };
-            let settings = saved.settings().into_iter().flatten();
-            for (path, value) in settings
-                .filter(|(path, _)| !is_digest(path) && pool_of_preferred_machines(path).is_none())
-            {
-                view.add_row(LineKind::Update, unescape_pointer(path), value.clone());
-            }
-            view.add_turnover(&pools, &Plan::default(), noun);
-            return view;
-        }
-
-        for it in saved
-            .lost
-            .iter()
-            .filter(|it| it.kind != ResourceKind::Machine)
-        {
-            view.add_row(LineKind::Remove, it.kind.to_string(), it.name.clone());
-        }
-
-        let (kind, verb) = match saved.purpose {
-            Purpose::Service => (LineKind::Update, "service"),
-            _ => (LineKind::Remove, "release"),
-        };
-        pools.retain(|_, pool| pool.leaving > 0);
-        for (name, pool) in &pools {
-            view.add_pool_row(kind, name, view.names(&pool.names));
-        }
-
-        let leaving: usize = pools.values().map(|it| it.leaving).sum();
-        if kind == LineKind::Remove {
-            view.counts[2] = leaving;
-        }
-        let machines = format_count(leaving, "machine");
-        view.summary = match saved
-            .lost
-            .iter()
-            .any(|it| it.kind == ResourceKind::ClusterProfile)
-        {
-            true => "delete this version".to_owned(),
-            false => format!("{machines} to {verb}"),
-        };
-        view
-    }
-
     pub(crate) fn names(&self, names: &[String]) -> String {
         join_names(names, self.shows_all)
     }
 
     pub(crate) fn add_row(&mut self, kind: LineKind, subject: String, detail: String) {
         self.rows.push((kind, vec![subject, detail]));
+    }
+
+    /// Adds a row for each setting that a saved plan changes.
+    pub(crate) fn add_settings(&mut self, saved: &SavedPlan) {
+        for (name, change) in saved
+            .planned_settings()
+            .unwrap_or_default()
+            .describe_changes()
+        {
+            self.add_row(LineKind::Update, name, change);
+        }
     }
 
     pub(crate) fn add_pack_values(&mut self, changes: &[PackValueChange]) {
@@ -251,6 +211,8 @@ impl PlanView {
         plan: &Plan,
     ) {
         self.counts = [added, replaced, removed];
+        self.duration_s = [plan.duration_p50_s, plan.duration_p90_s];
+        self.waits_for_windows = plan.schedule.is_some();
         let added = format_count(added, noun);
         self.summary = format!("{added} to add, {replaced} to replace, {removed} to remove");
         if plan.feasible

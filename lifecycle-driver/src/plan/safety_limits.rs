@@ -1,5 +1,6 @@
 //! The saved plan and the `max_lost` limit of an operation, and the checks against that plan during a run.
 
+use crate::gate::Effect;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -53,13 +54,21 @@ impl PoolSize {
 
 impl SavedPlan {
     /// Returns whether this plan creates the resource, and `needed` is only what remains of that creation.
-    pub(crate) fn covers_rest_of_creation(&self, needed: &Self) -> bool {
-        let settings = needed.settings();
+    fn covers_rest_of_creation(&self, needed: &Self) -> bool {
+        let settings = needed.planned_settings();
         self.uid.is_none()
             && self.settings().is_some()
             && needed.machines_lost() == 0
             && settings
                 .is_some_and(|settings| self.describe_unplanned_settings(settings).is_empty())
+    }
+
+    /// Describes the changes that this plan does not cover before a request. It also covers the rest of its creation.
+    pub(crate) fn describe_excess_at_start(&self, mut needed: Self) -> Vec<String> {
+        if self.covers_rest_of_creation(&needed) {
+            needed.uid = None;
+        }
+        self.describe_unplanned_changes(&needed)
     }
 
     /// Describes the changes that this plan does not cover while an earlier request under it is in progress. Nodes that
@@ -131,16 +140,16 @@ impl OperationLimits {
     /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
     pub(crate) fn check_request(
         &self,
-        needed: &SavedPlan,
+        effect: &Effect,
         pools: Option<&[PoolSize]>,
     ) -> Result<(), Error> {
         match pools {
             Some(pools) => self
                 .check_excess("changes that were already requested continue", |plan| {
-                    plan.describe_excess_during_rollout(needed, pools)
+                    plan.describe_excess_during_rollout(&effect.needs_of(plan, true), pools)
                 }),
             None => self.check_excess("nothing was changed", |plan| {
-                plan.describe_unplanned_changes(needed)
+                plan.describe_excess_at_start(effect.needs_of(plan, false))
             }),
         }
     }
@@ -165,25 +174,19 @@ impl OperationLimits {
     /// changed yet.
     pub(crate) fn check_nodes_by_name(
         &self,
-        needed: &SavedPlan,
+        effect: &Effect,
         pools: &BTreeSet<String>,
     ) -> Result<(), Error> {
         self.check_excess("no further change was requested", |plan| {
-            plan.describe_unlisted_removals(needed, pools)
+            plan.describe_unlisted_removals(&effect.needs_of(plan, true), pools)
         })
     }
 
     /// Checks during a run the settings of a write that allocates and releases no machine.
     pub(crate) fn check_settings(&self, needed: &PlannedSettings) -> Result<(), Error> {
         self.check_excess("these settings were not changed", |plan| {
-            plan.describe_unplanned_settings(&needed.0)
+            plan.describe_unplanned_settings(needed.clone())
         })
-    }
-
-    /// Returns whether the saved plan creates the resource, and `needed` is only what remains of that creation.
-    pub(crate) fn resumes_creation(&self, needed: &SavedPlan) -> bool {
-        let approved = self.agreement.as_ref();
-        approved.is_some_and(|approved| approved.covers_rest_of_creation(needed))
     }
 
     /// Rejects a replacement that was requested by a label under any saved plan, which never includes one.

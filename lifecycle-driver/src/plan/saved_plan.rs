@@ -6,11 +6,12 @@ use std::collections::BTreeMap;
 
 use call_definitions::data;
 use lifecycle_core::Millis;
-use lifecycle_core::spec::{ClusterDocument, fingerprint};
+use lifecycle_core::spec::fingerprint;
 use lifecycle_core::{Plan, Verb};
 use sdk_transport::Error;
 use serde_json::json;
 
+use super::digest::{DigestKey, KEYED_PREFIX};
 use super::endpoints::Endpoints;
 use super::settings::{PlannedSettings, repeated_replacement_path};
 use super::{format_count, join_names_truncated};
@@ -145,13 +146,7 @@ impl PoolTurnover {
 
 impl SavedPlan {
     /// Creates a plan that permits nothing.
-    pub(crate) fn new(
-        purpose: Purpose,
-        name: &str,
-        mut place: Endpoints,
-        document: String,
-    ) -> Self {
-        place.approved_settings = (purpose == Purpose::Apply).then(BTreeMap::new);
+    pub(crate) fn new(purpose: Purpose, name: &str, place: Endpoints, document: String) -> Self {
         Self {
             version: VERSION,
             id: String::new(),
@@ -168,13 +163,6 @@ impl SavedPlan {
         }
     }
 
-    pub(crate) fn for_apply(document: &ClusterDocument, place: Endpoints) -> Self {
-        // `max_lost` is a limit and not desired state, so it is not part of the fingerprint.
-        let mut wanted = document.clone();
-        wanted.max_lost = None;
-        Self::new(Purpose::Apply, &wanted.name, place, fingerprint(&wanted))
-    }
-
     /// Creates a plan for deleting a cluster or gateway. The caller adds the machines.
     pub(crate) fn for_delete(kind: ResourceKind, name: &str, uid: &str, place: Endpoints) -> Self {
         Self {
@@ -188,7 +176,6 @@ impl SavedPlan {
     pub(crate) fn with_operation_kind(mut self, purpose: Purpose) -> Self {
         if purpose == Purpose::Delete {
             self.document.clear();
-            self.place.approved_settings = None;
         }
         Self { purpose, ..self }
     }
@@ -200,9 +187,34 @@ impl SavedPlan {
         self.place.approved_settings.as_ref()
     }
 
-    pub(crate) fn add_settings(&mut self, settings: PlannedSettings) {
-        let all = self.place.approved_settings.get_or_insert_default();
-        all.extend(settings.0);
+    /// Returns the value that each setting had at planning, followed by those of intermediate steps. A value that may be
+    /// secret is a digest. Returns `None` for a plan that does not restrict the present values.
+    #[must_use]
+    pub const fn earlier_values(&self) -> Option<&BTreeMap<String, Vec<String>>> {
+        self.place.earlier_values.as_ref()
+    }
+
+    pub(crate) fn planned_settings(&self) -> Option<PlannedSettings> {
+        let mut settings = PlannedSettings::default();
+        settings.new.clone_from(self.settings()?);
+        settings.earlier = self.earlier_values().cloned().unwrap_or_default();
+        Some(settings)
+    }
+
+    /// Only the plan of an `apply` has settings even if it changes none.
+    pub(crate) fn set_settings(&mut self, settings: PlannedSettings) {
+        let has_settings = self.purpose == Purpose::Apply || !settings.new.is_empty();
+        self.place.approved_settings = has_settings.then_some(settings.new);
+        self.place.earlier_values = has_settings.then_some(settings.earlier);
+    }
+
+    /// Returns whether the digests of this plan have a key.
+    pub(crate) fn is_keyed(&self) -> bool {
+        self.document.starts_with(KEYED_PREFIX)
+    }
+
+    pub(crate) fn add_key_to_document(&mut self, key: &DigestKey) {
+        self.document = format!("{KEYED_PREFIX}{}", key.digest(&self.document));
     }
 
     /// Replaces the document fingerprint and seals the plan, for a document that was derived from another.
@@ -312,6 +324,11 @@ impl SavedPlan {
                 .with_evidence("requested", now));
         }
 
+        if self.is_keyed() && !wanted.is_keyed() {
+            let error = reject("cannot be verified, because the key of its digests is unreadable");
+            return Err(error.with_hint("apply the plan with the permissions that created it"));
+        }
+
         let input = match self.purpose {
             _ if self.has_document_of(wanted) => return Ok(()),
             Purpose::Service => "different options",
@@ -367,18 +384,18 @@ impl SavedPlan {
 
     pub(crate) fn describe_unplanned_changes(&self, needed: &Self) -> Vec<String> {
         let mut excess = self.describe_unplanned_resources(&self.without_uncounted_repeats(needed));
-        if let Some(settings) = needed.settings() {
+        if let Some(settings) = needed.planned_settings() {
             excess.extend(self.describe_unplanned_settings(settings));
         }
         excess
     }
 
-    pub(crate) fn describe_unplanned_settings(
-        &self,
-        needed: &BTreeMap<String, String>,
-    ) -> Vec<String> {
-        let approved = self.settings();
-        approved.map_or_else(Vec::new, |it| PlannedSettings::describe_excess(needed, it))
+    pub(crate) fn describe_unplanned_settings(&self, mut needed: PlannedSettings) -> Vec<String> {
+        if self.earlier_values().is_none() {
+            needed = needed.without_newer_entries();
+        }
+        let approved = self.planned_settings();
+        approved.map_or_else(Vec::new, |approved| needed.describe_excess(&approved))
     }
 
     pub(crate) fn describe_unplanned_resources(&self, needed: &Self) -> Vec<String> {

@@ -1,131 +1,298 @@
-//! The settings that a saved plan allows to change. Performs no I/O.
+//! The settings that a saved plan allows to change, with their values before and after. Performs no I/O.
 //!
-//! The document's fingerprint fixes what the user wrote. These entries fix the rest: which of its settings differ from
-//! the server, and what its names resolved to.
+//! The document's digest fixes what the user wrote. These entries fix the rest: which of its settings differ from the
+//! server, what the server had, and what the document's names resolved to.
 
-use std::collections::BTreeMap;
-use std::hash::{Hash, Hasher};
+use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle_core::spec::fingerprint;
+use serde::Serialize;
 use serde_json::Value;
 
+use super::digest::DigestKey;
 use super::pointer::{escape_pointer, unescape_pointer};
 
 pub(crate) const ADDED: &str = "added";
 pub(crate) const REMOVED: &str = "removed";
-/// Stands for a value that may be secret.
+/// Stands for a new value that may be secret.
 pub(crate) const CHANGED: &str = "changed";
+/// The earlier value of a setting that did not exist.
+pub(crate) const NOT_SET: &str = "(not set)";
 /// Stands for a value that an earlier document of the same set creates. That document's plan fixes it.
 pub(crate) const KNOWN_AFTER_APPLY: &str = "(known after apply)";
 /// The path of the temporary cluster that gets a new gateway's manifest.
 pub(crate) const BOOTSTRAP_CLUSTER: &str = "bootstrap_cluster";
+/// The last part of the path of a digest of a profile's content.
+pub(crate) const CONTENT: &str = "content";
+/// The last parts of the paths of a machine pool's `erase`, and of its `min_size` and `max_size`.
+const ERASE: &str = "erase";
+const BOUNDS: &str = "bounds";
+/// The path of the region's own erasure in the plan of a deletion. The entry is no limit, because no run writes it.
+pub(crate) const REGION_ERASES: &str = "region_erases_disks";
 
-/// New values, by the path of the setting.
+/// Precedes the pool name in the path of the system IDs that a plan allocates, in order and separated by spaces. The entry
+/// is no limit: a run takes another machine if one of these is no longer free.
+pub(crate) const PREFERRED_MACHINES: &str = "preferred_machines/";
+
+/// Precedes an earlier value that may be secret.
+const DIGEST_PREFIX: &str = "digest:";
+
+/// The values that each setting may have before it gets its new one: the value at planning, and then those of the
+/// change's intermediate steps.
+pub(crate) type EarlierValues = BTreeMap<String, Vec<String>>;
+
+/// The changes of settings, by path.
 ///
 /// The entries are single facts, so that the settings of a partly applied plan are a subset of the plan's.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct PlannedSettings(pub(super) BTreeMap<String, String>);
+pub(crate) struct PlannedSettings {
+    pub(super) new: BTreeMap<String, String>,
+    /// Has no entry if the new value implies the earlier one, or if that is unknown.
+    pub(super) earlier: EarlierValues,
+    /// The paths whose present value may be the back end's own form of the new one, such as a default.
+    possible_defaults: BTreeSet<String>,
+}
 
 impl PlannedSettings {
+    /// Allows a new value, whatever the present one is.
     pub(crate) fn set(&mut self, path: impl Into<String>, value: impl Into<String>) {
-        self.0.insert(path.into(), value.into());
+        let path = path.into();
+        self.earlier.remove(&path);
+        self.new.insert(path, value.into());
+    }
+
+    /// Adds a change whose values are not secret. A second change of the same path is a further step.
+    pub(crate) fn change(
+        &mut self,
+        path: impl Into<String>,
+        earlier: impl Into<String>,
+        value: impl Into<String>,
+    ) {
+        let (path, earlier) = (path.into(), earlier.into());
+        let steps = self.earlier.entry(path.clone()).or_default();
+        if !steps.contains(&earlier) {
+            steps.push(earlier);
+        }
+        self.new.insert(path, value.into());
+    }
+
+    /// Adds a change whose values may be secret. `earlier` is `None` if the server masks the present value.
+    pub(crate) fn change_secret(
+        &mut self,
+        path: impl Into<String>,
+        earlier: Option<impl Serialize>,
+    ) {
+        match earlier {
+            Some(earlier) => self.change(path, to_digest(&earlier), CHANGED),
+            None => self.set(path, CHANGED),
+        }
+    }
+
+    /// Adds the removal of something whose content may be secret.
+    pub(crate) fn remove_secret(&mut self, path: impl Into<String>, earlier: &impl Serialize) {
+        self.change(path, to_digest(earlier), REMOVED);
+    }
+
+    /// Adds a change of a JSON value that is not secret.
+    pub(crate) fn change_value(&mut self, path: impl Into<String>, old: &Value, new: &Value) {
+        self.change(path, to_text(old, NOT_SET), to_text(new, REMOVED));
+    }
+
+    /// Like [`Self::change_value`], but a list has one entry for each item that it gains or loses. Returns the paths.
+    pub(crate) fn add_field(&mut self, path: &str, old: &Value, new: &Value) -> Vec<String> {
+        let added = items(new).iter().filter(|item| !items(old).contains(item));
+        let removed = items(old).iter().filter(|item| !items(new).contains(item));
+        let changes = added.map(|item| (item, ADDED));
+
+        let mut paths = Vec::new();
+        for (item, change) in changes.chain(removed.map(|item| (item, REMOVED))) {
+            let path = format!("{path}/{}", escape_pointer(&to_text(item, REMOVED)));
+            self.set(&path, change);
+            paths.push(path);
+        }
+        if paths.is_empty() {
+            self.change_value(path, old, new);
+            paths.push(path.to_owned());
+        }
+        paths
+    }
+
+    pub(crate) fn mark_as_possible_defaults(&mut self, paths: Vec<String>) {
+        self.possible_defaults.extend(paths);
     }
 
     pub(crate) fn extend(&mut self, other: Self) {
-        self.0.extend(other.0);
+        self.new.extend(other.new);
+        self.earlier.extend(other.earlier);
+        self.possible_defaults.extend(other.possible_defaults);
     }
 
     /// Adds the entries of `other` below `parent`.
     pub(crate) fn extend_below(&mut self, parent: &str, other: Self) {
-        for (path, value) in other.0 {
-            self.set(format!("{parent}/{path}"), value);
+        for (path, value) in other.new {
+            self.new.insert(format!("{parent}/{path}"), value);
+        }
+        for (path, values) in other.earlier {
+            self.earlier.insert(format!("{parent}/{path}"), values);
         }
     }
 
-    /// Adds a field that is not secret. A list has one entry for each item that it gains or loses.
-    pub(crate) fn add_field(&mut self, path: &str, old: &Value, new: &Value) {
-        let [current, desired] = [old, new].map(items);
-        let added = desired.iter().filter(|it| !current.contains(it));
-        let removed = current.iter().filter(|it| !desired.contains(it));
-        let changes = added.map(|it| (it, ADDED));
-        let changes = Vec::from_iter(changes.chain(removed.map(|it| (it, REMOVED))));
+    /// Omits the differences that the back end may have made itself when it stored the values of `approved`.
+    pub(crate) fn without_defaults(mut self, approved: &Self, creates_target: bool) -> Self {
+        let is_in_new_pool = |path: &str| {
+            let pool = split_pool_path(path)
+                .and_then(|(pool, _)| approved.new.get(&format!("pools/{pool}")));
+            pool.is_some_and(|value| value == ADDED)
+        };
 
-        if changes.is_empty() {
-            self.set(path, to_text(new));
-        }
-        for (item, change) in changes {
-            self.set(format!("{path}/{}", escape_pointer(&to_text(item))), change);
-        }
-    }
-
-    /// Describes the entries that `approved` does not have.
-    pub(super) fn describe_excess(
-        needed: &BTreeMap<String, String>,
-        approved: &BTreeMap<String, String>,
-    ) -> Vec<String> {
-        let binding = needed
-            .iter()
-            .filter(|(path, _)| pool_of_preferred_machines(path).is_none());
-        let excess = binding.filter_map(|(path, value)| {
-            let name = unescape_pointer(path);
-            match (approved.get(path), &**value) {
-                (Some(planned), _) if planned == value || planned == KNOWN_AFTER_APPLY => None,
-                (_, ADDED) => Some(format!("add {name}")),
-                (_, REMOVED) => Some(format!("remove {name}")),
-                _ if value == CHANGED || is_digest(path) => Some(format!("change {name}")),
-                (Some(planned), _) => Some(format!("set {name} to {value} instead of {planned}")),
-                (None, _) => Some(format!("set {name} to {value}")),
+        for path in &self.possible_defaults {
+            self.earlier.remove(path);
+            if creates_target || is_in_new_pool(path) {
+                self.new.remove(path);
             }
+        }
+        self
+    }
+
+    /// Allows any present value of a setting that the back end may change by itself.
+    pub(crate) fn allow_any_earlier_value(&mut self, path: &str) {
+        self.earlier.remove(path);
+    }
+
+    /// Applies the key to every digest.
+    pub(crate) fn with_key(mut self, key: &DigestKey) -> Self {
+        for (path, value) in &mut self.new {
+            if is_digest(path) && value != KNOWN_AFTER_APPLY {
+                *value = key.digest(value);
+            }
+        }
+        for value in self.earlier.values_mut().flatten() {
+            if value.starts_with(DIGEST_PREFIX) {
+                *value = format!("{DIGEST_PREFIX}{}", key.digest(value));
+            }
+        }
+        self
+    }
+
+    /// Omits the entries that earlier releases did not record, and that their plans therefore allow.
+    pub(super) fn without_newer_entries(mut self) -> Self {
+        self.new
+            .retain(|path, _| !matches!(split_pool_path(path), Some((_, ERASE | BOUNDS))));
+        self
+    }
+
+    /// Describes each entry that `approved` does not cover.
+    pub(super) fn describe_excess(&self, approved: &Self) -> Vec<String> {
+        let binding = self.new.iter().filter(|(path, _)| is_binding(path));
+        let excess = binding.filter_map(|(path, value)| {
+            describe_other_new_value(path, value, approved.new.get(path))
+                .or_else(|| self.describe_third_value(path, approved))
         });
         excess.collect()
     }
+
+    /// Describes a present value that is neither the planned one, nor the earlier one, nor a step between them.
+    fn describe_third_value(&self, path: &str, approved: &Self) -> Option<String> {
+        let present = self.earlier.get(path)?.first()?;
+        let steps = approved.earlier.get(path)?;
+        let planned = approved.new.get(path)?;
+        if present == planned || steps.contains(present) {
+            return None;
+        }
+
+        let (name, earlier) = (unescape_pointer(path), steps.first()?);
+        Some(
+            if present.starts_with(DIGEST_PREFIX) || earlier.starts_with(DIGEST_PREFIX) {
+                format!("overwrite {name}, which was changed after planning")
+            } else {
+                format!("overwrite {name}, which is now {present} (planned: {earlier} → {planned})")
+            },
+        )
+    }
+
+    /// Returns the name and a description of each setting that changes.
+    pub(crate) fn describe_changes(&self) -> impl Iterator<Item = (String, String)> {
+        let shown = self
+            .new
+            .iter()
+            .filter(|(path, _)| is_binding(path) && !is_digest(path));
+        shown.filter_map(|(path, value)| {
+            let change = match self.earlier.get(path).and_then(|steps| steps.first()) {
+                Some(earlier) if earlier == value => return None,
+                Some(earlier) if !earlier.starts_with(DIGEST_PREFIX) => {
+                    format!("{earlier} → {value}")
+                }
+                _ => value.clone(),
+            };
+            Some((unescape_pointer(path), change))
+        })
+    }
+}
+
+fn describe_other_new_value(path: &str, value: &str, planned: Option<&String>) -> Option<String> {
+    let name = unescape_pointer(path);
+    match (planned, value) {
+        (Some(planned), _) if planned == value || planned == KNOWN_AFTER_APPLY => None,
+        // Earlier releases recorded no new values for Cluster API. The document fixes them.
+        (Some(planned), _) if planned == CHANGED && path.starts_with("objects/") => None,
+        (_, ADDED) => Some(format!("add {name}")),
+        (_, REMOVED) => Some(format!("remove {name}")),
+        _ if value == CHANGED || is_digest(path) => Some(format!("change {name}")),
+        (Some(planned), _) => Some(format!("set {name} to {value} instead of {planned}")),
+        (None, _) => Some(format!("set {name} to {value}")),
+    }
+}
+
+fn to_digest(value: &impl Serialize) -> String {
+    format!("{DIGEST_PREFIX}{}", fingerprint(value))
 }
 
 fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-fn to_text(value: &Value) -> String {
+fn to_text(value: &Value, if_absent: &str) -> String {
     match value {
-        Value::Null => REMOVED.to_owned(),
+        Value::Null => if_absent.to_owned(),
         Value::String(text) => text.clone(),
         other => other.to_string(),
     }
 }
 
-/// The last part of the path of a [`keyed_digest`].
-pub(crate) const CONTENT: &str = "content";
-
-pub(super) fn is_digest(path: &str) -> bool {
-    path.rsplit('/').next() == Some(CONTENT)
+fn is_binding(path: &str) -> bool {
+    pool_of_preferred_machines(path).is_none() && path != REGION_ERASES
 }
 
-/// Precedes the pool name in the path of the system IDs that a plan allocates, in order and separated by spaces. The entry
-/// is no limit: a run takes another machine if one of these is no longer free.
-pub(crate) const PREFERRED_MACHINES: &str = "preferred_machines/";
+fn is_digest(path: &str) -> bool {
+    let is_in_profile = path.starts_with("cluster_profile/") || path.starts_with("addon_profiles/");
+    is_in_profile && path.rsplit('/').next() == Some(CONTENT)
+}
 
 pub(crate) fn pool_of_preferred_machines(path: &str) -> Option<&str> {
     path.strip_prefix(PREFERRED_MACHINES)
 }
 
+pub(crate) fn erasure_path(pool: &str) -> String {
+    format!("pools/{pool}/{ERASE}")
+}
+
+pub(crate) fn bounds_path(pool: &str) -> String {
+    format!("pools/{pool}/{BOUNDS}")
+}
+
+pub(crate) fn pool_of_erasure(path: &str) -> Option<&str> {
+    let (pool, setting) = split_pool_path(path)?;
+    (setting == ERASE).then_some(pool)
+}
+
+/// Returns the pool and the rest of the path.
+fn split_pool_path(path: &str) -> Option<(&str, &str)> {
+    path.strip_prefix("pools/")?.split_once('/')
+}
+
 /// The path of the entry for a pool whose new nodes the plan replaces again.
 pub(crate) fn repeated_replacement_path(pool: &str) -> String {
     format!("pools/{pool}/replacements")
-}
-
-/// Returns a digest of text that may contain secrets. The plan must not contain `key`, so that a reader of the plan
-/// cannot test guesses against the digest.
-#[expect(
-    deprecated,
-    reason = "the suggested `DefaultHasher` has no key, and may change between releases of Rust"
-)]
-pub(crate) fn keyed_digest(key: &str, text: &str) -> String {
-    let hash = |keys: [u64; 2], text: &str| {
-        let mut hasher = std::hash::SipHasher::new_with_keys(keys[0], keys[1]);
-        text.bytes().for_each(|byte| byte.hash(&mut hasher));
-        hasher.finish()
-    };
-    let keys = [hash([0, 0], key), hash([0, 1], key)];
-    format!("{:016x}", hash(keys, text))
 }
 
 #[cfg(test)]
@@ -134,29 +301,50 @@ mod tests {
 
     use super::*;
 
-    fn of_field(current: &Value, desired: &Value) -> BTreeMap<String, String> {
+    fn of_field(current: &Value, desired: &Value) -> PlannedSettings {
         let mut settings = PlannedSettings::default();
-        settings.add_field("tags", current, desired);
-        settings.0
+        settings.add_field("field", current, desired);
+        settings
     }
 
     #[test]
     fn plan_for_a_list_does_not_cover_an_item_that_another_client_added() {
         let approved = of_field(&json!(["a"]), &json!(["b"]));
-        let excess = |current| {
-            PlannedSettings::describe_excess(&of_field(&current, &json!(["b"])), &approved)
-        };
+        let excess = |current| of_field(&current, &json!(["b"])).describe_excess(&approved);
 
         assert_eq!(excess(json!(["a", "b"])), [""; 0]);
-        assert_eq!(excess(json!(["a", "c"])), ["remove tags/c"]);
+        assert_eq!(excess(json!(["a", "c"])), ["remove field/c"]);
     }
 
     #[test]
-    fn digest_depends_on_the_key_and_the_text() {
-        let digest = keyed_digest("uid", "password: a");
+    fn present_value_must_be_the_earlier_one_or_a_step() {
+        let mut approved = of_field(&json!(1), &json!(2));
+        approved.change("field", "2", "3");
+        let excess = |current| of_field(&json!(current), &json!(3)).describe_excess(&approved);
 
-        assert_eq!(digest, keyed_digest("uid", "password: a"));
-        assert_ne!(digest, keyed_digest("other", "password: a"));
-        assert_ne!(digest, keyed_digest("uid", "password: b"));
+        assert_eq!([excess(1), excess(2)].concat(), [""; 0]);
+        assert_eq!(
+            excess(4),
+            ["overwrite field, which is now 4 (planned: 1 → 3)"]
+        );
+    }
+
+    #[test]
+    fn secret_is_bound_by_its_digest_unless_it_is_masked() {
+        let of_secret = |present: Option<&str>| {
+            let mut settings = PlannedSettings::default();
+            settings.change_secret("password", present);
+            settings.with_key(&DigestKey::new("uid").unwrap())
+        };
+        let excess = |then, now| of_secret(now).describe_excess(&of_secret(then));
+
+        assert!(!format!("{:?}", of_secret(Some("Plum-1"))).contains("Plum"));
+        assert_eq!(
+            excess(Some("Plum-1"), Some("Plum-2")),
+            ["overwrite password, which was changed after planning"]
+        );
+        for (then, now) in [(Some("a"), Some("a")), (Some("a"), None), (None, Some("a"))] {
+            assert_eq!(excess(then, now), [""; 0]);
+        }
     }
 }

@@ -64,10 +64,10 @@ pub(crate) fn pool_driver_like(driver: &AnyDriver) -> PoolDriver {
 
 fn to_members(
     driver: &AnyDriver,
-    set: &DocumentSet,
+    documents: &[AnyDocument],
     options: &SetOptions,
 ) -> Result<Vec<SetMember>, Error> {
-    let members = set.documents().iter().map(|document| {
+    let members = documents.iter().map(|document| {
         Ok(SetMember {
             driver: select_driver(driver, document, options)?,
             document: document.clone(),
@@ -77,7 +77,7 @@ fn to_members(
 }
 
 pub(super) async fn check(driver: &AnyDriver, set: &DocumentSet) -> Result<SetCheck, Error> {
-    let members = to_members(driver, set, &SetOptions::default())?;
+    let members = to_members(driver, set.documents(), &SetOptions::default())?;
     let mut documents = Vec::new();
     for (document, preflight) in set.documents().iter().zip(check_members(&members).await) {
         documents.push(DocumentCheck {
@@ -96,7 +96,7 @@ pub(super) async fn preview(
     set: &DocumentSet,
     options: &SetOptions,
 ) -> Result<SetPreview, Error> {
-    let members = to_members(driver, set, options)?;
+    let members = to_members(driver, set.documents(), options)?;
     let mut documents = Vec::new();
     for (document, preview) in set.documents().iter().zip(preview_members(&members).await) {
         documents.push(DocumentPreview::apply(document, preview?));
@@ -110,12 +110,15 @@ pub(super) async fn apply(
     options: &SetOptions,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
-    let mut members = to_members(driver, set, options)?;
-    if let Some(plan) = &options.plan {
-        let names = Vec::from_iter(set.documents().iter().map(AnyDocument::name));
-        for (member, plan) in members.iter_mut().zip(plan.for_names(&names)?) {
-            member.driver = member.driver.clone().with_limits(Some(&plan), None);
-        }
+    let mut documents = set.documents().to_vec();
+    let plans = options
+        .plan
+        .as_ref()
+        .map(|plan| plan.arrange(&mut documents))
+        .transpose()?;
+    let mut members = to_members(driver, &documents, options)?;
+    for (member, plan) in members.iter_mut().zip(plans.iter().flatten()) {
+        member.driver = member.driver.clone().with_limits(Some(&plan.saved), None);
     }
 
     report.report_step("checking all documents before the first change");
@@ -136,8 +139,8 @@ pub(super) async fn apply(
         }
     }
 
-    let results = run_steps(run, set.documents(), report).await;
-    to_outcome(set.documents().iter().zip(results), report)
+    let results = run_steps(run, &documents, report).await;
+    to_outcome(documents.iter().zip(results), report)
 }
 
 /// Returns the documents in the order of deletion, each with its target.

@@ -13,9 +13,11 @@ mod calls;
 mod deletion;
 mod documents;
 mod drivers;
+mod followed_profiles;
 mod offline;
 mod options;
 mod other_files;
+pub(crate) mod plan_file;
 mod planner;
 mod reader;
 mod results;
@@ -40,8 +42,9 @@ pub mod stepwise {
         DeletionTarget, is_missing, preview_deletions, refuse_blocked_deletions,
     };
     pub use super::offline::{Versions, pair_versions, preview_versions};
+    pub use super::plan_file::PlanFile;
     pub use super::planner::{SetMember, check_members, preview_members};
     pub use super::reader::SetReader;
     pub use super::run::{SetRun, SetStep};
-    pub use super::saved_plans::text_is_saved_plan;
+    pub use super::saved_plans::{ReviewedPlan, text_is_saved_plan};
 }

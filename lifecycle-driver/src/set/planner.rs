@@ -15,7 +15,6 @@ use crate::inventory::forecast::Forecast;
 use crate::plan::loss_limit::SetLimit;
 use crate::plan::text::format_names;
 use crate::pools::{InterruptedWork, RepairOptions, restore_after_failed_plan};
-use crate::progress::count_planned_replacements;
 use crate::{Preflight, Problem};
 
 /// A document, and the driver that applies it with its saved plan and its limits.
@@ -25,14 +24,6 @@ pub struct SetMember {
     pub document: AnyDocument,
     /// The driver for its back end.
     pub driver: AnyDriver,
-}
-
-impl SetMember {
-    /// An interrupted run may have done a part of a saved plan. Returns `None` if planning fails, which the run reports.
-    pub async fn count_remaining_replacements(&self) -> Option<u32> {
-        let preview = self.driver.preview(&self.document).await.ok()?;
-        preview.agreement().map(count_planned_replacements)
-    }
 }
 
 /// What the documents that have been planned provide to the next one.

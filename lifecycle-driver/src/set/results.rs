@@ -6,6 +6,7 @@ use call_definitions::data;
 use sdk_transport::Error;
 use serde_json::json;
 
+use super::plan_file::save_preview;
 use super::saved_plans::SetPlan;
 use crate::any::offline_preview::OfflinePreview;
 use crate::any::{AnyDocument, AnyOutcome, AnyPreview, DocumentKind, format_heading};
@@ -15,6 +16,7 @@ use crate::{
     AppliedCluster, AppliedProfile, ClusterPreview, DeletedCluster, DeletedProfile,
     DeletionPreview, PlanView, Preflight, Problem, ProfilePreview, SavedPlan,
 };
+use std::path::Path;
 
 /// The results of checking a set of documents.
 #[data]
@@ -112,21 +114,35 @@ impl SetPreview {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if a document is blocked, and for an offline plan.
     pub fn saved_plan(&self) -> Result<SetPlan, Error> {
-        let documents = self.documents.iter();
-        let documents = documents
-            .map(|it| json!({"name": it.name, "blockers": it.blockers, "agreement": it.agreement}));
-        SetPlan::from_json(&documents.collect(), "preview")
+        SetPlan::from_json(&json!(self), "preview")
+    }
+
+    /// Saves the plan as JSON, for [`SetPlan::read`] or `palette-maas apply --plan`.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file exists and is not a saved plan, if it cannot
+    /// be written, or if [`SetPreview::saved_plan`] fails. An earlier plan in the file is removed even then.
+    pub fn save(&self, path: impl AsRef<Path>) -> Result<(), Error> {
+        save_preview(&json!(self), path.as_ref())
     }
 }
 
-/// Shows the plan of each document. `{:#}` adds details and shortens no list.
+/// Shows the plan of each document, and their totals. `{:#}` adds details and shortens no list.
 impl fmt::Display for SetPreview {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let views = self
+        let views: Vec<PlanView> = self
             .documents
             .iter()
-            .map(|it| it.view(f.alternate()).to_string());
-        let text = Vec::from_iter(views).join("\n");
+            .map(|document| document.view(f.alternate()))
+            .collect();
+        let totals = PlanView::totals_of_set(&views, 0).into_iter();
+        let totals: String = totals
+            .map(|line| format!("{}{}{}\n", line.label, line.columns, line.text))
+            .collect();
+
+        let mut parts: Vec<String> = views.iter().map(PlanView::to_string).collect();
+        parts.extend(Some(totals).filter(|totals| !totals.is_empty()));
+        let text = parts.join("\n");
         f.write_str(if text.is_empty() {
             "Plan: no changes.\n"
         } else {

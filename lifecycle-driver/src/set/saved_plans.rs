@@ -8,7 +8,11 @@ use serde_json::Value;
 
 use super::deletion::DeletionTarget;
 use crate::any::DocumentKind;
+use crate::any::{AnyDocument, AnyPreview};
 use crate::document::{read_file, read_tree};
+use crate::plan::saved_plan_view::Remainder;
+use crate::pools::PoolsPreview;
+use crate::{ClusterPreview, PlanView, ProfilePreview};
 use crate::{ResourceKind, SavedPlan};
 
 /// The saved plans of a set of documents. It restricts a run to what [`SetPreview`](crate::SetPreview) showed.
@@ -16,6 +20,8 @@ use crate::{ResourceKind, SavedPlan};
 #[non_exhaustive]
 pub struct SetPlan {
     plans: Vec<SavedPlan>,
+    /// The serialized preview around each plan.
+    previews: Vec<Value>,
     /// The file or argument that errors name.
     source: String,
 }
@@ -43,6 +49,7 @@ impl SetPlan {
         let plans = previews(value).iter().map(|it| read_saved_plan(it, source));
         Ok(Self {
             plans: plans.collect::<Result<_, _>>()?,
+            previews: previews(value).iter().map(inner_preview).cloned().collect(),
             source: source.to_owned(),
         })
     }
@@ -58,6 +65,53 @@ impl SetPlan {
             true => Ok(self.plans.clone()),
             false => Err(self.mismatch_error(names)),
         }
+    }
+
+    /// Sorts the documents in the order of their plans, which is the order that was reviewed, and returns those plans.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless the plan is for exactly these documents.
+    #[doc(hidden)]
+    pub fn arrange(&self, documents: &mut Vec<AnyDocument>) -> Result<Vec<ReviewedPlan>, Error> {
+        let names: Vec<&str> = documents.iter().map(AnyDocument::name).collect();
+        let mismatch = || self.mismatch_error(&names);
+        let mut unused: Vec<&AnyDocument> = documents.iter().collect();
+
+        let mut sorted = Vec::new();
+        let mut reviewed = Vec::new();
+        for (saved, preview) in self.plans.iter().zip(&self.previews) {
+            let named = unused
+                .iter()
+                .enumerate()
+                .filter(|(_, document)| document.name() == saved.name);
+            let best =
+                named.min_by_key(|(_, document)| count_differences(document, saved, preview));
+            let document = unused.remove(best.ok_or_else(mismatch)?.0);
+
+            reviewed.push(ReviewedPlan {
+                saved: saved.clone(),
+                preview: read_preview(preview, document.kind()),
+            });
+            sorted.push(document.clone());
+        }
+        if !unused.is_empty() {
+            return Err(mismatch());
+        }
+
+        *documents = sorted;
+        Ok(reviewed)
+    }
+
+    /// Returns the plan of a call that has a single target.
+    pub(crate) fn into_single(mut self) -> Result<SavedPlan, Error> {
+        if self.plans.len() != 1 {
+            let reason = format!(
+                "the plan is for {} documents, but the call has one",
+                self.plans.len()
+            );
+            return Err(invalid_plan(&self.source, &reason));
+        }
+        Ok(self.plans.remove(0))
     }
 
     /// Returns one plan for each of the `existing` targets. The plan may also list `missing` targets, which an
@@ -97,6 +151,72 @@ impl SetPlan {
             names => format!("the plan is for \"{planned}\", not \"{names}\""),
         };
         invalid_plan(&self.source, &reason)
+    }
+}
+
+/// The saved plan of one document.
+#[derive(Clone, Debug)]
+pub struct ReviewedPlan {
+    /// What the run may do.
+    pub saved: SavedPlan,
+    /// What the reviewer saw. Absent if only the `agreement` was stored.
+    pub preview: Option<AnyPreview>,
+}
+
+impl ReviewedPlan {
+    /// Marks the parts of this plan's `view` that the `current` preview no longer has.
+    pub fn mark_progress(&self, view: &mut PlanView, current: &AnyPreview, shows_all: bool) {
+        let Some(plan) = current.agreement() else {
+            return;
+        };
+        let rest = Remainder {
+            view: &match self.preview {
+                Some(_) => current.view(shows_all),
+                None => PlanView::of_saved_plan(plan, shows_all),
+            },
+            plan,
+            is_in_progress: matches!(current, AnyPreview::ClusterPreview(cluster) if cluster.unfinished.is_some()),
+        };
+        view.mark_progress(&self.saved, &rest);
+    }
+}
+
+/// Tells apart the documents of one name: those of different kinds, and the versions of a profile.
+fn count_differences(document: &AnyDocument, saved: &SavedPlan, preview: &Value) -> usize {
+    let is_for_pools = saved.place.palette.is_none() && saved.place.management_cluster.is_none();
+    let version = document
+        .profile()
+        .ok()
+        .map(|profile| profile.version.clone());
+    let planned_version = preview["version"].as_str();
+
+    let differences = [
+        is_for_pools != (document.kind() == DocumentKind::Pools),
+        planned_version.is_some() != version.is_some(),
+        planned_version != version.as_deref(),
+    ];
+    // A bare `agreement` has no version of a profile, so its position decides.
+    let compared = if preview.get("agreement").is_some() {
+        &differences[..]
+    } else {
+        &differences[..1]
+    };
+    compared.iter().filter(|differs| **differs).count()
+}
+
+/// A `SetPreview` has the preview of each document in a field for its kind.
+fn inner_preview(entry: &Value) -> &Value {
+    let mut fields = ["cluster", "pools", "profile"]
+        .iter()
+        .map(|kind| &entry[kind]);
+    fields.find(|preview| preview.is_object()).unwrap_or(entry)
+}
+
+fn read_preview(preview: &Value, kind: DocumentKind) -> Option<AnyPreview> {
+    match kind {
+        DocumentKind::Pools => PoolsPreview::deserialize(preview).ok().map(Into::into),
+        DocumentKind::Profile => ProfilePreview::deserialize(preview).ok().map(Into::into),
+        _ => ClusterPreview::deserialize(preview).ok().map(Into::into),
     }
 }
 

@@ -20,6 +20,7 @@ const FILE_HEADER: &str = "\
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any, Literal, Union, overload
@@ -51,6 +52,17 @@ const PREVIEW_METHODS: &str = r#"
     def has_changes(self) -> bool:
         """Whether `apply` has anything to do."""
         return _native.call_engine(f"{self._of}.has_changes", {"preview": self}) == "true"
+"#;
+
+const SAVE_METHOD: &str = r#"
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI.
+
+        Raises:
+            InvalidInputError: The plan is blocked, or the file exists and is not a saved plan, or it cannot be written.
+                An earlier plan in the file is removed even then.
+        """
+        _native.call_engine("save_plan", {"preview": self, "path": path})
 "#;
 
 const PLAN_METHODS: &str = r#"
@@ -306,7 +318,10 @@ fn render_result_class(
         "ClusterDocument" | "GatewayDocument" | "PoolsDocument" | "ProfileDocument" => {
             document_constructors(fields)
         }
-        "ClusterPreview" | "PoolsPreview" | "ProfilePreview" => PREVIEW_METHODS.to_owned(),
+        "ClusterPreview" | "PoolsPreview" | "ProfilePreview" => {
+            [PREVIEW_METHODS, SAVE_METHOD].concat()
+        }
+        "DeletionPreview" | "ServicePreview" | "SetPreview" => SAVE_METHOD.to_owned(),
         "Plan" => PLAN_METHODS.to_owned(),
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
         _ => String::new(),

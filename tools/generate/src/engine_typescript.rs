@@ -20,6 +20,24 @@ const PLAN_PROPERTIES: &str = "
   /** The warnings about the change, which the JSON form calls `risks`. Not enumerable. */
   readonly warnings: Finding[];";
 
+const SAVE_METHOD: &str = "
+  /**
+   * Saves the plan as JSON. Pass the path as `plan`, or to `--plan` of the CLI. Not enumerable.
+   *
+   * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
+   * be written. An earlier plan in the file is removed even then.
+   */
+  save(path: string | URL): Promise<void>;";
+
+const SAVABLE_TYPES: [&str; 6] = [
+    "ClusterPreview",
+    "DeletionPreview",
+    "PoolsPreview",
+    "ProfilePreview",
+    "ServicePreview",
+    "SetPreview",
+];
+
 /// Returns the declarations of the properties that `words.ts` adds to a type.
 fn computed_properties(name: &str) -> &'static str {
     match name {
@@ -55,7 +73,16 @@ pub(crate) fn render_module(schemas: &[(&str, Schema)]) -> String {
             }
             shape => format!("export type {name} = {};\n", type_expression(shape, "")),
         };
-        let declared = declared.replacen("\n}", &format!("{}\n}}", computed_properties(name)), 1);
+        let save = if SAVABLE_TYPES.contains(&name.as_str()) {
+            SAVE_METHOD
+        } else {
+            ""
+        };
+        let declared = declared.replacen(
+            "\n}",
+            &format!("{}{save}\n}}", computed_properties(name)),
+            1,
+        );
         text.push_str(&if WORDED.contains(&name.as_str()) {
             declared.replacen(
                 "\n}",

@@ -19,6 +19,7 @@ use crate::help::APPROVAL_OPTIONS;
 use crate::input::deletion_operands::RequestedDeletion;
 use crate::input::documents::FilenameArgs;
 use crate::input::saved_plan::PlanFileArgs;
+use crate::input::saved_plan::PlanOutputArgs;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult};
@@ -28,6 +29,7 @@ use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plans, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::{Attempt, prompt_for_plan_approval};
+use lifecycle_driver::stepwise::PlanFile;
 
 const DELETION: &str = "Deletion options";
 
@@ -48,11 +50,13 @@ pub(crate) struct DeleteArguments {
     /// Skip the confirmation prompt
     #[arg(short, long, help_heading = APPROVAL_OPTIONS)]
     yes: bool,
-    /// Show the plan without deleting anything. To save it for --plan, add `-o json`
+    /// Show the plan without deleting anything
     #[arg(long, help_heading = APPROVAL_OPTIONS)]
     dry_run: bool,
     #[command(flatten)]
     plan: PlanFileArgs,
+    #[command(flatten)]
+    output: PlanOutputArgs,
     #[command(flatten)]
     filename_args: FilenameArgs,
     #[command(flatten)]
@@ -67,9 +71,10 @@ pub(crate) async fn run(
     invocation: &Invocation,
     arguments: DeleteArguments,
 ) -> Result<(), ExitReason> {
+    let file = arguments.output.prepare()?;
     let requested = arguments.requested_deletions(invocation).await?;
-    if arguments.dry_run {
-        return print_dry_run(invocation, &arguments, requested).await;
+    if arguments.dry_run || file.is_some() {
+        return print_dry_run(invocation, &arguments, requested, file).await;
     }
     let mut attempt = Attempt::First;
     while let Some((deleted, is_complete)) =
@@ -84,11 +89,12 @@ pub(crate) async fn run(
     Ok(())
 }
 
-/// Implements `--dry-run`.
+/// Implements `--dry-run` and `--out`.
 async fn print_dry_run(
     invocation: &Invocation,
     arguments: &DeleteArguments,
     requested: Vec<RequestedDeletion>,
+    file: Option<PlanFile>,
 ) -> Result<(), ExitReason> {
     let mut targets = Vec::new();
     for requested in requested {
@@ -121,6 +127,9 @@ async fn print_dry_run(
         entry.result.as_ref().is_ok_and(DeletionPreview::feasible)
     };
     let all_feasible = previews.iter().all(is_feasible);
+    if all_feasible && let Some(file) = file {
+        file.save(&previews)?;
+    }
     print_plans(invocation, previews, &views, u8::from(!all_feasible))
 }
 

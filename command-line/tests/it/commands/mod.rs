@@ -13,6 +13,7 @@ mod login;
 mod plan;
 mod region_snapshot;
 mod repair;
+mod saved_plans;
 mod scale;
 mod service_machines;
 mod simulate;

@@ -164,7 +164,7 @@ impl Reporter {
             self.print_success(
                 "comparison",
                 &format!(
-                    "upgraded in {} (estimate: {}), as planned or better",
+                    "upgraded in {} (estimate: {}), within the planned time and machine counts",
                     duration_text(observed.duration_s),
                     duration_text(planned.duration_s)
                 ),

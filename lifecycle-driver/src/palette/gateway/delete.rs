@@ -42,7 +42,7 @@ pub(crate) async fn preview_gateway_deletion(
     let scoped = context.for_tenant();
     let gateway = scoped.palette.gateways().find(name).await?;
     let proposal = propose_gateway_deletion(&scoped, &gateway).await?;
-    Ok(DeletionPreview::of(&proposal))
+    Ok(DeletionPreview::with_erasure(proposal, &context.maas).await)
 }
 
 async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Result<Proposal, Error> {

@@ -23,6 +23,7 @@ use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
     installed_gateway_to_cluster_document,
 };
+use crate::gate::Effect;
 use crate::gate::{Permit, Progress};
 use crate::palette::context::Context;
 use crate::palette::create::{awaited_gateway, wait_for_creation, wait_until_readable};
@@ -38,7 +39,7 @@ use crate::palette::update::update_when_created;
 use crate::plan::text::append_lines;
 use crate::problem::{ignore_error_kinds, problems_to_error};
 use crate::reconcile::{Awaited, Reporter, Wait, poll_until};
-use crate::{Change, Created, Operation, Problem, Resource, SavedPlan};
+use crate::{Change, Created, Operation, Problem, Resource};
 
 /// The result of installing or updating a gateway.
 #[data(Eq)]
@@ -139,7 +140,9 @@ async fn admit_installation(
 fn bind_saved_plan_to_cluster(context: &Context, cluster: &ClusterDocument) -> Context {
     let mut scoped = context.clone();
     let approved = scoped.limits.agreement.as_deref().cloned();
-    let fingerprint = SavedPlan::for_apply(cluster, context.endpoints()).document;
+    let fingerprint = Effect::for_cluster(cluster, context.endpoints(), None)
+        .base
+        .document;
     scoped.limits.agreement =
         approved.map(|approved| Arc::new(approved.with_document_hash(fingerprint)));
     scoped

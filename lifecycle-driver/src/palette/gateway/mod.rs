@@ -126,6 +126,7 @@ pub(crate) fn context_for_gateway(
     match palette {
         Ok(palette) => Ok(Context {
             palette,
+            digest_key: crate::plan::digest::CachedKey::default(),
             ..context.clone()
         }),
         Err(error) => Err(Box::new(

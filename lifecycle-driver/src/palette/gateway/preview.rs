@@ -29,7 +29,7 @@ pub(super) fn propose_installation(
     let mut effect = creation_effect(context, &to_cluster_document(gateway));
     effect.base.document = fingerprint(gateway);
     if let Some(bootstrap) = bootstrap {
-        effect.base.add_settings(bootstrap.planned_settings());
+        effect.settings = bootstrap.planned_settings();
     }
     Proposal::new(effect)
 }

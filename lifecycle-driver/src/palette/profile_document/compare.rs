@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use lifecycle_core::spec::VariableDefinition;
 use lifecycle_core::{Code, PackValueChange};
 use palette_client::{MASK, has_masked_value};
+use serde::Serialize;
 use serde_json::json;
 
 use super::results::ProfileAction::{self, Add, Remove, Update};
@@ -13,6 +14,7 @@ use super::stored::{PackContent, ProfileContent};
 use super::variables::omits_secret_default;
 use crate::Problem;
 use crate::palette::profiles::values::list_value_changes;
+use crate::palette::profiles::values::{opaque_values, value_settings};
 use crate::palette::sections::packs::same_pack_values;
 use crate::palette::stored_cluster::build_warning;
 use crate::plan::diff::diff_fields;
@@ -111,6 +113,12 @@ impl ContentDiff {
         }
     }
 
+    /// Binds a change whose description does not contain the earlier value, because it may be secret.
+    fn bind_earlier_value(&mut self, subject: &str, detail: &str, value: Option<impl Serialize>) {
+        self.settings
+            .change_secret(setting_path(subject, detail), value);
+    }
+
     fn add(
         &mut self,
         part: Part,
@@ -124,8 +132,7 @@ impl ContentDiff {
             Update => CHANGED,
             Remove => REMOVED,
         };
-        self.settings
-            .set(escape_pointer(&format!("{subject}: {detail}")), change);
+        self.settings.set(setting_path(&subject, &detail), change);
         self.parts.insert(part);
         self.changes.push(ProfileChange {
             action,
@@ -164,6 +171,11 @@ impl ContentDiff {
             }
             Some(old) if !same_pack_values(&old.values, &pack.values) => {
                 self.add_values_change(&pack.name);
+                self.bind_earlier_value(
+                    &subject,
+                    "values",
+                    opaque_values(&old.values, &pack.values),
+                );
             }
             Some(old) if has_masked_value(&old.values) && !has_masked_value(&pack.values) => {
                 self.masked.push(format!("the passwords of {subject}"));
@@ -181,29 +193,28 @@ impl ContentDiff {
             &pack.name,
             [&desired.defaults, old_values, &pack.values],
         ));
+        self.settings
+            .extend(value_settings(&pack.name, old_values, &pack.values));
 
         let manifests = current.map_or(&[][..], |it| &it.manifests);
         for manifest in &desired.manifests {
-            let action = match manifests.iter().find(|it| it.name == manifest.name) {
-                None => Add,
-                // Line endings and surrounding blank lines have no effect.
-                Some(old)
-                    if old
-                        .content
-                        .trim()
-                        .lines()
-                        .ne(manifest.content.trim().lines()) =>
-                {
-                    Update
-                }
-                Some(_) => continue,
+            let detail = format!("manifest {}", manifest.name);
+            let Some(old) = manifests.iter().find(|old| old.name == manifest.name) else {
+                self.add(part(), Add, &subject, detail);
+                continue;
             };
-            self.add(
-                part(),
-                action,
-                &subject,
-                format!("manifest {}", manifest.name),
-            );
+
+            // Line endings and surrounding blank lines have no effect.
+            let old_lines: Vec<&str> = old.content.trim().lines().collect();
+            if manifest
+                .content
+                .trim()
+                .lines()
+                .ne(old_lines.iter().copied())
+            {
+                self.add(part(), Update, &subject, &detail);
+                self.bind_earlier_value(&subject, &detail, Some(old_lines));
+            }
         }
         for removed in manifests
             .iter()
@@ -246,12 +257,9 @@ impl ContentDiff {
                     .map(crate::plan::diff::FieldDiff::name),
             );
             if !fields.is_empty() {
-                self.add(
-                    Part::Variables,
-                    Update,
-                    "variable",
-                    format!("{} ({})", old.name, fields.join(", ")),
-                );
+                let detail = format!("{} ({})", old.name, fields.join(", "));
+                self.add(Part::Variables, Update, "variable", &detail);
+                self.bind_earlier_value("variable", &detail, Some(&old));
             }
         }
 
@@ -277,4 +285,8 @@ impl ContentDiff {
             )
         })
     }
+}
+
+fn setting_path(subject: &str, detail: &str) -> String {
+    escape_pointer(&format!("{subject}: {detail}"))
 }

@@ -23,9 +23,9 @@ use crate::palette::profiles::versions::parse_version;
 use crate::palette::sections::packs::describe_pack;
 use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::plan::pointer::escape_pointer;
-use crate::plan::settings::{CHANGED, PlannedSettings};
+use crate::plan::settings::PlannedSettings;
 use crate::problem::{locate_findings, problems_to_input_error};
-use crate::{Check, CheckName, Preflight, Problem, Purpose, SavedPlan};
+use crate::{Check, CheckName, Preflight, Problem};
 
 pub(crate) struct ProfilePlan {
     /// Scoped to the project or tenant that owns the profile.
@@ -127,23 +127,17 @@ pub(crate) async fn plan_profile(
         .map(|it| it.with_position(&file.positions));
     let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
 
-    let mut agreement = SavedPlan::new(
-        Purpose::Apply,
-        &document.name,
-        context.endpoints(),
-        fingerprint(&document),
-    );
+    let key = context.digest_key().await?;
+    let mut effect = Effect::for_document(&document.name, &document, context.endpoints(), key);
     // A plan to create the version also covers the draft that an interrupted run has left.
-    agreement.uid = published.map(|it| it.uid().to_owned());
+    effect.base.uid = published.map(|it| it.uid().to_owned());
     if published.is_none() || !diff.changes.is_empty() {
-        agreement.add_settings(resolved_packs(&desired));
+        effect.settings = resolved_packs(&desired);
     }
     // A new version is the whole document, whichever version it is compared with.
     if published.is_some() {
-        agreement.add_settings(edited_settings(&diff));
+        effect.settings.extend(diff.settings.clone());
     }
-
-    let effect = Effect::new(agreement);
 
     let changes_variables = diff.changes_variables() || published.is_none();
     let preview = ProfilePreview {
@@ -224,15 +218,6 @@ fn resolved_packs(desired: &ProfileContent) -> PlannedSettings {
         if !pack.pack_uid.is_empty() {
             settings.set(format!("{path}/uid"), &pack.pack_uid);
         }
-    }
-    settings
-}
-
-fn edited_settings(diff: &ContentDiff) -> PlannedSettings {
-    let mut settings = diff.settings.clone();
-    for change in &diff.pack_values {
-        let [pack, path] = [&change.pack, &change.path].map(|it| escape_pointer(it));
-        settings.set(format!("packs/{pack}/values/{path}"), CHANGED);
     }
     settings
 }

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use super::compare::{ContentDiff, Part};
 use super::stored::{ProfileContent, RECORD_ANNOTATION, StoredProfile};
-use crate::plan::settings::keyed_digest;
+use crate::plan::digest::keyed_digest;
 
 /// A digest of each part of a document. Credentials are omitted first, so that a digest cannot confirm a guess.
 #[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]

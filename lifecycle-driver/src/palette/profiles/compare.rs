@@ -11,6 +11,7 @@ use palette_client::{MASK, Pack, PackOptions, has_masked_value};
 use sdk_transport::{Message, Suggestion, message};
 
 use super::values::{check_variable_references, list_value_changes};
+use super::values::{opaque_values, value_settings};
 use super::{AttachedProfile, ProfileUpdate, ResolvedProfile, scope_of};
 use crate::palette::diff::{
     ReplacedNodes, nodes_replaced_by_pack_edit, nodes_replaced_by_pack_version, rejected_change,
@@ -20,7 +21,7 @@ use crate::palette::sections::packs::{
 };
 use crate::palette::stored_cluster::{Variable, build_warning};
 use crate::plan::pointer::escape_pointer;
-use crate::plan::settings::{CHANGED, PlannedSettings, REMOVED};
+use crate::plan::settings::{PlannedSettings, REMOVED};
 use crate::problem::{Problem, did_you_mean_hint};
 
 pub(crate) struct ProfileComparison<'a> {
@@ -248,9 +249,12 @@ impl<'a> ProfileComparison<'a> {
             name,
             texts,
         ));
-        if current.is_some_and(|it| !same_pack_values(&it.values, values)) {
+        self.settings.extend(value_settings(name, texts[1], values));
+        if let Some(current) = current.filter(|current| !same_pack_values(&current.values, values))
+        {
+            let path = format!("{}/values", pack_path(pack));
             self.settings
-                .set(format!("{}/values", pack_path(pack)), CHANGED);
+                .change_secret(path, opaque_values(&current.values, values));
         }
 
         let by_version = nodes_replaced_by_pack_version(pack);
@@ -409,9 +413,25 @@ impl<'a> ProfileComparison<'a> {
         }
     }
 
+    /// Returns what identifies the cluster's value of a variable. For a secret, that is the version that was sent.
+    fn present_value(&self, name: &str) -> Option<String> {
+        let attached = self.attached()?;
+        if let Some(secret) = attached.applied.secrets.get(name) {
+            return secret.version.map(|version| format!("version {version}"));
+        }
+        let current = attached
+            .variables
+            .as_ref()?
+            .iter()
+            .find(|variable| variable.name == name)?;
+        let value = current.effective_value();
+        (!current.is_secret && value != MASK).then(|| value.to_owned())
+    }
+
     fn add_variable_change(&mut self, name: &str, detail: String) {
         self.update.changed_variables.insert(name.to_owned());
-        self.settings.set(variable_path(name), CHANGED);
+        self.settings
+            .change_secret(variable_path(name), self.present_value(name));
         self.details.push(detail);
     }
 

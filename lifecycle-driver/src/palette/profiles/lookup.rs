@@ -12,6 +12,8 @@ use sdk_transport::{Error, ErrorKind, Secret, environment};
 
 use super::patches::{expand_patches, without_masks};
 use super::pending_update::find_removed_overrides;
+use super::scope_of;
+use super::versions::unwritten_version_warning;
 use super::versions::{ProfileVersion, list_versions, parse_version};
 use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key};
 use crate::palette::context::{Context, PlannedProfile};
@@ -147,6 +149,26 @@ fn has_name(attached: &AttachedProfile, entry: &ProfileEntry) -> bool {
         .is_some_and(|name| names.contains(&name))
 }
 
+/// An entry without a version never goes back, so reverting a profile's document does not revert its clusters.
+fn check_version_is_written(
+    context: &Context,
+    entry: &ProfileEntry,
+    profile: &ClusterProfile,
+    is_attached: bool,
+) -> Option<Problem> {
+    let (name, version) = (&profile.metadata.name, &profile.spec.version);
+    let written = context.written_profiles.iter().filter(|written| {
+        written.metadata.name == *name && scope_of(&written.metadata) == scope_of(&profile.metadata)
+    });
+    let latest = written
+        .map(|written| &written.spec.version)
+        .max_by_key(|version| parse_version(version))?;
+
+    let is_selected = entry.desired.version.is_some() || entry.desired.uid.is_some();
+    (!is_selected && parse_version(latest) < parse_version(version))
+        .then(|| unwritten_version_warning(&entry.path, name, version, latest, is_attached))
+}
+
 async fn resolve(
     context: &Context,
     document: &ClusterDocument,
@@ -186,6 +208,12 @@ async fn resolve(
         expand_patches(palette, &mut entry, &editable, attached.as_ref()).await?;
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|it| it.is_error() || pending.is_none());
+    value_problems.extend(check_version_is_written(
+        context,
+        &entry,
+        &profile,
+        same.is_some(),
+    ));
     if !entry.is_addon() {
         add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &editable);
     }

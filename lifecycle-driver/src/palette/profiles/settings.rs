@@ -1,6 +1,6 @@
 //! The entries of a saved plan for the profiles of a cluster. Performs no I/O.
 //!
-//! No entry has a pack value or the value of a variable, because either may be secret.
+//! Pack values and the values of variables may be secret, so an entry has at most their digest.
 
 use lifecycle_core::spec::pack_values;
 use serde_json::json;
@@ -8,8 +8,9 @@ use serde_json::json;
 use super::compare::ProfileComparison;
 use super::{ProfileEntry, ResolvedProfile};
 use crate::palette::sections::packs::published_packs;
+use crate::plan::digest::keyed_digest;
 use crate::plan::pointer::escape_pointer;
-use crate::plan::settings::{CHANGED, CONTENT, KNOWN_AFTER_APPLY, PlannedSettings, keyed_digest};
+use crate::plan::settings::{CONTENT, KNOWN_AFTER_APPLY, NOT_SET, PlannedSettings};
 
 /// Returns the path of a profile in a saved plan. Unlike its JSON pointer, it names an add-on profile.
 fn settings_path(entry: &ProfileEntry) -> String {
@@ -21,20 +22,32 @@ fn settings_path(entry: &ProfileEntry) -> String {
     }
 }
 
-/// Returns the versions of the selected profile and its packs.
+/// Returns the versions of the selected profile and its packs, and those that the cluster has.
 pub(crate) fn resolved_versions(resolved: &ResolvedProfile) -> PlannedSettings {
     let (path, profile) = (settings_path(&resolved.entry), &resolved.profile);
+    let attached = resolved.attached.as_ref();
+
     let mut settings = PlannedSettings::default();
+    let earlier = attached
+        .map(|attached| format!("{} {}", attached.copy.name, attached.copy.profile_version));
     let version = format!("{} {}", profile.metadata.name, profile.spec.version);
-    settings.set(format!("{path}/version"), version);
+    settings.change(
+        format!("{path}/version"),
+        earlier.as_deref().unwrap_or(NOT_SET),
+        version,
+    );
 
     let packs = published_packs(profile).iter();
-    for pack in packs.filter(|it| !it.resolved_version().is_empty()) {
-        let name = escape_pointer(&pack.name);
-        settings.set(
-            format!("{path}/packs/{name}/version"),
-            pack.resolved_version(),
-        );
+    for pack in packs.filter(|pack| !pack.resolved_version().is_empty()) {
+        let path = format!("{path}/packs/{}/version", escape_pointer(&pack.name));
+        let version = pack.resolved_version();
+        let earlier = match attached.and_then(|attached| attached.pack(&pack.name)) {
+            // A response may have only the tag, such as `1.33.x`.
+            Some(current) if current.has_version_of(pack) => version,
+            Some(current) => current.resolved_version(),
+            None => NOT_SET,
+        };
+        settings.change(path, earlier, version);
     }
     settings
 }
@@ -49,10 +62,6 @@ pub(crate) fn profile_settings(
     }
 
     let mut own = comparison.settings.clone();
-    for change in &comparison.value_changes {
-        let [pack, path] = [&change.pack, &change.path].map(|it| escape_pointer(it));
-        own.set(format!("packs/{pack}/values/{path}"), CHANGED);
-    }
     if comparison.update.needs_profile_request {
         own.set(CONTENT, content_digest(resolved));
     }

@@ -8,12 +8,13 @@ use pack_values::{
     DroppedEntries, Path, Preset, UnknownPath, Values, check_syntax, redact_key,
     referenced_variables,
 };
-use palette_client::{Pack, PackPreset};
+use palette_client::{Pack, PackPreset, has_masked_value};
 
 use crate::Problem;
 use crate::document::looks_like_path;
 use crate::document::pack_files::is_values_path;
 use crate::plan::pointer::escape_pointer;
+use crate::plan::settings::PlannedSettings;
 
 const MAX_NAMED_ENTRIES: usize = 20;
 
@@ -338,15 +339,12 @@ pub(crate) fn list_value_changes(
     pack: &str,
     [defaults, old, new]: [&str; 3],
 ) -> Vec<PackValueChange> {
-    if old == new || old.is_empty() || new.is_empty() {
+    let mut changes = diff_values(old, new);
+    if changes.is_empty() {
         return Vec::new();
     }
-    let (Ok(before), Ok(after)) = (Values::parse(old), Values::parse(new)) else {
-        return Vec::new();
-    };
 
     let overridden = BTreeSet::from_iter(changed_paths(defaults, new).unwrap_or_default());
-    let mut changes = before.changes_to(&after);
     changes.sort_by_cached_key(|it| !overridden.contains(it.path()));
 
     Vec::from_iter(changes.iter().map(|change| {
@@ -359,4 +357,32 @@ pub(crate) fn list_value_changes(
         [listed.old, listed.new] = change.displayed_values();
         listed
     }))
+}
+
+/// Returns the entries for the values of a pack that change from `old` to `new`.
+pub(crate) fn value_settings(pack: &str, old: &str, new: &str) -> PlannedSettings {
+    let mut settings = PlannedSettings::default();
+    let path = format!("packs/{}/values", escape_pointer(pack));
+    for change in diff_values(old, new) {
+        let path = format!("{path}/{}", escape_pointer(&change.path().to_string()));
+        settings.change_secret(path, change.old_value_unless_masked());
+    }
+    settings
+}
+
+/// Values that a response omits, or that cannot be parsed, have no single differences.
+fn diff_values(old: &str, new: &str) -> Vec<pack_values::Change> {
+    if old == new || old.is_empty() || new.is_empty() {
+        return Vec::new();
+    }
+    match (Values::parse(old), Values::parse(new)) {
+        (Ok(before), Ok(after)) => before.changes_to(&after),
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the old values as a whole, if [`value_settings`] cannot bind them one by one.
+pub(crate) fn opaque_values(old: &str, new: &str) -> Option<String> {
+    let is_known = !old.is_empty() && !has_masked_value(old);
+    (is_known && diff_values(old, new).is_empty()).then(|| lifecycle_core::spec::pack_values(old))
 }

@@ -1,5 +1,7 @@
 //! The versions of a profile, and their order.
 
+use crate::Problem;
+use lifecycle_core::Code;
 use std::cmp::Reverse;
 
 use lifecycle_core::spec::ProfileScope;
@@ -60,4 +62,24 @@ pub(crate) fn parse_version(text: &str) -> Option<Version> {
     let mut numbers = numbers.split('.').chain(["0", "0"]);
     let mut next = || numbers.next()?.parse::<u64>().ok();
     Version::parse(&format!("{}.{}.{}{suffix}", next()?, next()?, next()?)).ok()
+}
+
+/// Warns that a cluster has or gets `version` of a profile, although the documents have only up to `written`.
+pub(crate) fn unwritten_version_warning(
+    path: &str,
+    name: &str,
+    version: &str,
+    written: &str,
+    is_attached: bool,
+) -> Problem {
+    let verb = if is_attached { "stays on" } else { "gets" };
+    let message = format!(
+        "the cluster {verb} version {version} of profile \"{name}\", which the documents no longer have"
+    );
+    let hint = format!(
+        "to go back, set `version: {written}` in the cluster's document, or publish the old content under a version above {version}"
+    );
+    Problem::new(Code::LeftOut, path, message)
+        .hint(hint)
+        .into_warning()
 }

@@ -14,6 +14,7 @@ use super::recovery::give_up_after_recovery;
 use super::status::has_leftover_tags;
 use crate::gate::{Admission, Cause, Progress, Proposal};
 use crate::plan::format_count;
+use crate::plan::settings::erasure_path;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
@@ -27,10 +28,12 @@ use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::history::Horizon;
 use crate::pools::plan::input::build_planning_input;
 use crate::pools::plan::saved_plan::{SavedPlanDrift, effect_on_members, propose};
+use crate::pools::store::annotations::erase_name;
 use crate::pools::store::lease::DELETION_FINGERPRINT;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
 use crate::reconcile::Reporter;
 use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
+use lifecycle_core::Erase;
 
 /// The first clause of errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "cannot delete the machine pools";
@@ -107,7 +110,7 @@ pub(crate) async fn preview_delete(
         let drains = assess_with_options(ctx, &file, &Purpose::Delete, Alternatives::Simulate, &[]);
         proposal.blockers.extend(drains.await?.preview.blockers);
     }
-    Ok(DeletionPreview::of(&proposal))
+    Ok(DeletionPreview::with_erasure(proposal, &ctx.maas).await)
 }
 
 async fn propose_deletion(
@@ -121,7 +124,17 @@ async fn propose_deletion(
         ctx.endpoints(),
         String::new(),
     );
-    let effect = effect_on_members(base, snapshot, Cause::Removal, |_| true);
+    let mut effect = effect_on_members(base, snapshot, Cause::Removal, |_| true);
+    for machine in snapshot.member_machines() {
+        let erase = settings
+            .erase_of(machine.pool_name())
+            .unwrap_or(machine.erase);
+        if erase != Erase::None {
+            effect
+                .settings
+                .set(erasure_path(machine.pool_name()), erase_name(erase));
+        }
+    }
     let mut proposal = propose(effect, snapshot, &ctx.limits);
 
     if let Err(error) = snapshot.check_owner(NOT_RELEASED) {

@@ -68,7 +68,7 @@ pub(crate) async fn persist_state(
     report: &Reporter,
 ) -> Result<(), Error> {
     save_memory(ctx, &plan.snapshot, &mut state.memory).await?;
-    if !plan.is_paused {
+    if !plan.is_paused && (plan.is_done || !state.drift.was_refused_at_start()) {
         save_size_overrides(ctx, desired, &plan.snapshot).await?;
     }
 

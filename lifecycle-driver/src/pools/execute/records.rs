@@ -7,6 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::{Context, is_worth_retrying};
+use crate::pools::observe::size_overrides::changed_bounds;
 use crate::pools::observe::size_overrides::size_overrides;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::memory::EngineMemory;
@@ -144,6 +145,9 @@ pub(crate) async fn save_size_overrides(
     let Some(document) = &desired.document else {
         return Ok(());
     };
+
+    ctx.limits
+        .check_settings(&changed_bounds(snapshot, document))?;
 
     let known = size_overrides(snapshot);
     let wanted = document.pools.iter().filter_map(|pool| {

@@ -164,7 +164,7 @@ impl Sync<'_> {
                 state.reported.warn(warning, report);
             }
             changed = save_protections(protections, ctx, snapshot).await?;
-            if !desired.purpose.is_repair() {
+            if !desired.purpose.is_repair() && !state.drift.was_refused_at_start() {
                 changed.extend(restore_member_records(ctx, snapshot, document).await?);
             }
         }

@@ -13,9 +13,11 @@ use crate::plan::settings::{self, PlannedSettings};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::protection_settings::{PoolSettings, Settings};
+use crate::pools::store::annotations::erase_name;
 use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::pools::store::ownership::is_modifiable_and_staying_in_pool;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disk_list::DiskLists;
 use crate::pools::store::protection::erasure::Erasure;
@@ -130,19 +132,35 @@ impl Protections {
             })
     }
 
-    /// Returns the stored protection that the document removes, for the saved plan.
-    pub(crate) fn removed_settings(&self, snapshot: &Snapshot) -> PlannedSettings {
+    /// Returns the stored protection that the document removes, and the erasure that it changes, for the saved plan.
+    pub(crate) fn changed_settings(&self, snapshot: &Snapshot) -> PlannedSettings {
         let mut settings = PlannedSettings::default();
         let members = snapshot.member_machines();
         for machine in members.filter(|it| !RELEASE_STATUSES.contains(&it.status)) {
             let pool = machine.pool_name();
             let removed = Protection::derive(machine, pool, &self.settings, &self.lists).removed;
             if removed.same_machine {
-                settings.set(format!("pools/{pool}/same_machine"), "false");
+                settings.change(format!("pools/{pool}/same_machine"), "true", "false");
             }
             for disk in &removed.keep_disks {
                 let path = format!("pools/{pool}/keep_disks/{}", escape_pointer(disk));
                 settings.set(path, settings::REMOVED);
+            }
+
+            let erase = self
+                .settings
+                .erase_of(pool)
+                .filter(|erase| *erase != machine.erase);
+            if let Some(erase) = erase
+                && self.settings.replaces_stored
+                && machine.joined.is_set()
+                && is_modifiable_and_staying_in_pool(machine)
+            {
+                settings.change(
+                    settings::erasure_path(pool),
+                    erase_name(machine.erase),
+                    erase_name(erase),
+                );
             }
         }
         settings

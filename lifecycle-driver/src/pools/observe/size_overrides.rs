@@ -8,6 +8,7 @@ use sdk_transport::Error;
 
 use super::members::read_snapshot;
 use super::snapshot::Snapshot;
+use crate::plan::settings::{PlannedSettings, REMOVED, bounds_path};
 use crate::pools::context::Context;
 use crate::pools::context::document::{DocumentSizes, PoolsFile};
 use crate::pools::store::member::Member;
@@ -47,6 +48,22 @@ pub(crate) fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
 pub(crate) fn pool_min_and_max_size(snapshot: &Snapshot, pool: &str) -> Option<(u32, u32)> {
     let entry = size_overrides(snapshot).remove(pool)?;
     Some((entry.min, entry.max))
+}
+
+/// Returns the stored bounds that the document changes, for the saved plan.
+pub(crate) fn changed_bounds(snapshot: &Snapshot, document: &PoolsDocument) -> PlannedSettings {
+    let describe = |(min, max): (u32, u32)| format!("{min} to {max}");
+    let stored = size_overrides(snapshot);
+
+    let mut settings = PlannedSettings::default();
+    for pool in &document.pools {
+        let earlier = stored.get(&pool.name).map(|entry| (entry.min, entry.max));
+        if let Some(earlier) = earlier.filter(|earlier| pool.bounds() != Some(*earlier)) {
+            let bounds = pool.bounds().map_or_else(|| REMOVED.to_owned(), describe);
+            settings.change(bounds_path(&pool.name), describe(earlier), bounds);
+        }
+    }
+    settings
 }
 
 /// Applies the stored sizes to a document, within its bounds. Returns whether any size has changed.

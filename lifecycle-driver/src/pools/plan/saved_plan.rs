@@ -9,7 +9,7 @@ use sdk_transport::Error;
 use crate::gate::{Cause, Effect, Progress, Proposal, Target};
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{AffectedResource, plan_changed_error};
-use crate::plan::settings::{PREFERRED_MACHINES, PlannedSettings};
+use crate::plan::settings::PREFERRED_MACHINES;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
@@ -138,21 +138,20 @@ pub(crate) fn propose(effect: Effect, snapshot: &Snapshot, limits: &OperationLim
     proposal
 }
 
-pub(crate) fn add_allocations_to_saved_plan(mut agreement: SavedPlan, plan: &Plan) -> SavedPlan {
+pub(crate) fn add_allocations(effect: &mut Effect, plan: &Plan) {
     let mut by_pool: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for action in plan.steps.iter().flat_map(|step| &step.actions) {
         if let (Verb::Allocate { system_id, .. }, Some(pool)) = (&action.verb, action.pool()) {
-            *agreement.taken.entry(pool.to_owned()).or_default() += 1;
+            *effect.base.taken.entry(pool.to_owned()).or_default() += 1;
             by_pool.entry(pool).or_default().push(system_id);
         }
     }
 
-    let mut settings = PlannedSettings::default();
     for (pool, system_ids) in by_pool {
-        settings.set(format!("{PREFERRED_MACHINES}{pool}"), system_ids.join(" "));
+        effect
+            .settings
+            .set(format!("{PREFERRED_MACHINES}{pool}"), system_ids.join(" "));
     }
-    agreement.add_settings(settings);
-    agreement
 }
 
 #[derive(Clone, Default)]
@@ -274,6 +273,11 @@ impl SavedPlanDrift {
                 _ => true,
             }
         });
+    }
+
+    /// Such a run only finishes the steps in progress, and stores none of the document's settings.
+    pub(crate) const fn was_refused_at_start(&self) -> bool {
+        !self.initial.is_empty()
     }
 
     pub(crate) fn mark_action_executed(&mut self) {

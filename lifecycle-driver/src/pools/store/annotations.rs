@@ -145,6 +145,14 @@ pub fn rename_annotations(
     renamed
 }
 
+/// Returns the value of `erase` in a document.
+pub(crate) const fn erase_name(erase: Erase) -> &'static str {
+    match erase {
+        Erase::None => "none",
+        erase => erase_annotation(erase),
+    }
+}
+
 /// Returns the value of [`ERASE`]. An empty value removes the annotation.
 pub(crate) const fn erase_annotation(erase: Erase) -> &'static str {
     match erase {

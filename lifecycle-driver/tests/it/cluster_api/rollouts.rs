@@ -62,12 +62,10 @@ async fn interrupted_upgrade_never_runs_three_minor_versions_together() {
 
 #[tokio::test]
 async fn interrupted_upgrade_resumes_under_its_saved_plan() {
-    let (mut management, document) = start_two_versions_behind().await;
-    let preview = management.driver.preview(&document).await.unwrap();
-    management.driver = management.driver.clone().plan(&preview.agreement.unwrap());
+    let (management, document) = start_two_versions_behind().await;
     management
         .to_change(document)
-        .verify_interruptions()
+        .verify_resumed_plan()
         .await
         .unwrap();
 }
@@ -139,4 +137,83 @@ async fn node_leaves_its_zone_only_after_its_successor_has_joined() {
     assert_eq!(status.pool("workers").filter(|node| node.ready).count(), 3);
 
     assert_eq!(moving.await.unwrap().look.pool("workers").count(), 2);
+}
+
+#[tokio::test]
+async fn remove_first_protects_no_outdated_node_from_a_scale_down() {
+    let mut document = edge_cluster();
+    document.workers[0].size = 1;
+    document.workers[0].skip_update = true;
+    let management = start(&document).await;
+    let outdated = management.driver.status("edge").await.unwrap();
+    let outdated = outdated.pool("workers").next().unwrap();
+
+    document.workers[0].size = 2;
+    document.workers[0].machines.min_cpu += 1;
+    let grown = management
+        .driver
+        .apply(&document, &approved())
+        .await
+        .unwrap()
+        .look;
+    let current = grown
+        .pool("workers")
+        .find(|node| node.uid != outdated.uid)
+        .unwrap();
+
+    document.workers[0].size = 1;
+    document.workers[0].remove_first = vec![current.name.clone()];
+    let mut change = management.to_change(document);
+    let preview = change.preview().await.to_string();
+    assert!(preview.contains("may remove another node"), "{preview}");
+    change.verify_protections().await.unwrap();
+}
+
+#[tokio::test]
+async fn autoscaled_pool_keeps_its_size_in_another_zone() {
+    let mut document = autoscaled_cluster();
+    let management = start(&document).await;
+    set_replicas(&management, "edge-workers", 3);
+    management
+        .driver
+        .apply(&document, &approved())
+        .await
+        .unwrap();
+
+    document.workers[0].machines.availability_zones = vec!["zone-a".to_owned()];
+    management
+        .to_change(document)
+        .verify_resumed_plan()
+        .await
+        .unwrap();
+    let status = management.driver.status("edge").await.unwrap();
+    assert_eq!(status.pool("workers").count(), 3);
+}
+
+#[tokio::test]
+async fn plan_warns_about_a_paused_pool_and_a_size_outside_the_bounds() {
+    let document = autoscaled_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    set_replicas(&management, "edge-workers", 6);
+    let key = ("MachineDeployment".to_owned(), "edge-workers".to_owned());
+    management
+        .objects
+        .lock()
+        .unwrap()
+        .all
+        .get_mut(&key)
+        .unwrap()["spec"]["paused"] = true.into();
+
+    let preview = management
+        .driver
+        .preview(&document)
+        .await
+        .unwrap()
+        .to_string();
+    for warning in [
+        "pool \"workers\" is stalled: it is paused",
+        "stays at size 6, outside its bounds of 1 to 5",
+    ] {
+        assert!(preview.contains(warning), "{preview}");
+    }
 }

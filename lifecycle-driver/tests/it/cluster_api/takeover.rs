@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::sample_documents::edge_cluster;
+use lifecycle_core::Version;
 
 const KUBELET_ARGUMENTS: &str =
     "/spec/template/spec/joinConfiguration/nodeRegistration/kubeletExtraArgs";
@@ -103,4 +104,61 @@ async fn other_document_for_a_cluster_with_its_own_names_is_refused() {
         .unwrap_err();
     assert_eq!(error.code(), "E_NAME_TAKEN", "{error}");
     assert!(management.objects.lock().unwrap().written.is_empty());
+}
+
+#[tokio::test]
+async fn upgrade_reaches_the_workers_after_the_control_plane() {
+    let management = start_foreign_cluster("edge-control-plane")
+        .await
+        .with_gradual_controllers();
+    let mut document = management.driver.describe("edge").await.unwrap();
+    management
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
+
+    let image = "custom/u-2204-0-k-1335-0";
+    management.upload_image(image).await;
+    document.image = Some(image.to_owned());
+    document.kubernetes_version = Some(Version::new(1, 33, 5));
+    document.ntp_servers = vec!["ntp.other.test".to_owned()];
+    management
+        .to_change(document)
+        .verify_resumed_plan()
+        .await
+        .unwrap();
+
+    let objects = management.objects.lock().unwrap();
+    let workers = &objects.all[&("MachineDeployment".to_owned(), "edge-workers".to_owned())]["spec"]
+        ["template"]["spec"];
+    let template = workers["infrastructureRef"]["name"].as_str().unwrap();
+    let template = &objects.all[&("MaasMachineTemplate".to_owned(), template.to_owned())];
+    assert_eq!(workers["version"], "v1.33.5");
+    assert_eq!(template["spec"]["template"]["spec"]["image"], image);
+
+    let kubeadm = workers["bootstrap"]["configRef"]["name"].as_str().unwrap();
+    let kubeadm =
+        objects.all[&("KubeadmConfigTemplate".to_owned(), kubeadm.to_owned())].to_string();
+    assert!(
+        kubeadm.contains("ntp.other.test") && kubeadm.contains("max-pods"),
+        "{kubeadm}"
+    );
+}
+
+#[tokio::test]
+async fn pool_of_another_tool_is_not_doubled_by_a_change_of_zones() {
+    let management = start_foreign_cluster("edge-control-plane").await;
+    let mut document = management.driver.describe("edge").await.unwrap();
+    document.workers[0].machines.availability_zones = vec!["zone-a".to_owned()];
+
+    let preview = management.driver.preview(&document).await.unwrap();
+    assert!(
+        preview.blockers[0].message.contains("cannot move pool"),
+        "{preview}"
+    );
+    assert!(
+        preview.blockers[0].hint.contains("kubectl patch"),
+        "{preview}"
+    );
 }

@@ -1,7 +1,7 @@
 //! The controllers of a fake management cluster. They follow Cluster API 1.13 in these points:
 //!
 //! - An outdated Machine is removed after its successor is ready, unless its pool has the strategy `OnDelete`.
-//! - A pool that shrinks first loses the Machines with the `delete-machine` annotation.
+//! - A pool that shrinks loses its outdated Machines first, and among equals those with the `delete-machine` annotation.
 //! - A MachineDeployment adds no Machine while its minor version differs from that of the control plane.
 
 use std::collections::BTreeSet;
@@ -105,9 +105,9 @@ impl Objects {
         }
 
         let keeps_outdated = string_at(owner, "/spec/rollout/strategy/type") == "OnDelete";
-        let must_go = |machine: &Value| {
-            !keeps_outdated && machine["metadata"]["annotations"][MADE_FROM] != *made_from
-        };
+        let is_outdated =
+            |machine: &Value| machine["metadata"]["annotations"][MADE_FROM] != *made_from;
+        let must_go = |machine: &Value| !keeps_outdated && is_outdated(machine);
         let is_marked = |machine: &Value| {
             !machine["metadata"]["annotations"]["cluster.x-k8s.io/delete-machine"].is_null()
         };
@@ -116,7 +116,7 @@ impl Objects {
         if machines.len() > size {
             let leaving = machines
                 .iter()
-                .max_by_key(|machine| (must_go(machine), is_marked(machine)));
+                .max_by_key(|machine| (is_outdated(machine), is_marked(machine)));
             self.remove_machine(name_of(leaving.unwrap()));
             return true;
         }

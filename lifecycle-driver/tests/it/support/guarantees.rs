@@ -239,6 +239,20 @@ impl ClusterChange<'_> {
         Err(format!("does not finish in {MAX_KILLS} runs"))
     }
 
+    /// Like [`Self::verify_interruptions`], under the saved plan. The finished change accepts that plan once more.
+    pub(crate) async fn verify_resumed_plan(&mut self) -> Result<(), String> {
+        let plan = self.preview().await.agreement;
+        self.driver = self.driver.clone().with_limits(plan.as_ref(), None);
+        self.verify_interruptions()
+            .await
+            .map_err(|failure| format!("under its plan, {failure}"))?;
+
+        let repeated = self.apply(&ApplyOptions::new()).await;
+        repeated
+            .map(drop)
+            .map_err(|error| format!("the repeated plan {}", describe_failure(&error)))
+    }
+
     /// Returns `None` if the run was killed after `budget` writes or twice as many events.
     async fn apply_until_killed(
         &self,

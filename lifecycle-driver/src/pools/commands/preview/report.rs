@@ -27,11 +27,10 @@ use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::nodes::ambiguity::ambiguity_warnings;
 use crate::pools::observe::pause::pause_warning;
+use crate::pools::observe::size_overrides::changed_bounds;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::data_warnings::reallocation_race_risk;
-use crate::pools::plan::saved_plan::{
-    add_allocations_to_saved_plan, effect_on_members, ids_to_release, propose,
-};
+use crate::pools::plan::saved_plan::{add_allocations, effect_on_members, ids_to_release, propose};
 use crate::pools::plan::skipped_machines::{
     exclusion_warnings, pending_step_warning, skipped_machine_warnings,
 };
@@ -135,26 +134,32 @@ impl PreviewReport<'_> {
         )
         .with_document_sizes(&file.document_sizes);
 
-        let mut base = add_allocations_to_saved_plan(base, plan);
-        base.add_settings(deployed_images(file, &base));
-        base.add_settings(
+        let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
+        let cause = if actions.any(|action| matches!(action.verb, Verb::Allocate { .. })) {
+            Cause::Replacement
+        } else {
+            Cause::Removal
+        };
+        let mut effect = effect_on_members(base, self.snapshot, cause, |machine| {
+            released.contains(&*machine.system_id)
+        });
+
+        if self.desired.purpose.is_deletion() {
+            effect.base = effect.base.with_operation_kind(PlanPurpose::Delete);
+            return effect;
+        }
+        add_allocations(&mut effect, plan);
+        effect.settings.extend(deployed_images(file, &effect.base));
+        effect
+            .settings
+            .extend(changed_bounds(self.snapshot, &file.document));
+        effect.settings.extend(
             self.state
                 .observer
                 .protections
-                .removed_settings(self.snapshot),
+                .changed_settings(self.snapshot),
         );
-        if self.desired.purpose.is_deletion() {
-            base = base.with_operation_kind(PlanPurpose::Delete);
-        }
-
-        let cause = if base.taken.is_empty() {
-            Cause::Removal
-        } else {
-            Cause::Replacement
-        };
-        effect_on_members(base, self.snapshot, cause, |machine| {
-            released.contains(&*machine.system_id)
-        })
+        effect
     }
 
     /// Returns the warnings about machines that the run skips, and about everything that it waits for.
@@ -290,7 +295,12 @@ fn deployed_images(file: &PoolsFile, agreement: &SavedPlan) -> PlannedSettings {
     let mut settings = PlannedSettings::default();
     let pools = file.document.pools.iter();
     for pool in pools.filter(|it| agreement.taken.contains_key(&it.name)) {
-        settings.set(format!("pools/{}/image", pool.name), &pool.image);
+        // The row of the pool's machines shows the image, and the plan names the machines that have another one.
+        settings.change(
+            format!("pools/{}/image", pool.name),
+            &pool.image,
+            &pool.image,
+        );
     }
     settings
 }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use call_definitions::data;
 use lifecycle_core::{Plan, Verb, arg};
 
+use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::pace::Pace;
 use crate::plan::render::{PlanView, describe_causes, display_as_plan};
@@ -94,7 +95,12 @@ impl PoolsPreview {
     /// Returns whether `apply` has anything to do.
     #[must_use]
     pub fn has_changes(&self) -> bool {
+        let settings = self
+            .agreement
+            .as_ref()
+            .and_then(SavedPlan::planned_settings);
         !self.steps.is_empty()
+            || settings.is_some_and(|settings| settings.describe_changes().next().is_some())
     }
 
     /// Returns the plan as it is shown.
@@ -104,10 +110,19 @@ impl PoolsPreview {
         let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
         view.kind = "Machine pools";
         view.steps.clone_from(&self.steps);
-        view.notes
-            .extend(self.got_by.iter().map(|it| format!("{it}.")));
-        if self.steps.is_empty() {
+        if self.has_changes() {
+            view.notes
+                .extend(self.got_by.iter().map(|it| format!("{it}.")));
+        }
+        if let Some(saved) = &self.agreement {
+            view.add_settings(saved);
+        }
+
+        if !self.has_changes() {
             view.summary = "no changes, already up to date".to_owned();
+        } else if self.steps.is_empty() {
+            let changes = format_count(view.rows.len(), "change");
+            view.summary = format!("{changes}, no machines to add, replace or remove");
         } else if self.feasible {
             self.add_machine_rows(&mut view);
         }

@@ -24,7 +24,7 @@ pub(crate) async fn save_protections(
     snapshot: &Snapshot,
 ) -> Result<Vec<String>, Error> {
     ctx.limits
-        .check_settings(&protections.removed_settings(snapshot))?;
+        .check_settings(&protections.changed_settings(snapshot))?;
 
     let stored = async {
         for member in snapshot.member_machines() {

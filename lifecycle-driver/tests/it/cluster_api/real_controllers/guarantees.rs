@@ -16,7 +16,15 @@ fn set_zones(document: &mut ClusterDocument, zones: &[&str]) {
 }
 
 /// Each edit applies to the result of the previous one.
-const EDITS: [(&str, Edit); 6] = [
+const EDITS: [(&str, Edit); 7] = [
+    (
+        "a label, which changes only the kubeadm template",
+        |document| {
+            document.workers[0]
+                .labels
+                .insert("lab.test/rack".to_owned(), "a".to_owned());
+        },
+    ),
     ("one more zone", |document| {
         set_zones(document, &["zone-a", "default"]);
     }),

@@ -7,10 +7,12 @@ use sdk_transport::Error;
 use serde_json::{Value, json};
 
 use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
+use super::saved_plans::Target;
 use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
 use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::guarantees::ClusterChange;
+use lifecycle_driver::any::AnyDriver;
 
 /// A cluster that is up to date with its document.
 pub(crate) struct EditFixture {
@@ -50,6 +52,15 @@ impl EditFixture {
         match previous.take() {
             Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
             _ => Self::start(before).await,
+        }
+    }
+
+    pub(crate) fn to_target(&self) -> Target<'_> {
+        Target {
+            driver: AnyDriver::ClusterApi(Box::new(self.management.driver.clone())),
+            document: &self.document,
+            file: "cluster.yaml".to_owned(),
+            count_writes: Box::new(|| self.write_count()),
         }
     }
 

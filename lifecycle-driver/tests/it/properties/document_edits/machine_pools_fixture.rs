@@ -14,10 +14,12 @@ use testbed::maas::MachineChange;
 use tokio::sync::broadcast::Receiver;
 
 use super::machine_pools_test_cases::{PORT_PLACEHOLDER, full_document};
+use super::saved_plans::Target;
 use super::test_case::{Baseline, Edit, Expected, apply_patch, check_equal};
 use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::request_history::write_summaries;
 use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
+use lifecycle_driver::any::AnyDriver;
 
 /// Machine pools that are up to date with their document.
 pub(crate) struct EditFixture {
@@ -89,6 +91,15 @@ impl EditFixture {
             }
         }
         released
+    }
+
+    pub(crate) fn to_target(&self) -> Target<'_> {
+        Target {
+            driver: AnyDriver::Pools(Box::new(self.driver.clone())),
+            document: &self.document,
+            file: self.folder.path().join("pools.yaml").display().to_string(),
+            count_writes: Box::new(|| write_summaries(&self.testbed).len()),
+        }
     }
 
     /// Applies an edit. The error describes how the result differs from the preview.

@@ -9,6 +9,7 @@ mod cluster_test_cases;
 mod machine_pools_fixture;
 mod machine_pools_test_cases;
 mod palette_fixture;
+mod saved_plans;
 mod test_case;
 mod verify_against_preview;
 
@@ -20,6 +21,7 @@ use test_case::Edit;
 use crate::support::case_runners::{assert_all_passed, run_in_parallel};
 use crate::support::sample_documents::EXAMPLE;
 use crate::support::schema_fields::schema_field_paths;
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 #[test]
 fn every_document_field_has_a_test_case_that_edits_it() {
@@ -122,7 +124,7 @@ fn cluster_api_apply_matches_preview() {
     assert_all_passed(outcomes);
 }
 
-/// Runs each edit that changes the cluster with protected machines, and again with interruptions.
+/// Runs each edit that changes the cluster with protected machines, with interruptions, and with interruptions under a saved plan.
 macro_rules! verify_guarantees {
     ($back_end:ident) => {{
         let mut edits = select_edits(cluster_test_cases::all_edits());
@@ -145,7 +147,9 @@ macro_rules! verify_guarantees {
                 let protected = fixture.to_change(edit).await.verify_protections().await;
                 let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, &mut None).await;
                 let interrupted = fixture.to_change(edit).await.verify_interruptions().await;
-                (edit.name(), protected.and(interrupted))
+                let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, &mut None).await;
+                let resumed = fixture.to_change(edit).await.verify_resumed_plan().await;
+                (edit.name(), protected.and(interrupted).and(resumed))
             },
         )
     }};
@@ -159,6 +163,49 @@ fn palette_takes_down_only_the_machines_that_the_gate_was_shown() {
 #[test]
 fn cluster_api_takes_down_only_the_machines_that_the_gate_was_shown() {
     assert_all_passed(verify_guarantees!(cluster_api_fixture));
+}
+
+/// `$least` is the number of edits that must have a third value.
+macro_rules! verify_saved_plans {
+    ($back_end:ident, $edits:expr, $least:literal) => {{
+        let checked = AtomicUsize::new(0);
+        let mut edits = $edits;
+        edits.retain(is_wanted);
+        assert_all_passed(run_in_parallel(
+            &edits,
+            async |previous: &mut Option<$back_end::EditFixture>, edit| {
+                let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
+                let outcome = fixture.to_target().verify_saved_plan(edit).await;
+                checked.fetch_add(usize::from(outcome == Ok(true)), Ordering::Relaxed);
+                *previous = Some(fixture);
+                (edit.name(), outcome.map(drop))
+            },
+        ));
+        let checked = checked.into_inner();
+        assert!(
+            checked >= $least || std::env::var_os("EDIT").is_some(),
+            "{checked}"
+        );
+    }};
+}
+
+#[test]
+fn saved_plan_for_palette_refuses_a_third_value_of_every_field() {
+    verify_saved_plans!(palette_fixture, cluster_test_cases::all_edits(), 48);
+}
+
+#[test]
+fn saved_plan_for_cluster_api_refuses_a_third_value_of_every_field() {
+    verify_saved_plans!(cluster_api_fixture, cluster_test_cases::all_edits(), 43);
+}
+
+#[test]
+fn saved_plan_for_machine_pools_refuses_a_third_value_of_every_field() {
+    verify_saved_plans!(
+        machine_pools_fixture,
+        machine_pools_test_cases::all_edits(),
+        7
+    );
 }
 
 #[test]

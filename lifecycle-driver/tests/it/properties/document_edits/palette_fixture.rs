@@ -12,6 +12,7 @@ use serde_json::Value;
 use testbed::Testbed;
 
 use super::cluster_test_cases::{NEWER_PROFILE, WORKER_PLACEHOLDER, full_document, parse_cluster};
+use super::saved_plans::Target;
 use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
 use crate::support::guarantees::{ClusterChange, releases_in_region};
@@ -58,6 +59,15 @@ impl EditFixture {
         match previous.take() {
             Some(previous) if previous.before == *before && previous.write_count() == 0 => previous,
             _ => Self::start(before).await,
+        }
+    }
+
+    pub(crate) fn to_target(&self) -> Target<'_> {
+        Target {
+            driver: AnyDriver::Clusters(Box::new(self.driver.clone())),
+            document: &self.document,
+            file: "cluster.yaml".to_owned(),
+            count_writes: Box::new(|| self.write_count()),
         }
     }
 

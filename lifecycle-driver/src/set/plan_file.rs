@@ -1,0 +1,95 @@
+//! Writes the file of a saved plan, so that it never holds an outdated plan.
+
+use std::fs::{self, Permissions};
+use std::path::{Path, PathBuf};
+
+use sdk_transport::Error;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::saved_plans::{SetPlan, text_is_saved_plan};
+use crate::document::read_file;
+use crate::stored_file::{self, Readers};
+
+/// The file that a plan is saved to.
+#[derive(Debug)]
+pub struct PlanFile {
+    path: PathBuf,
+    /// The permissions of the previous plan file.
+    permissions: Option<Permissions>,
+}
+
+impl PlanFile {
+    /// Removes the previous plan, so that it cannot be applied if planning fails. A symbolic link to it stays.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file exists and is not a plan, because it may be
+    /// the document.
+    pub fn remove_previous_plan(path: &Path) -> Result<Self, Error> {
+        let mut output = Self {
+            path: path.to_owned(),
+            permissions: None,
+        };
+        let previous = path.metadata().ok().filter(|previous| previous.len() > 0);
+        let Some(previous) =
+            previous.filter(|metadata| metadata.is_dir() || stored_file::is_regular(path))
+        else {
+            return Ok(output);
+        };
+
+        let (text, file) = read_file(path)?;
+        if !text_is_saved_plan(&text) && !is_plan_without_documents(&text) {
+            let error =
+                Error::invalid_input(format!("cannot overwrite {file}: it is not a saved plan"));
+            return Err(error.with_hint("save the plan under another file name"));
+        }
+
+        let failed = |error| Error::invalid_input(format!("cannot replace {file}: {error}"));
+        path.canonicalize()
+            .and_then(fs::remove_file)
+            .map_err(failed)?;
+        output.permissions = Some(previous.permissions());
+        Ok(output)
+    }
+
+    /// Writes the previews atomically. A single preview is not written as a list.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the file cannot be written.
+    pub fn save(self, previews: &[impl Serialize]) -> Result<(), Error> {
+        let file = self.path.display();
+        let failed =
+            |reason: String| Error::invalid_input(format!("cannot write {file}: {reason}"));
+        let text = match previews {
+            [preview] => serde_json::to_string_pretty(preview),
+            previews => serde_json::to_string_pretty(previews),
+        };
+        let text = text.map_err(|error| failed(error.to_string()))? + "\n";
+
+        let write = |readers| stored_file::replace(&self.path, text.as_bytes(), readers);
+        let written = match self.permissions {
+            Some(previous) => {
+                write(Readers::Owner).and_then(|()| fs::set_permissions(&self.path, previous))
+            }
+            None => write(Readers::Usual),
+        };
+        written.map_err(|error| failed(error.to_string()))
+    }
+}
+
+/// The plan of a deletion is empty if none of its targets exists.
+fn is_plan_without_documents(text: &str) -> bool {
+    let plan: Value = serde_json::from_str(text).unwrap_or_default();
+    let documents = plan
+        .get("feasible")
+        .and(plan.get("documents"))
+        .unwrap_or(&plan);
+    documents.as_array().is_some_and(Vec::is_empty)
+}
+
+/// Saves a serialized preview of any kind, unless it is blocked.
+pub(crate) fn save_preview(preview: &Value, path: &Path) -> Result<(), Error> {
+    let file = PlanFile::remove_previous_plan(path)?;
+    SetPlan::from_json(preview, &format!("cannot save {}", path.display()))?;
+    file.save(&[preview])
+}
