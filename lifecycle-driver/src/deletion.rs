@@ -50,13 +50,7 @@ impl DeletionPreview {
 
     /// Like [`Self::of`], for a deletion that releases machines. Its plan says whether MAAS erases their disks.
     pub(crate) async fn with_erasure(mut proposal: Proposal, maas: &maas_client::Client) -> Self {
-        // The setting only informs the reader, so a failure to read it blocks nothing.
-        let setting = maas.configuration().get(ERASE_ON_RELEASE_SETTING).await;
-        let erases = setting.map_or_else(
-            |_| "unknown".to_owned(),
-            |value| (value != false).to_string(),
-        );
-        proposal.effect.settings.set(REGION_ERASES, erases);
+        add_region_erasure(&mut proposal, maas).await;
         Self::of(&proposal)
     }
 
@@ -115,6 +109,28 @@ impl DeletionPreview {
 }
 
 display_as_plan!(DeletionPreview);
+
+/// A user who cannot read the setting can still delete.
+async fn add_region_erasure(proposal: &mut Proposal, maas: &maas_client::Client) {
+    let setting = maas.configuration().get(ERASE_ON_RELEASE_SETTING).await;
+    let erases = setting.map_or_else(
+        |_| "unknown".to_owned(),
+        |value| (value != false).to_string(),
+    );
+    proposal.effect.settings.set(REGION_ERASES, erases);
+}
+
+/// Adds whether MAAS erases released machines, if the deletion has a saved plan to compare that with.
+pub(crate) async fn with_erasure_if_planned(
+    mut proposal: Proposal,
+    maas: &maas_client::Client,
+    limits: &OperationLimits,
+) -> Proposal {
+    if limits.agreement.is_some() {
+        add_region_erasure(&mut proposal, maas).await;
+    }
+    proposal
+}
 
 /// The result of deleting a cluster or a gateway.
 #[data]

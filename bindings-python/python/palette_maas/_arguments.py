@@ -14,7 +14,7 @@ from .lifecycle_types import ClusterPreview, DeletionPreview, PoolsPreview, Prof
 _Preview = ClusterPreview | PoolsPreview | ProfilePreview | DeletionPreview | ServicePreview
 
 Agreed = SavedPlan | _Preview | Mapping[str, Any] | str | os.PathLike[str]
-"""An approved plan: a preview or its `agreement` field, as an object or loaded from JSON, or the path of a saved file."""
+"""An approved plan: a preview or its `agreement`, as an object or loaded from JSON, or the path of a saved file."""
 
 
 def _milliseconds(name: str, value: float | timedelta) -> int:

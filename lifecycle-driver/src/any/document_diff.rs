@@ -10,6 +10,7 @@ use serde_json::{Value, json};
 use super::document::{AnyDocument, Described};
 use crate::Problem;
 use crate::plan::diff::{FieldDiff, diff_fields};
+use crate::plan::digest::normalize_line_ends;
 use crate::plan::pointer::unescape_pointer;
 
 /// The fields of a pack that hold pack values as a tree.
@@ -107,6 +108,10 @@ fn comparable_fields(document: &AnyDocument) -> Result<Value, Error> {
         Described::Pools(_) => pools_with_defaults(&document.pools()?.with_inline_user_data()?),
         Described::Profile(_) => json!(document.profile()?.with_inline_files()?),
     });
+    // Cluster API gets the text of an add-on as it is.
+    if document.managed_by() == ManagedBy::Palette {
+        normalize_line_ends(&mut fields);
+    }
     sort_sets(&mut fields);
     Ok(fields)
 }

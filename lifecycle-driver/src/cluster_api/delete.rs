@@ -12,6 +12,7 @@ use super::observe::{
     ClusterState, Snapshot, flatten_message, observe_existing_cluster, read_cluster_status,
 };
 use super::watch::{ClusterWatcher, machine_as_created_resource};
+use crate::deletion::with_erasure_if_planned;
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
 };
@@ -88,6 +89,7 @@ async fn delete_cluster(
     report.report_step(format!("{name} (cluster): reading current state"));
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     let proposal = propose_deletion(ctx, observed, cluster).await?;
+    let proposal = with_erasure_if_planned(proposal, &ctx.maas, &ctx.limits).await;
     let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
     let before = read_cluster_status(ctx, observed, &Status::default()).await?;
 

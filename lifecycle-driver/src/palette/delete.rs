@@ -23,6 +23,7 @@ use super::stored_cluster::{
     is_palette_not_found_error,
 };
 use super::watch::ClusterWatch;
+use crate::deletion::with_erasure_if_planned;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, ERASE_ON_RELEASE_SETTING,
     Leftover, leftover_dns_names,
@@ -299,6 +300,7 @@ async fn delete_existing_cluster(
         accounts,
         proposal,
     } = plan_deletion(context, name, &found.uid, mode).await?;
+    let proposal = with_erasure_if_planned(proposal, &context.maas, &context.limits).await;
     let permit = proposal.admit(&context.limits, Consent::NONE)?;
     let before = watch.last.clone();
     let is_forced = matches!(mode, DeletionMode::Force { .. });

@@ -32,7 +32,7 @@ use super::sections::collections::{fetch_namespaces, fetch_role_bindings};
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::keep_current_autoscaled_sizes;
 use super::sections::{
-    adjust_for_pending_repave, compute_changes, fetch_cluster_details, reject_kubernetes_downgrade,
+    adjust_for_pending_repave, check_kubernetes_version, compute_changes, fetch_cluster_details,
 };
 use super::stored_cluster::{ClusterDetails, StoredCluster, fetch_cluster};
 use super::validation::overridable;
@@ -390,7 +390,7 @@ fn diff_cluster(
     record_delayed_pools(document, &mut changes);
     record_pending_repave(&profiles, &mut changes);
     let named = document.cluster_profile.as_ref();
-    reject_kubernetes_downgrade(&mut changes, &stored, named, profile);
+    check_kubernetes_version(&mut changes, &stored, named, profile);
 
     let mut target = scaled.plan();
     for pool in &mut target.workers {

@@ -76,7 +76,7 @@ pub(crate) fn fingerprint_without_line_ends(document: &impl Serialize) -> String
     fingerprint(&value)
 }
 
-fn normalize_line_ends(value: &mut Value) {
+pub(crate) fn normalize_line_ends(value: &mut Value) {
     match value {
         Value::String(text) => *text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n"),
         Value::Array(items) => items.iter_mut().for_each(normalize_line_ends),

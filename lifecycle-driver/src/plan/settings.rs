@@ -24,10 +24,12 @@ pub(crate) const KNOWN_AFTER_APPLY: &str = "(known after apply)";
 pub(crate) const BOOTSTRAP_CLUSTER: &str = "bootstrap_cluster";
 /// The last part of the path of a digest of a profile's content.
 pub(crate) const CONTENT: &str = "content";
+/// The end of the path of a digest of a profile's manifests.
+pub(crate) const MANIFESTS: &str = "/manifests/content";
 /// The last parts of the paths of a machine pool's `erase`, and of its `min_size` and `max_size`.
 const ERASE: &str = "erase";
 const BOUNDS: &str = "bounds";
-/// The path of the region's own erasure in the plan of a deletion. The entry is no limit, because no run writes it.
+/// The path of the region's own erasure in the plan of a deletion: `true`, `false` or `unknown`.
 pub(crate) const REGION_ERASES: &str = "region_erases_disks";
 
 /// Precedes the pool name in the path of the system IDs that a plan allocates, in order and separated by spaces. The entry
@@ -176,8 +178,10 @@ impl PlannedSettings {
 
     /// Omits the entries that earlier releases did not record, and that their plans therefore allow.
     pub(super) fn without_newer_entries(mut self) -> Self {
-        self.new
-            .retain(|path, _| !matches!(split_pool_path(path), Some((_, ERASE | BOUNDS))));
+        self.new.retain(|path, _| {
+            !matches!(split_pool_path(path), Some((_, ERASE | BOUNDS)))
+                && !path.ends_with(MANIFESTS)
+        });
         self
     }
 
@@ -230,8 +234,17 @@ impl PlannedSettings {
 }
 
 fn describe_other_new_value(path: &str, value: &str, planned: Option<&String>) -> Option<String> {
+    if path == REGION_ERASES {
+        let is_new = value == "true" && planned.is_some_and(|planned| planned == "false");
+        return is_new.then(|| {
+            "erase the disks, because MAAS is now set to erase every released machine".to_owned()
+        });
+    }
+
     let name = unescape_pointer(path);
     match (planned, value) {
+        // The image is no change of its own, and the unplanned allocation is reported.
+        (None, _) if matches!(split_pool_path(path), Some((_, "image"))) => None,
         (Some(planned), _) if planned == value || planned == KNOWN_AFTER_APPLY => None,
         // Earlier releases recorded no new values for Cluster API. The document fixes them.
         (Some(planned), _) if planned == CHANGED && path.starts_with("objects/") => None,
@@ -260,7 +273,7 @@ fn to_text(value: &Value, if_absent: &str) -> String {
 }
 
 fn is_binding(path: &str) -> bool {
-    pool_of_preferred_machines(path).is_none() && path != REGION_ERASES
+    pool_of_preferred_machines(path).is_none()
 }
 
 fn is_digest(path: &str) -> bool {

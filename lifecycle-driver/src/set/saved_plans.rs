@@ -7,6 +7,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::deletion::DeletionTarget;
+use crate::Purpose;
 use crate::any::DocumentKind;
 use crate::any::{AnyDocument, AnyPreview};
 use crate::document::{read_file, read_tree};
@@ -147,6 +148,13 @@ impl SetPlan {
         let planned = Vec::from_iter(self.plans.iter().map(|it| &*it.name)).join("\", \"");
         let reason = match &*names.join("\", \"") {
             _ if self.plans.is_empty() => "the file contains no plan".to_owned(),
+            "" if self
+                .plans
+                .iter()
+                .any(|plan| plan.purpose != Purpose::Delete) =>
+            {
+                "the plan is not for `delete`".to_owned()
+            }
             "" => format!("the plan is for \"{planned}\", which does not exist"),
             names => format!("the plan is for \"{planned}\", not \"{names}\""),
         };
@@ -166,7 +174,10 @@ pub struct ReviewedPlan {
 impl ReviewedPlan {
     /// Marks the parts of this plan's `view` that the `current` preview no longer has.
     pub fn mark_progress(&self, view: &mut PlanView, current: &AnyPreview, shows_all: bool) {
-        let Some(plan) = current.agreement() else {
+        // Nothing is done if the target has been deleted or recreated.
+        let is_same_target =
+            |plan: &&SavedPlan| self.saved.uid.is_none() || plan.uid == self.saved.uid;
+        let Some(plan) = current.agreement().filter(is_same_target) else {
             return;
         };
         let rest = Remainder {

@@ -155,7 +155,7 @@ async fn delete_targets(
 
     // After a changed plan or an interruption, an earlier attempt may have deleted some of the targets.
     let is_resumed =
-        !is_single && (attempt == Attempt::AfterPlanChange || arguments.plan.has_plan_file());
+        arguments.plan.has_plan_file() || (!is_single && attempt == Attempt::AfterPlanChange);
     let skips_missing = arguments.ignore_not_found || is_resumed;
     if !is_single
         && let Some(failures) =
@@ -183,10 +183,7 @@ async fn delete_targets(
 
     let saved = arguments
         .plan
-        .read(|plan| match is_single && !skips_missing {
-            true => plan.for_names(&Vec::from_iter(targets.iter().map(|it| &*it.name))),
-            false => plan.for_deletion(&targets, &shown.missing),
-        })?;
+        .read(|plan| plan.for_deletion(&targets, &shown.missing))?;
     if let Some(saved) = saved {
         bind_plans(&mut targets, saved.into_iter().map(Some));
     } else if !arguments.yes && !targets.is_empty() {

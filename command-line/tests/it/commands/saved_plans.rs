@@ -194,6 +194,16 @@ async fn saved_deletion_says_whether_disks_are_erased_and_binds_that() {
     let plan = shell.succeed("delete lab.yaml --out plan.json").await;
     assert!(plan.contains("Disks will not be erased"), "{plan}");
 
+    let set_region =
+        |erases| format!("maas configuration set enable_disk_erasing_on_release {erases}");
+    shell.succeed(&set_region(true)).await;
+    let refusal = shell.fail("delete lab.yaml --plan plan.json").await;
+    assert!(
+        refusal.contains("not planned: erase the disks"),
+        "{refusal}"
+    );
+    shell.succeed(&set_region(false)).await;
+
     shell.write("lab.yaml", &pools("lab", "erase: quick"));
     let refusal = shell.fail("delete lab.yaml --plan plan.json").await;
     assert!(
@@ -212,5 +222,65 @@ async fn saved_deletion_says_whether_disks_are_erased_and_binds_that() {
     shell
         .succeed("service lab.yaml --reboot --allow-power-cut --plan restart.json")
         .await;
-    shell.succeed("delete lab.yaml --plan plan.json").await;
+    for _run in ["deletes", "finds nothing left"] {
+        shell.succeed("delete lab.yaml --plan plan.json").await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn plan_binds_the_manifests_that_it_attaches_and_the_version_that_it_detaches() {
+    let shell = Shell::start().await;
+    let publish = async |version: &str, key: &str| {
+        let content = format!("apiVersion: v1\\nkind: ConfigMap\\nmetadata: {{name: {key}}}\\n");
+        let packs =
+            format!("[{{name: extra, manifests: [{{name: map, content: \"{content}\"}}]}}]");
+        shell.write(
+            "web.yaml",
+            &format!("name: web\nversion: {version}\ntype: add-on\npacks: {packs}\n"),
+        );
+        shell.succeed("apply web.yaml --yes").await;
+    };
+    let write_cluster = |addons: &str| {
+        shell.write(
+            "shop.yaml",
+            &format!("{CLUSTER}addon_profiles: [{addons}]\n"),
+        );
+    };
+    shell.write("base.yaml", &base_profile("1.0.0", "1.32.8", "1.17.6"));
+    shell.succeed("apply base.yaml --yes").await;
+
+    publish("1.0.0", "reviewed").await;
+    write_cluster("{name: web, version: 1.0.0}");
+    shell.succeed("plan shop.yaml --out plan.json").await;
+    publish("1.0.0", "other").await;
+    let refusal = shell.fail("apply shop.yaml --plan plan.json").await;
+    assert!(
+        refusal.contains("change addon_profiles/web/manifests/content"),
+        "{refusal}"
+    );
+
+    shell.succeed("apply shop.yaml --yes").await;
+    write_cluster("");
+    shell.succeed("plan shop.yaml --out plan.json").await;
+    publish("2.0.0", "newer").await;
+    write_cluster("{name: web, version: 2.0.0}");
+    shell.succeed("apply shop.yaml --yes").await;
+    write_cluster("");
+    let refusal = shell.fail("apply shop.yaml --plan plan.json").await;
+    assert!(
+        refusal.contains("which is now 2.0.0 (planned: 1.0.0 → removed)"),
+        "{refusal}"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn plan_is_blocked_if_a_profile_skips_a_minor_version() {
+    let shell = Shell::start().await;
+    shell.write("base.yaml", &base_profile("1.0.0", "1.32.8", "1.17.6"));
+    shell.write("shop.yaml", CLUSTER);
+    shell.succeed("apply -f . --yes").await;
+
+    shell.write("base.yaml", &base_profile("1.1.0", "1.34.1", "1.17.6"));
+    let plan = shell.fail("plan -f .").await;
+    assert!(plan.contains("[E_VERSION_SKIP]"), "{plan}");
 }

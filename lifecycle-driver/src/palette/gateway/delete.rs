@@ -9,6 +9,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use tokio::sync::Mutex;
 
 use crate::deletion::DeletedCluster;
+use crate::deletion::with_erasure_if_planned;
 use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::context::Context;
 use crate::palette::delete::delete_and_wait;
@@ -95,6 +96,7 @@ async fn run_gateway_deletion(
     report.report_step(format!("{name} (gateway): reading current state"));
     let gateway = context.palette.gateways().find(name).await?;
     let proposal = propose_gateway_deletion(context, &gateway).await?;
+    let proposal = with_erasure_if_planned(proposal, &context.maas, &context.limits).await;
     let permit = proposal.admit(&context.limits, Consent::NONE)?;
 
     let uid = gateway.metadata.uid;

@@ -277,12 +277,7 @@ pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Pref
         Ok(ProfilePlan {
             desired, preview, ..
         }) => {
-            let packs = Vec::from_iter(
-                desired
-                    .packs
-                    .iter()
-                    .map(|it| describe_pack(&it.pack).trim_end().to_owned()),
-            );
+            let packs = Vec::from_iter(desired.packs.iter().map(|it| describe_pack(&it.pack)));
             let summary = preview.view(false).summary;
             let (of_packs, others) = [preview.blockers, preview.warnings]
                 .concat()

@@ -234,7 +234,17 @@ async fn resolve(
         }
     };
 
+    let manifests = if same.is_none() && planned.is_none() {
+        ignore_error_kinds(
+            UNREADABLE,
+            Box::pin(read_manifests(palette, &profile)).await,
+        )?
+    } else {
+        None
+    };
+
     Ok(ResolvedProfile {
+        manifests,
         secrets: read_secrets(palette, &entry),
         skips_pending_update: pending.is_some(),
         removed_overrides,
@@ -246,6 +256,17 @@ async fn resolve(
         definitions,
         attached,
     })
+}
+
+async fn read_manifests(palette: &Client, profile: &ClusterProfile) -> Result<Vec<String>, Error> {
+    let handle = palette.cluster_profile(&profile.metadata.uid);
+    let packs = published_packs(profile).iter();
+    let manifests = try_join_all(packs.map(|pack| handle.published_manifests(pack))).await?;
+    Ok(manifests
+        .into_iter()
+        .flatten()
+        .filter_map(|manifest| manifest.content)
+        .collect())
 }
 
 fn find_planned<'a>(context: &'a Context, uid: &str) -> Option<&'a PlannedProfile> {

@@ -137,6 +137,8 @@ impl AttachedProfile {
 /// A document's entry and the Palette profile that it selects.
 #[derive(Clone, Debug)]
 pub(crate) struct ResolvedProfile {
+    /// The content of the manifests, if the profile is about to be attached and they can be read.
+    pub(crate) manifests: Option<Vec<String>>,
     /// Its pack overrides include the patches and, for the cluster profile, the document's CIDRs.
     pub(crate) entry: ProfileEntry,
     /// The problems of the entry's `values` and patches.

@@ -10,7 +10,7 @@ use super::{ProfileEntry, ResolvedProfile};
 use crate::palette::sections::packs::published_packs;
 use crate::plan::digest::keyed_digest;
 use crate::plan::pointer::escape_pointer;
-use crate::plan::settings::{CONTENT, KNOWN_AFTER_APPLY, NOT_SET, PlannedSettings};
+use crate::plan::settings::{CONTENT, KNOWN_AFTER_APPLY, MANIFESTS, NOT_SET, PlannedSettings};
 
 /// Returns the path of a profile in a saved plan. Unlike its JSON pointer, it names an add-on profile.
 fn settings_path(entry: &ProfileEntry) -> String {
@@ -67,7 +67,22 @@ pub(crate) fn profile_settings(
     }
 
     let mut settings = resolved_versions(resolved);
-    settings.extend_below(&settings_path(&resolved.entry), own);
+    let path = settings_path(&resolved.entry);
+    settings.extend_below(&path, own);
+
+    let mut packs = published_packs(&resolved.profile).iter();
+    if !resolved.is_attached()
+        && (resolved.is_planned || packs.any(|pack| !pack.manifests.is_empty()))
+    {
+        let digest = resolved
+            .manifests
+            .as_ref()
+            .map(|texts| keyed_digest(resolved.uid(), &json!(texts).to_string()));
+        settings.set(
+            format!("{path}{MANIFESTS}"),
+            digest.as_deref().unwrap_or(KNOWN_AFTER_APPLY),
+        );
+    }
     settings
 }
 

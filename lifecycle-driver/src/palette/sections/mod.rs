@@ -297,8 +297,9 @@ pub(crate) fn adjust_for_pending_repave(
     ));
 }
 
-/// Rejects a Kubernetes downgrade up front. Palette would reject it only after other changes had been sent.
-pub(crate) fn reject_kubernetes_downgrade(
+/// Rejects a Kubernetes downgrade, or an upgrade that skips a minor version. Palette would reject either only after other
+/// changes had been sent.
+pub(crate) fn check_kubernetes_version(
     changes: &mut ChangeSet,
     stored: &StoredCluster,
     document: Option<&ProfileReference>,
@@ -314,6 +315,24 @@ pub(crate) fn reject_kubernetes_downgrade(
     let (Some(running), Some(desired)) = (running, desired) else {
         return;
     };
+    let place = match document {
+        Some(document) if document.uid.is_some() => "/cluster_profile/uid",
+        Some(document) if document.version.is_some() => "/cluster_profile/version",
+        _ => "/cluster_profile",
+    };
+
+    if desired.major == running.major && desired.minor > running.minor + 1 {
+        let message =
+            format!("the upgrade from Kubernetes {running} to {desired} skips a minor version");
+        let hint = format!(
+            "first apply a profile version with Kubernetes {}.{}",
+            running.major,
+            running.minor + 1
+        );
+        return changes
+            .problems
+            .push(Problem::new(Code::VersionSkip, place, message).hint(hint));
+    }
     if (desired.major, desired.minor) >= (running.major, running.minor) {
         return;
     }
@@ -329,11 +348,6 @@ pub(crate) fn reject_kubernetes_downgrade(
         .problems
         .retain(|problem| problem.path != "/kubernetes_version");
 
-    let place = match document {
-        Some(document) if document.uid.is_some() => "/cluster_profile/uid",
-        Some(document) if document.version.is_some() => "/cluster_profile/version",
-        _ => "/cluster_profile",
-    };
     let problem = Problem::new(Code::Downgrade, place, message);
     changes.problems.push(problem.hint(hint));
 }

@@ -270,7 +270,9 @@ pub(crate) fn add_cidrs_to_pack_overrides(
 }
 
 pub(crate) fn describe_pack(pack: &Pack) -> String {
-    format!("{} {}", pack.name, pack.resolved_version())
+    // A pack that has only manifests has no version.
+    let text = format!("{} {}", pack.name, pack.resolved_version());
+    text.trim_end().to_owned()
 }
 
 pub(crate) fn build_pack_override(pack: &Pack, values: String) -> PackOverride {

@@ -277,10 +277,11 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
         };
 
         // Removing only the record changes nothing on the cluster.
-        if attached.is_some() {
+        if let Some(attached) = attached {
+            let path = format!("addon_profiles/{key}");
             changes
                 .settings
-                .set(format!("addon_profiles/{key}"), REMOVED);
+                .change(path, &attached.copy.profile_version, REMOVED);
         }
         changes.add_in_place(UpdateRequest::DetachProfile(key.clone()), change);
     }

@@ -12,6 +12,7 @@ use super::preview::{Alternatives, assess_with_options};
 use super::reconciler::PoolsReconciler;
 use super::recovery::give_up_after_recovery;
 use super::status::has_leftover_tags;
+use crate::deletion::with_erasure_if_planned;
 use crate::gate::{Admission, Cause, Progress, Proposal};
 use crate::plan::format_count;
 use crate::plan::settings::erasure_path;
@@ -259,6 +260,7 @@ async fn admit_deletion(
 ) -> Result<Option<(Vec<String>, Admission)>, Error> {
     let settings = &desired.protection;
     let proposal = propose_deletion(ctx, snapshot, settings).await?;
+    let proposal = with_erasure_if_planned(proposal, &ctx.maas, &ctx.limits).await;
     let admission = match proposal.admit_to_finish(&ctx.limits) {
         Ok(admission) => admission,
         Err(error) => return Err(give_up_after_recovery(error, ctx, desired, &[], report).await),
