@@ -7,7 +7,9 @@ use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::{Field, Replaces};
 use serde_json::Value;
 
+use super::object::{MACHINE_TEMPLATE, template_refs};
 use super::object::{Object, ObjectDiff, ObjectKey, TEMPLATE_REFS, is_node_pool_object};
+use super::observe::machine_version;
 use super::observe::{has_on_delete_strategy, pool_name};
 use super::scaling::Scaling;
 use crate::plan::diff::FieldDiff;
@@ -307,6 +309,7 @@ pub(super) fn list_cluster_changes(
 
 /// Addons may contain secrets.
 const REDACTED_PATH: &str = "/addons";
+const ADDONS: &str = "addons";
 
 #[derive(Default)]
 struct DocumentDiff {
@@ -350,7 +353,7 @@ fn describe_changed_fields(now: &Value, wanted: &Value) -> Vec<String> {
         let name = field.path.trim_start_matches('/');
         let name = unescape_pointer(name.strip_prefix("machines/").unwrap_or(name));
         match field.path.starts_with(REDACTED_PATH) {
-            true => "addons".to_owned(),
+            true => ADDONS.to_owned(),
             false => format!("{name} {}", field.describe_change()),
         }
     });
@@ -414,25 +417,95 @@ pub(super) fn rewrite_as_field_diffs(
         let Change::Pool { pool, fields, .. } = change else {
             continue;
         };
-        match diff.pools.remove(pool).filter(|own| !own.is_empty()) {
-            Some(own) => *fields = own,
-            // A cluster-wide field changed this pool.
-            None if !diff.cluster.is_empty() => {
-                fields.clone_from(&diff.cluster);
-                node_fields.clone_from(&diff.cluster);
-            }
-            None => {}
+        let own = diff.pools.remove(pool).unwrap_or_default();
+        let shared = describe_shared_fields(pool, fields, &own, &diff.cluster, [now, wanted]);
+        node_fields.extend(shared.iter().map(|field| field_name(field).to_owned()));
+        if !own.is_empty() || !shared.is_empty() {
+            *fields = [shared, own].concat();
+        } else if !diff.cluster.is_empty() {
+            // Another cluster-wide field changed this pool.
+            fields.clone_from(&diff.cluster);
+            node_fields.extend(
+                diff.cluster
+                    .iter()
+                    .map(|field| field_name(field).to_owned()),
+            );
         }
     }
 
-    diff.cluster.retain(|field| !node_fields.contains(field));
+    diff.cluster
+        .retain(|field| !node_fields.iter().any(|name| name == field_name(field)));
     for change in changes {
-        if let Change::Settings { fields, .. } = change
-            && !diff.cluster.is_empty()
-        {
-            fields.clone_from(&diff.cluster);
+        let Change::Settings { fields, .. } = change else {
+            continue;
+        };
+        // Add-ons that `kubectl` has applied lack the cluster's label, so the documents differ although no object does.
+        let has = |name: &str| fields.iter().any(|field| field == name);
+        let mut described = diff.cluster.clone();
+        described.retain(|field| field != ADDONS || has(ADDONS));
+        if !described.is_empty() {
+            described.extend(has(MAX_UNHEALTHY).then(|| MAX_UNHEALTHY.to_owned()));
+            *fields = described;
         }
     }
+}
+
+fn field_name(description: &str) -> &str {
+    description.split([' ', '/']).next().unwrap_or_default()
+}
+
+/// Describes the changes of a pool that come from cluster-wide fields. `changed` names the fields of its objects.
+///
+/// A document has the control plane's values, and the control plane may have got the change already.
+fn describe_shared_fields(
+    pool: &str,
+    changed: &[String],
+    own: &[String],
+    of_cluster: &[String],
+    versions: [&[Object]; 2],
+) -> Vec<String> {
+    let is_changed = |name: &str| changed.iter().any(|field| field == name);
+    let mut described = Vec::new();
+    for name in ["image", "kubernetes_version"]
+        .into_iter()
+        .filter(|name| is_changed(name))
+    {
+        let [old, new] = versions.map(|objects| read_shared_field(objects, pool, name));
+        described.push(old.zip(new).map_or_else(
+            || name.to_owned(),
+            |(old, new)| format!("{name} {old} → {new}"),
+        ));
+    }
+
+    if is_changed(KUBEADM_SETTINGS) {
+        let count = described.len();
+        let settings = of_cluster
+            .iter()
+            .filter(|field| ["ntp_servers", "ssh_keys"].contains(&field_name(field)));
+        described.extend(settings.cloned());
+
+        let is_explained = own
+            .iter()
+            .any(|field| ["labels", "taints", "allow_workloads"].contains(&field_name(field)));
+        if described.len() == count && !is_explained && !own.is_empty() {
+            described.push(KUBEADM_SETTINGS.to_owned());
+        }
+    }
+    described
+}
+
+fn read_shared_field(objects: &[Object], pool: &str, name: &str) -> Option<String> {
+    let owner = objects
+        .iter()
+        .find(|object| is_node_pool_object(object) && pool_name(object) == pool)?;
+    if name != "image" {
+        return Some(machine_version(owner)?.to_string());
+    }
+    let (template, _) = template_refs(owner).next()?;
+    let template = objects
+        .iter()
+        .find(|object| object.kind() == MACHINE_TEMPLATE.name() && object.name() == template)?;
+    Some(template.str_at("/spec/template/spec/image").to_owned())
 }
 
 #[cfg(test)]

@@ -20,9 +20,7 @@ pub(super) fn replacement_targets(
     document: &ClusterDocument,
     effect: &Effect,
 ) -> ReplacementTargets {
-    ReplacementTargets::new(&document.plan(), None, |pool| {
-        effect.replaces_nodes_of(pool)
-    })
+    ReplacementTargets::with_node_settings(&document.plan(), |pool| effect.replaces_nodes_of(pool))
 }
 
 impl StagedChanges {

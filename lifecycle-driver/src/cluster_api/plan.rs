@@ -266,7 +266,10 @@ async fn compare_with_dry_run(
         target.add_to_pool_change(&mut staged.changes);
     }
     staged.leaving = leaving;
-    staged.warnings.extend(unknown);
+    let (errors, warnings): (Vec<Problem>, Vec<Problem>) =
+        unknown.into_iter().partition(Problem::is_error);
+    staged.blockers.extend(errors);
+    staged.warnings.extend(warnings);
     staged
         .warnings
         .extend(warn_about_sizes_out_of_bounds(&pairs));

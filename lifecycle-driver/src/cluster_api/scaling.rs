@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use lifecycle_core::Code;
 use lifecycle_core::spec::ClusterDocument;
 
+use super::object::DELETE_FIRST_ANNOTATION;
 use super::object::{Object, ObjectDiff, ObjectKey, is_node_pool_object, is_worker_pool};
 use super::observe::{DEPLOYMENT_LABEL, Snapshot, pool_name};
 use crate::status::count;
@@ -253,7 +254,51 @@ pub(super) fn select_scale_down_targets(
         }
     }
 
+    let conflicts = leaving
+        .iter()
+        .filter_map(|target| check_other_marks(target, &leaving, scaling, observed));
+    problems.extend(conflicts);
     (leaving, problems)
+}
+
+/// Fails if more Machines of a zone would be marked for deletion than it loses, so that Cluster API could keep `target`.
+fn check_other_marks(
+    target: &ScaleDownTarget,
+    targets: &[ScaleDownTarget],
+    scaling: &Scaling,
+    observed: &Snapshot,
+) -> Option<Problem> {
+    let is_target = |machine: &Object| targets.iter().any(|other| other.machine == machine.name());
+    let zone = scaling.of_pool(&target.pool).find(|zone| {
+        observed
+            .machines_of(&zone.key)
+            .any(|machine| machine.name() == target.machine)
+    })?;
+    let marked: Vec<&Object> = observed
+        .machines_of(&zone.key)
+        .filter(|machine| !machine.is_deleting())
+        .filter(|machine| {
+            is_target(machine) || machine.annotation(DELETE_FIRST_ANNOTATION).is_some()
+        })
+        .collect();
+    let other = marked
+        .iter()
+        .find(|machine| !is_target(machine))
+        .filter(|_| count(marked.iter()) > zone.loss())?;
+
+    let message = format!(
+        "Cluster API could remove {} instead of {}, because its Machine is marked for deletion",
+        observed.to_node(other).name,
+        target.node
+    );
+    let unmark = Suggestion::kubectl([
+        "annotate",
+        "machine",
+        other.name(),
+        &format!("{DELETE_FIRST_ANNOTATION}-"),
+    ]);
+    let hint = format!("remove the mark with `{unmark}`, or name that node in `remove_first`");
+    Some(Problem::new(Code::Unsupported, "/workers", message).hint(hint))
 }
 
 #[cfg(test)]

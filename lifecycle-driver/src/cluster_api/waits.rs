@@ -106,7 +106,8 @@ impl StagedChanges {
 
     /// Returns whether an unfinished run had approval to replace this pool's nodes with those of the document.
     fn has_approval_for(&self, document: &ClusterDocument, pool: &str) -> bool {
-        let replacement = ReplacementTargets::new(&document.plan(), None, |name| name == pool);
+        let replacement =
+            ReplacementTargets::with_node_settings(&document.plan(), |name| name == pool);
         replacement.is_approved_by(self.observed.approval_annotation())
     }
 

@@ -66,9 +66,9 @@ impl Protections {
             .any(|takedown| takedown.chosen.is_some() && takedown.cause == Cause::Removal)
         {
             for problem in &mut problems {
-                problem
-                    .hint
-                    .push_str("; or name the nodes of a scale-down in `remove_first`");
+                problem.hint.push_str(
+                    "; in a worker pool, you can also name the nodes to remove in `remove_first`",
+                );
             }
         }
 

@@ -14,6 +14,10 @@ use serde_json::json;
 use super::format_count;
 use super::text::format_names;
 use crate::{APPROVAL_NEEDED, Problem};
+use lifecycle_core::spec::fingerprint;
+
+/// Separates the revision of a pool from the hash of its labels and taints.
+const SETTINGS_SEPARATOR: char = '+';
 
 /// The target revision of each pool whose nodes are replaced, by pool name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,6 +39,22 @@ impl ReplacementTargets {
         Self(revisions.collect())
     }
 
+    /// Like [`Self::new`], for a back end that also replaces nodes to change their labels and taints.
+    pub(crate) fn with_node_settings(
+        wanted: &ClusterSpec,
+        loses_nodes: impl Fn(&str) -> bool,
+    ) -> Self {
+        let pools = wanted.pools().filter(|pool| loses_nodes(&pool.id));
+        let revisions = pools.map(|pool| {
+            let settings = fingerprint(&pool.inplace_revision);
+            (
+                pool.id.clone(),
+                format!("{}{SETTINGS_SEPARATOR}{settings}", pool.revision),
+            )
+        });
+        Self(revisions.collect())
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
@@ -42,9 +62,14 @@ impl ReplacementTargets {
     pub(crate) fn is_approved_by(&self, annotation: Option<&str>) -> bool {
         let parts = annotation.unwrap_or_default().split(' ');
         let approved: BTreeMap<&str, &str> = parts.filter_map(|it| it.split_once('=')).collect();
-        let mut pools = self.0.iter();
-        !self.is_empty()
-            && pools.all(|(pool, revision)| approved.get(&**pool) == Some(&&**revision))
+        let is_approved = |(pool, revision): (&String, &String)| {
+            // The annotation of an earlier release has no labels and taints.
+            let forms = [Some(&**revision), revision.split(SETTINGS_SEPARATOR).next()];
+            approved
+                .get(&**pool)
+                .is_some_and(|value| forms.contains(&Some(*value)))
+        };
+        !self.is_empty() && self.0.iter().all(is_approved)
     }
 }
 

@@ -2,7 +2,7 @@
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Pct, Version};
-use lifecycle_driver::{ApplyOptions, Change};
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, Change};
 
 use crate::support::event_collection::pause_at_event;
 use crate::support::fake_management_cluster::FakeManagementCluster;
@@ -216,4 +216,73 @@ async fn plan_warns_about_a_paused_pool_and_a_size_outside_the_bounds() {
     ] {
         assert!(preview.contains(warning), "{preview}");
     }
+}
+
+#[tokio::test]
+async fn approval_of_an_interrupted_run_does_not_cover_other_labels() {
+    let mut document = edge_cluster();
+    let management = start(&document).await;
+    let mut label = |value: &str| {
+        document.workers[0]
+            .labels
+            .insert("lab.test/rack".to_owned(), value.to_owned());
+        document.clone()
+    };
+
+    let first = label("a");
+    let mut interrupted = management.driver.apply(&first, &approved());
+    pause_at_event(&mut interrupted, "(workers)").await;
+    drop(interrupted);
+
+    let error = management
+        .driver
+        .apply(&label("b"), &ApplyOptions::new())
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
+    management
+        .driver
+        .apply(&first, &ApplyOptions::new())
+        .await
+        .unwrap();
+}
+
+#[tokio::test]
+async fn mark_on_another_machine_blocks_remove_first() {
+    let mut document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    let status = management.driver.status("edge").await.unwrap();
+    let workers: Vec<_> = status.pool("workers").collect();
+    for machine in management.objects.lock().unwrap().all.values_mut() {
+        if machine["metadata"]["uid"] == workers[0].uid {
+            machine["metadata"]["annotations"]["cluster.x-k8s.io/delete-machine"] = "yes".into();
+        }
+    }
+
+    document.workers[0].size = 1;
+    for (named, is_feasible) in [(workers[0], true), (workers[1], false)] {
+        document.workers[0].remove_first = vec![named.name.clone()];
+        let preview = management.driver.preview(&document).await.unwrap();
+        assert_eq!(preview.feasible, is_feasible, "{preview}");
+    }
+}
+
+#[tokio::test]
+async fn plan_shows_a_pending_upgrade_of_workers_beside_their_own_edit() {
+    let mut document = edge_cluster();
+    let management = start(&document).await;
+    document.kubernetes_version = Some(Version::new(1, 33, 5));
+    let mut interrupted = management.driver.apply(&document, &approved());
+    pause_at_event(&mut interrupted, "updating workers").await;
+    drop(interrupted);
+
+    document.workers[0].size = 3;
+    let preview = management.driver.preview(&document).await.unwrap();
+    let [Change::Pool { fields, .. }] = &*preview.changes else {
+        panic!("{preview}");
+    };
+    assert_eq!(
+        fields,
+        &["kubernetes_version 1.32.8 → 1.33.5", "size 2 → 3"]
+    );
 }
