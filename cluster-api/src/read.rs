@@ -487,8 +487,10 @@ impl<'v> ClusterObjects<'v> {
         let generated: Vec<&'o Value> = generated.iter().collect();
         let mut pairs: Vec<(&'v Value, Option<&'o Value>)> = Vec::new();
         let mut pair = |existing: &'v Value, generated: Option<&'o Value>| {
-            if pairs.iter().all(|(known, _)| *known != existing) {
-                pairs.push((existing, generated));
+            // Zones share their templates, and a zone that is being removed has no counterpart.
+            match pairs.iter_mut().find(|(known, _)| *known == existing) {
+                Some((_, counterpart)) => *counterpart = counterpart.or(generated),
+                None => pairs.push((existing, generated)),
             }
         };
 

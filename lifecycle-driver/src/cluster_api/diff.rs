@@ -16,7 +16,7 @@ use crate::plan::diff::FieldDiff;
 use crate::plan::diff::{Change, diff_fields};
 use crate::plan::pointer::unescape_pointer;
 
-pub(super) type Templates = BTreeMap<String, Object>;
+pub(super) type Templates = BTreeMap<ObjectKey, Object>;
 
 impl ObjectDiff {
     pub(super) fn has_changes(&self) -> bool {
@@ -41,7 +41,7 @@ impl ObjectDiff {
         for difference in diff_fields(&before, &fields(&self.after)) {
             if TEMPLATE_REFS.iter().any(|(_, at)| *at == difference.path) {
                 let [now, wanted] = [&difference.current, &difference.desired]
-                    .map(|name| machine_template_spec(templates, name));
+                    .map(|name| machine_template_spec(templates, &difference.path, name));
                 changed.extend(
                     diff_fields(&now, &wanted)
                         .into_iter()
@@ -146,8 +146,14 @@ fn comparable_fields(object: &Object) -> Value {
     own
 }
 
-fn machine_template_spec(templates: &Templates, name: &Value) -> Value {
-    let template = name.as_str().and_then(|name| templates.get(name));
+fn machine_template_spec(templates: &Templates, reference: &str, name: &Value) -> Value {
+    let kind = TEMPLATE_REFS
+        .iter()
+        .find(|(_, pointer)| *pointer == reference);
+    let key = kind
+        .zip(name.as_str())
+        .map(|((kind, _), name)| (kind.name().to_owned(), name.to_owned()));
+    let template = key.and_then(|key| templates.get(&key));
     let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
     content.cloned().unwrap_or_default()
 }
@@ -167,8 +173,8 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
         }
 
         replaces = true;
-        let now = machine_template_spec(templates, &difference.current);
-        let wanted = machine_template_spec(templates, &difference.desired);
+        let now = machine_template_spec(templates, &difference.path, &difference.current);
+        let wanted = machine_template_spec(templates, &difference.path, &difference.desired);
         let is_bootstrap = difference.path.contains("configRef");
         let parts = diff_fields(&now, &wanted).into_iter();
         pointers.extend(parts.map(|part| match is_bootstrap {

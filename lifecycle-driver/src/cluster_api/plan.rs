@@ -328,7 +328,7 @@ async fn fetch_pools_and_templates(
     let named: BTreeSet<(&str, &Kind)> = named
         .chain([(infrastructure, &MAAS_CLUSTER)])
         .filter(|(name, _)| !name.is_empty())
-        .filter(|(name, _)| objects.iter().all(|it| it.name() != *name))
+        .filter(|(name, kind)| !contains_object(&objects, kind, name))
         .collect();
     let named = named.iter().map(|(name, kind)| ctx.get_object(kind, name));
     let named = try_join_all(named).await?;
@@ -423,12 +423,18 @@ async fn fetch_templates(
 ) -> Result<Templates, Error> {
     let used = pairs.iter().filter_map(|pair| pair.before.as_ref());
     let used = used.flat_map(template_refs);
-    let wanted_names: BTreeSet<&str> = wanted.iter().map(Object::name).collect();
-    let unknown = used.filter(|(name, _)| !wanted_names.contains(name));
+    let unknown = used.filter(|(name, kind)| !contains_object(wanted, kind, name));
     let found = unknown.map(|(name, kind)| ctx.get_object(kind, name));
     let found = try_join_all(found).await?;
     let all = found.into_iter().flatten().chain(wanted.iter().cloned());
-    Ok(all.map(|it| (it.name().to_owned(), it)).collect())
+    Ok(all.map(|object| (object.kind_and_name(), object)).collect())
+}
+
+/// The provider's template gives a pool's machine template and kubeadm template the same name.
+fn contains_object(objects: &[Object], kind: &Kind, name: &str) -> bool {
+    objects
+        .iter()
+        .any(|object| object.kind() == kind.name() && object.name() == name)
 }
 
 async fn list_cluster_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<Object>, Error> {

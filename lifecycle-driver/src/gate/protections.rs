@@ -65,10 +65,11 @@ impl Protections {
             .own_takedowns()
             .any(|takedown| takedown.chosen.is_some() && takedown.cause == Cause::Removal)
         {
+            let alternative =
+                "; in a worker pool, you can also name the nodes to remove in `remove_first`";
             for problem in &mut problems {
-                problem.hint.push_str(
-                    "; in a worker pool, you can also name the nodes to remove in `remove_first`",
-                );
+                let hint = message![problem.to_message(&problem.hint), alternative];
+                *problem = problem.clone().hint(hint);
             }
         }
 

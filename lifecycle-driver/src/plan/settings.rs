@@ -187,8 +187,17 @@ impl PlannedSettings {
 
     /// Describes each entry that `approved` does not cover.
     pub(super) fn describe_excess(&self, approved: &Self) -> Vec<String> {
-        let binding = self.new.iter().filter(|(path, _)| is_binding(path));
-        let excess = binding.filter_map(|(path, value)| {
+        // A version that stays as it is matters only because another setting is written with it, so it comes last.
+        let mut binding: Vec<_> = self
+            .new
+            .iter()
+            .filter(|(path, _)| is_binding(path))
+            .collect();
+        binding.sort_by_key(|(path, value)| {
+            self.earlier.get(*path).and_then(|steps| steps.first()) == Some(*value)
+        });
+
+        let excess = binding.into_iter().filter_map(|(path, value)| {
             describe_other_new_value(path, value, approved.new.get(path))
                 .or_else(|| self.describe_third_value(path, approved))
         });

@@ -180,6 +180,12 @@ impl ReviewedPlan {
         let Some(plan) = current.agreement().filter(is_same_target) else {
             return;
         };
+        // After somebody else's change, a row can be missing without being done.
+        let settings = plan.planned_settings().unwrap_or_default();
+        if !self.saved.describe_unplanned_settings(settings).is_empty() {
+            return;
+        }
+
         let rest = Remainder {
             view: &match self.preview {
                 Some(_) => current.view(shows_all),

@@ -284,3 +284,37 @@ async fn plan_is_blocked_if_a_profile_skips_a_minor_version() {
     let plan = shell.fail("plan -f .").await;
     assert!(plan.contains("[E_VERSION_SKIP]"), "{plan}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn repeated_plan_does_not_overwrite_a_variable_that_it_introduced() {
+    let shell = Shell::start().await;
+    let variables = "variables: [{name: tier, default_value: a}]\n";
+    let write_cluster = |value: &str| {
+        let addon = format!("{{name: web, version: 1.0.0, variables: {{tier: {value}}}}}");
+        shell.write(
+            "shop.yaml",
+            &format!("{CLUSTER}addon_profiles: [{addon}]\n"),
+        );
+    };
+    shell.write("base.yaml", &base_profile("1.0.0", "1.32.8", "1.17.6"));
+    shell.write(
+        "web.yaml",
+        &(web_profile("1.0.0", "1.13.1", "Plum-1") + variables),
+    );
+    shell.write("shop.yaml", CLUSTER);
+    shell.succeed("apply -f . --yes").await;
+
+    write_cluster("old");
+    shell.succeed("plan shop.yaml --out plan.json").await;
+    shell.succeed("apply shop.yaml --plan plan.json").await;
+    write_cluster("new");
+    shell.succeed("apply shop.yaml --yes").await;
+
+    write_cluster("old");
+    let refusal = shell.fail("apply shop.yaml --plan plan.json").await;
+    assert!(
+        refusal.contains("variables/tier, which was changed after planning"),
+        "{refusal}"
+    );
+    assert!(!refusal.contains("[done]"), "{refusal}");
+}

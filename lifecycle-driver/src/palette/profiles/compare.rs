@@ -21,7 +21,7 @@ use crate::palette::sections::packs::{
 };
 use crate::palette::stored_cluster::{Variable, build_warning};
 use crate::plan::pointer::escape_pointer;
-use crate::plan::settings::{PlannedSettings, REMOVED};
+use crate::plan::settings::{NOT_SET, PlannedSettings, REMOVED};
 use crate::problem::{Problem, did_you_mean_hint};
 
 pub(crate) struct ProfileComparison<'a> {
@@ -413,25 +413,43 @@ impl<'a> ProfileComparison<'a> {
         }
     }
 
-    /// Returns what identifies the cluster's value of a variable. For a secret, that is the version that was sent.
+    /// Returns what identifies the cluster's value of a variable, or `None` if that is unknown. For a secret, it is the
+    /// version that was sent.
     fn present_value(&self, name: &str) -> Option<String> {
-        let attached = self.attached()?;
+        let Some(attached) = self.attached() else {
+            return Some(NOT_SET.to_owned());
+        };
         if let Some(secret) = attached.applied.secrets.get(name) {
             return secret.version.map(|version| format!("version {version}"));
         }
-        let current = attached
-            .variables
-            .as_ref()?
-            .iter()
-            .find(|variable| variable.name == name)?;
+
+        let mut variables = attached.variables.as_ref()?.iter();
+        let Some(current) = variables.find(|variable| variable.name == name) else {
+            return Some(NOT_SET.to_owned());
+        };
+        let is_secret = current.is_secret
+            || self
+                .resolved
+                .entry
+                .desired
+                .secret_variables
+                .contains_key(name);
         let value = current.effective_value();
-        (!current.is_secret && value != MASK).then(|| value.to_owned())
+        (!is_secret && value != MASK).then(|| value.to_owned())
     }
 
     fn add_variable_change(&mut self, name: &str, detail: String) {
         self.update.changed_variables.insert(name.to_owned());
-        self.settings
-            .change_secret(variable_path(name), self.present_value(name));
+        let present = self.present_value(name);
+        let is_new = present.as_deref() == Some(NOT_SET);
+        self.settings.change_secret(variable_path(name), present);
+
+        // A new variable may have its default until it gets its value.
+        let mut definitions = self.resolved.definitions.iter().flatten();
+        if is_new && let Some(definition) = definitions.find(|definition| definition.name == name) {
+            self.settings
+                .change_secret(variable_path(name), Some(&definition.default));
+        }
         self.details.push(detail);
     }
 

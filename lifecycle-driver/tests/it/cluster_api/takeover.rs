@@ -162,3 +162,34 @@ async fn pool_of_another_tool_is_not_doubled_by_a_change_of_zones() {
         "{preview}"
     );
 }
+
+#[tokio::test]
+async fn pool_moves_to_a_zone_with_its_own_templates() {
+    let management = start_foreign_cluster("edge-control-plane")
+        .await
+        .with_gradual_controllers();
+    let mut document = management.driver.describe("edge").await.unwrap();
+    let key = ("MachineDeployment".to_owned(), "edge-workers".to_owned());
+    management
+        .objects
+        .lock()
+        .unwrap()
+        .all
+        .get_mut(&key)
+        .unwrap()["metadata"]["managedFields"] = json!([{"manager": "palette-maas"}]);
+
+    document.workers[0].machines.availability_zones = vec!["zone-a".to_owned()];
+    management
+        .to_change(document)
+        .verify_interruptions()
+        .await
+        .unwrap();
+
+    let objects = management.objects.lock().unwrap();
+    let moved = &objects.all[&(
+        "MachineDeployment".to_owned(),
+        "edge-workers-zone-a".to_owned(),
+    )];
+    let kubeadm = &moved["spec"]["template"]["spec"]["bootstrap"]["configRef"]["name"];
+    assert_eq!(kubeadm, "edge-workers-own");
+}
