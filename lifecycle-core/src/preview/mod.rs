@@ -116,10 +116,6 @@ pub fn preview_cancellable(
         for blocker in &mut plan.blockers {
             halt::add_blocker_details(blocker, &scope.world);
         }
-        if plan.feasible && plan.planner == Planner::ClusterApi && plan.machines_reused > 0 {
-            let note = "The 90th percentile assumes that a released machine's disks are erased before it is allocated again.";
-            plan.notes.push(note.to_owned());
-        }
         plan
     } else {
         Plan {

@@ -67,6 +67,12 @@ pub(super) fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializ
 
 fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
     if let Value::String(path) = arguments {
+        if !std::path::Path::new(path).exists() {
+            let error = Error::invalid_input(format!("`{name}`: the file {path} does not exist"));
+            return Err(
+                error.with_hint("pass a preview or its `agreement`, or the path of a saved plan")
+            );
+        }
         return SetPlan::read(path)?.into_single();
     }
     if arguments.get("steps").is_some() && arguments.get("planner").is_some() {

@@ -66,6 +66,8 @@ struct NodeStepDurations {
 struct UnusedMachines {
     /// Free machines in allocation order. `None` once a machine is taken.
     free: Vec<Option<Machine>>,
+    /// The number of entries in `free` that were free at the start. The later ones have been released since.
+    initially_free: usize,
     /// Machines that MAAS is releasing, each with the time at which it becomes free.
     returning: Vec<(Millis, Machine)>,
     timings: Timings,
@@ -83,6 +85,13 @@ impl UnusedMachines {
         let erasure = self.timings.erase(erase, total_disk_gb(&machine));
         let due_ms = released_ms.saturating_add(self.pace.duration_ms(erasure));
         self.returning.push((due_ms, machine));
+    }
+
+    fn has_reused_a_machine(&self) -> bool {
+        self.free
+            .iter()
+            .skip(self.initially_free)
+            .any(Option::is_none)
     }
 
     fn finish_due_releases(&mut self, now_ms: Millis) {
@@ -711,6 +720,7 @@ impl Rollout {
                 .map(|spec| Cluster::new(world, spec, before, times))
                 .collect(),
             machines: UnusedMachines {
+                initially_free: free.len(),
                 free: free.into_iter().map(Some).collect(),
                 returning: Vec::new(),
                 timings: t.clone(),
@@ -819,6 +829,10 @@ impl Rollout {
         for cluster in theirs {
             plan.notes.extend(cluster.zone_notes(&plan));
             plan.risks.extend(cluster.maintenance_warnings(&self.world));
+        }
+        if plan.feasible && self.machines.has_reused_a_machine() {
+            let note = "The 90th percentile assumes that a released machine's disks are erased before it is used again.";
+            plan.notes.push(note.to_owned());
         }
         for cluster in &self.clusters {
             plan.risks.extend(cluster.unapproved_change_warnings());
