@@ -11,7 +11,7 @@ use crate::Problem;
 
 /// Copies the selector of each existing MachineDeployment, with the labels that it selects.
 ///
-/// Cluster API's webhook fills in an empty selector for whoever has created the object. A selector is a single value,
+/// Cluster API's webhook fills in an empty selector for the manager that has created the object. A selector is a single value,
 /// so applying the empty one again would conflict with that manager.
 pub(super) fn keep_selectors(objects: &mut [Object], existing: &[Object]) {
     for object in objects.iter_mut().filter(|object| is_worker_pool(object)) {

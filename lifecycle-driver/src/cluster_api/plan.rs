@@ -161,7 +161,7 @@ pub(super) async fn plan_changes(
     for (_, objects) in &mut step_objects {
         carry_over_autoscaled_nodes(objects, &surplus, &observed);
     }
-    // Ready nodes have a network plugin, whoever has installed it.
+    // Ready nodes have a network plugin, even if the document lists none.
     if document.addons.is_empty() && observed.nodes().iter().any(|node| node.ready) {
         warnings.retain(|warning| warning.path != "/addons");
     }
