@@ -15,6 +15,7 @@ use super::account_key::check_account_key;
 use super::context::Context;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
 use super::effects::Update;
+use super::gateway::resize::single_route_warning;
 use super::gateway::{is_gateway_cluster, map_problem_path_to_gateway};
 use super::inventory::{
     BackupLocation, PaletteInventory, add_planned_gateway, list_backup_locations, list_gateways,
@@ -386,6 +387,10 @@ fn diff_cluster(
         adjust_for_pending_repave(&mut changes, &stored.name, reasons, desired, profile);
     }
 
+    if is_gateway_cluster(document) && changes.changed_pools().next().is_some() {
+        let tags = &document.control_plane.machines.tags;
+        changes.problems.extend(single_route_warning(&stored, tags));
+    }
     warn_of_replacements_in_removed_pools(&mut changes);
     record_delayed_pools(document, &mut changes);
     record_pending_repave(&profiles, &mut changes);

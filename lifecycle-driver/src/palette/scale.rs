@@ -12,7 +12,7 @@ use tokio::sync::Mutex;
 use super::account_key::check_account_key;
 use super::awaited::Expectation;
 use super::context::Context;
-use super::gateway::resize::update_gateway_pool;
+use super::gateway::resize::{single_route_warning, update_gateway_pool};
 use super::inventory::list_gateways;
 use super::machine_maintenance::read_protections;
 use super::project::find_cluster_or_fail;
@@ -184,6 +184,10 @@ impl Resize {
         }
 
         if current != self.size {
+            let gateway_pool = self.stored.pool(&self.pool).filter(|_| self.is_gateway);
+            let warning =
+                gateway_pool.and_then(|pool| single_route_warning(&self.stored, &pool.tags));
+            preview.warnings.extend(warning);
             preview.changes.push(Change::Pool {
                 pool: self.pool.clone(),
                 fields: vec![format!("size {current} → {}", self.size)],

@@ -6,10 +6,27 @@ use palette_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
+use crate::Problem;
 use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::inventory::list_gateways;
 use crate::palette::stored_cluster::{StoredCluster, fetch_cluster};
+
+/// The code of the warning about a gateway that has only one route left, and the rule of the error if that is refused.
+const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
+const USE_PALETTE_UI: &str = "change the gateway in the Palette UI";
+
+/// Warns that a change to the pool of a gateway fails if Palette refuses the first route. Only a write would tell.
+pub(crate) fn single_route_warning(stored: &StoredCluster, tags: &[String]) -> Option<Problem> {
+    let setting = find_setting_that_would_be_lost(stored, tags)?;
+    let message = format!(
+        "the change fails if Palette does not let you update the node pool of gateway \"{}\"",
+        stored.name
+    );
+    let reason = format!("Palette's other route would remove the gateway's {setting}");
+    let warning = Problem::warning(SINGLE_ROUTE, message).with_evidence("reason", reason);
+    Some(warning.hint(format!("if it fails, {USE_PALETTE_UI}")))
+}
 
 /// Sends the pool, or else the gateway's whole cloud configuration with that pool.
 pub(crate) async fn update_gateway_pool(
@@ -26,11 +43,12 @@ pub(crate) async fn update_gateway_pool(
 
     // An earlier request of the same update may have changed the SSH keys.
     let stored = fetch_cluster(context, &stored.uid).await?;
-    if let Some(setting) = find_setting_that_would_be_lost(&stored, pool) {
+    if let Some(setting) = find_setting_that_would_be_lost(&stored, &pool.tags) {
         let reason = format!("not tried, because it would remove the gateway's {setting}");
         return Err(refusal
             .with_evidence("cloud configuration route", reason)
-            .with_hint("change the gateway in the Palette UI"));
+            .with_rule(SINGLE_ROUTE)
+            .with_hint(USE_PALETTE_UI));
     }
 
     let gateways = list_gateways(&context.palette).await?;
@@ -62,11 +80,11 @@ fn is_refusal(error: &Error) -> bool {
 /// Only the refused route could have given the pool labels, annotations or taints, so any that it has are Palette's own.
 fn find_setting_that_would_be_lost(
     stored: &StoredCluster,
-    pool: &NodePoolOptions,
+    tags: &[String],
 ) -> Option<&'static str> {
     let has_passwords = stored.packs().any(|pack| has_masked_value(&pack.values));
     let settings = [
-        ("machine tags", !pool.tags.is_empty()),
+        ("machine tags", !tags.is_empty()),
         ("masked passwords", has_passwords),
     ];
     let mut settings = settings.into_iter();

@@ -4,7 +4,9 @@ use lifecycle_driver::TOO_MANY_LOST;
 use sdk_transport::Error;
 use serde_json::Value;
 use testbed::maas::MachineSummary;
+use testbed::palette::GatewayResize;
 
+use super::outcomes::rule_of;
 use super::results::control_plane_of;
 use super::{Checker, is_in_maintenance};
 use crate::checks::{Check, Verdict};
@@ -97,6 +99,10 @@ impl Checker {
             .is_some_and(|it| self.palette.published_profiles()[format!("ingress@{it}")].is_null());
 
         let exists = match error.code() {
+            _ if rule_of(error) == Some("W_PCG_SINGLE_ROUTE") => {
+                self.palette.rules().gateway_resize == GatewayResize::CloudConfig
+                    && !document["machines"]["tags"].is_null()
+            }
             TOO_MANY_LOST => !document["max_lost"].is_null(),
             "E_CAPACITY"
             | "E_NO_SPARE"

@@ -25,6 +25,11 @@ pub(super) fn is_settled(cluster: &ClusterSummary) -> bool {
             .all(|it| it.is_ready && !it.is_outdated)
 }
 
+/// Returns the specific code of an error that has a general one.
+pub(super) fn rule_of(error: &Error) -> Option<&str> {
+    error.details()?["rule"].as_str()
+}
+
 impl Checker {
     pub(super) fn check_run_against_plan(
         &self,
@@ -80,7 +85,13 @@ impl Checker {
             let has_warned_of_tag = outcome.contains("has the tag")
                 && plan.warnings.iter().any(|it| it.path.ends_with("/tag"));
             // Almost every plan warns of an unsupported constraint, which predicts no failure.
-            let is_expected = has_warned(code) && code != "E_UNSUPPORTED" || has_warned_of_tag;
+            let is_expected = has_warned(code) && code != "E_UNSUPPORTED"
+                || result
+                    .as_ref()
+                    .err()
+                    .and_then(rule_of)
+                    .is_some_and(has_warned)
+                || has_warned_of_tag;
             return vec![Check::FeasiblePlan.requires(is_expected, || outcome)];
         }
 
