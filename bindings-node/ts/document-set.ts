@@ -13,7 +13,7 @@ import type {
   ProfileDocument as ProfileFields, SavedPlan, SetOutcome,
 } from './lifecycle-types.js';
 import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
-import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, pathIfUrl, type WindowOptions } from './operation-options.js';
+import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 
@@ -35,8 +35,22 @@ export interface PlannedDocument {
   agreement?: SavedPlan | null;
 }
 
+/** How the documents of a {@link DocumentSet} share a run. The total time of a preview reflects these options. */
+export interface SetScheduleOptions {
+  /**
+   * The maximum number of documents that run at once. A document starts only if the free machines and addresses cover
+   * the peaks of all running documents. Default: 1.
+   */
+  concurrency?: number | undefined;
+  /**
+   * Start no document after a failure. The first cluster that moves to a profile version must then succeed before the
+   * others with that move start.
+   */
+  failFast?: boolean | undefined;
+}
+
 /** Options for deleting a {@link DocumentSet}. `timeoutMs` applies to each document. */
-export interface SetLimits extends Omit<OperationLimits, 'plan' | 'agreed'> {
+export interface SetLimits extends SetScheduleOptions, Omit<OperationLimits, 'plan' | 'agreed'> {
   /** The approved plan. If the operation would change anything beyond it, it fails with `PLAN_CHANGED`. */
   plan?: SetPlan;
 }
@@ -44,6 +58,19 @@ export interface SetLimits extends Omit<OperationLimits, 'plan' | 'agreed'> {
 /** Options for applying a {@link DocumentSet}. `maxLost` limits the whole run. */
 export interface SetApplyOptions
   extends SetLimits, WindowOptions, Omit<GatewayApplyOptions, 'plan' | 'agreed' | 'despite_blockers'> {}
+
+/** Options for {@link DocumentSet.read}. */
+export interface ReadOptions {
+  /** Read subdirectories too. A link to a directory is not followed, and gives a warning. */
+  recursive?: boolean | undefined;
+  /** Glob patterns of files and subdirectories to skip, such as `*.sops.yaml`. */
+  exclude?: string | readonly string[] | undefined;
+}
+
+interface ReadResult {
+  documents: ReadDocument[];
+  warnings: string[];
+}
 
 interface ReadDocument {
   kind: DocumentKind;
@@ -93,24 +120,25 @@ export class DocumentSet implements Iterable<AnyDocument> {
   /**
    * Reads files, and the `*.yaml`, `*.yml` and `*.json` files of directories. A file can have several documents.
    *
-   * In a directory, files of other kinds are skipped, such as Kubernetes manifests, user data and saved plans. With
-   * `recursive`, subdirectories are read too.
+   * In a directory, files of other kinds are skipped, such as Kubernetes manifests, Helm values and saved plans. So
+   * are empty files, and files that a document names.
    *
    * @throws {@link InvalidInputError} if a path cannot be read, a directory has no documents, a document is invalid, or
    * two documents describe the same resource. The message lists the problems of all documents.
    */
   static async read(
-    sources: DocumentSource | Iterable<DocumentSource>, options?: { recursive?: boolean | undefined },
+    sources: DocumentSource | Iterable<DocumentSource>, options?: ReadOptions,
   ): Promise<DocumentSet> {
-    const { recursive } = knownOptions(options, ['recursive']);
+    const { recursive, exclude } = knownOptions(options, ['recursive', 'exclude']);
     const list = isList(sources) ? [...sources] : [sources];
     if (list.length === 0) throw invalidInput('expected at least one file, directory or document');
 
     const paths = list.filter(isPath).map((path) => (typeof path === 'string' ? path : fileURLToPath(path)));
-    const request = [stringify({ paths, recursive })];
-    const read = (await call((...rest) => lifecycleAsync('read_documents', ...rest), request, {})) as ReadDocument[];
+    const request = [stringify({ paths, recursive, exclude: typeof exclude === 'string' ? [exclude] : exclude })];
+    const read = (await call((...rest) => lifecycleAsync('read_documents', ...rest), request, {})) as ReadResult;
+    for (const warning of read.warnings) process.emitWarning(warning, 'PaletteMaasWarning');
 
-    const documents = read.map((it) => withSource(toDocument(it.kind, it.fields, it.warnings), it.text, it.file));
+    const documents = read.documents.map((it) => withSource(toDocument(it.kind, it.fields, it.warnings), it.text, it.file));
     return new DocumentSet([...documents, ...list.filter((source): source is DocumentInput => !isPath(source))]);
   }
 
@@ -147,11 +175,19 @@ export function setArgument(set: DocumentSet): { documents: object[] } {
   return { documents: set.documents.map(written) };
 }
 
+/** @internal Returns the argument of a set's preview, and the options that remain for the call. */
+export function setPreviewArgument(
+  set: DocumentSet, given: (OperationOptions & SetScheduleOptions) | undefined,
+): { argument: object; options: OperationOptions } {
+  const { concurrency, failFast, ...options } = optionsOf(given);
+  return { argument: { ...setArgument(set), options: { concurrency, failFast } }, options };
+}
+
 const SET_OPTIONS = {
-  delete: ['signal', 'timeoutMs', 'plan'],
+  delete: ['signal', 'timeoutMs', 'plan', 'concurrency', 'failFast'],
   apply: [
     'signal', 'timeoutMs', 'plan', 'maxLost', 'ignoreWindows', ...APPROVALS, 'manifest', 'bootstrapKubeconfig',
-    'approve_repave', 'wait_for_approval', 'ignore_blockers',
+    'approve_repave', 'wait_for_approval', 'ignore_blockers', 'concurrency', 'failFast',
   ],
 };
 

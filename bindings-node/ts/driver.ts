@@ -5,7 +5,7 @@ import './external.js';
 import { withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import { decided } from './decisive.js';
-import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, startSetOperation } from './document-set.js';
+import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
 import { ClusterDocument, type ClusterInput, GatewayDocument, isProfile, nameOf, ProfileDocument, targetOf, written } from './documents.js';
 import { invalidInput } from './error.js';
 import type {
@@ -26,7 +26,7 @@ import { Secret } from './secret.js';
 import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions, clusterServiceOf } from './service.js';
 import { inWordsToo } from './words.js';
 
-export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type SetApplyOptions, type SetLimits, type SetPlan } from './document-set.js';
+export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { ClusterDocument, type ClusterInput, GatewayDocument, ProfileDocument, type WithPatches, Written } from './documents.js';
 export type { ApplyLimits, ApplyOptions, GatewayApplyOptions, OperationLimits, OperationOptions, UpdateOptions } from './operation-options.js';
 export { Operation, OperationStopped } from './operation.js';
@@ -214,7 +214,7 @@ export class Driver {
   }
 
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
-  preview(documents: DocumentSet, options?: OperationOptions): Promise<SetPreview>;
+  preview(documents: DocumentSet, options?: OperationOptions & SetScheduleOptions): Promise<SetPreview>;
   /** Returns what applying a profile document would publish, without changing anything. */
   preview(document: ProfileFields, options?: OperationOptions): Promise<ProfilePreview>;
   /**
@@ -225,7 +225,10 @@ export class Driver {
    */
   preview(document: ClusterInput | GatewayFields, options?: OperationOptions): Promise<ClusterPreview>;
   async preview(document: ClusterInput | GatewayFields | ProfileFields | DocumentSet, options?: OperationOptions): Promise<ClusterPreview | ProfilePreview | SetPreview> {
-    if (document instanceof DocumentSet) return this.#ask<SetPreview>('preview', 'SetPreview', setArgument(document), options);
+    if (document instanceof DocumentSet) {
+      const asked = setPreviewArgument(document, options);
+      return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
+    }
     return this.#ask('preview', isProfile(document) ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
   }
 

@@ -1176,6 +1176,8 @@ export interface EtcdView {
 export type Event = {
   /** Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time. */
   at_ms: number;
+  /** The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too. */
+  document?: string | null;
   /** The estimated remaining time of the operation, in seconds. Absent if unknown. */
   left_s?: number | null;
   /** Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event. */
@@ -3421,10 +3423,16 @@ export interface SetOutcome {
 export interface SetPreview {
   /** The plan of each document, in the order of the run. */
   documents: DocumentPreview[];
+  /** The estimated time of the whole run in seconds, if every step takes its median time. */
+  duration_p50_s: number;
+  /** The estimated time of the whole run in seconds, if every step takes its 90th-percentile time. */
+  duration_p90_s: number;
   /** Whether the run can start, which means that no document has a blocker. */
   feasible: boolean;
   /** Whether the run has anything to do. */
   has_changes: boolean;
+  /** The largest number of documents that are expected to run at once. Present for a `concurrency` above 1. */
+  most_at_once?: number | null;
   /** Whether a document replaces cluster or gateway nodes, and needs approval for that. */
   needs_approval: boolean;
   /**
@@ -3581,7 +3589,7 @@ export interface Unblock {
 export type UnblockKind = 'time' | 'machine' | 'node' | 'etcd' | 'control_plane' | 'gateway' | 'approval' | 'operator';
 
 /** An operation on a cluster that is still in progress. */
-export type Unfinished = 'creation' | 'change';
+export type Unfinished = 'creation' | 'change' | 'recovery';
 
 /** A machine that is unhealthy or in repair, or whose repair was requested. */
 export interface UnhealthyMachine {

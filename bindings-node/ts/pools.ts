@@ -3,7 +3,7 @@
 import './external.js';
 
 import { call, open, stringify } from './call.js';
-import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, startSetOperation } from './document-set.js';
+import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
 import { nameOf, PoolsDocument, written } from './documents.js';
 import { invalidInput } from './error.js';
 import type {
@@ -23,7 +23,7 @@ export type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
   SavedPlan, AppliedPools, DeletionPreview, DriverStatus as Status, MachineSet, ObservedNode, PoolsPreview, Preflight, ReleasedPools, RepairedMachines, RepairPreview, ServicedPools, ServicePreview,
 } from './lifecycle-types.js';
-export { DocumentSet, type SetApplyOptions, type SetLimits, type SetPlan } from './document-set.js';
+export { DocumentSet, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { PoolsDocument } from './documents.js';
 export type { WindowOptions } from './operation-options.js';
 export type { DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
@@ -161,7 +161,7 @@ export class PoolDriver {
   }
 
   /** Returns one plan for a set, in which each free machine counts for one document. Changes nothing. */
-  preview(documents: DocumentSet, options?: OperationOptions): Promise<SetPreview>;
+  preview(documents: DocumentSet, options?: OperationOptions & SetScheduleOptions): Promise<SetPreview>;
   /**
    * Returns the plan for {@link PoolDriver.apply}, without changing anything.
    *
@@ -169,7 +169,10 @@ export class PoolDriver {
    */
   preview(document: PoolsFields, options?: OperationOptions): Promise<PoolsPreview>;
   async preview(document: PoolsFields | DocumentSet, options?: OperationOptions): Promise<PoolsPreview | SetPreview> {
-    if (document instanceof DocumentSet) return this.#ask<SetPreview>('preview', 'SetPreview', setArgument(document), options);
+    if (document instanceof DocumentSet) {
+      const asked = setPreviewArgument(document, options);
+      return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
+    }
     return this.#ask('preview', 'PoolsPreview', written(document), options);
   }
 

@@ -38,8 +38,11 @@ pub(crate) struct Invocation {
     pub(crate) project: SelectedProject,
     /// The command that starts this CLI.
     pub(crate) self_command: Vec<OsString>,
+    /// The arguments as they were typed, without the program.
+    arguments: Vec<OsString>,
     pub(crate) is_verbose: bool,
     interrupt_report: Mutex<Option<InterruptReport>>,
+    api_config: OnceLock<Arc<ApiConfig>>,
     metrics: OnceLock<Arc<Metrics>>,
     /// The messages of the warnings that a plan has printed and that its run has not reported yet.
     printed_warnings: Mutex<BTreeSet<String>>,
@@ -61,11 +64,37 @@ impl Invocation {
             ),
             global_args,
             self_command,
+            arguments: Vec::new(),
             is_verbose,
             interrupt_report: Mutex::new(None),
+            api_config: OnceLock::new(),
             metrics: OnceLock::new(),
             printed_warnings: Mutex::default(),
         }
+    }
+
+    pub(crate) fn with_arguments(mut self, arguments: &[OsString]) -> Self {
+        self.arguments = arguments.to_vec();
+        self
+    }
+
+    /// Returns the command line of this invocation, with those of `options` that it lacks.
+    pub(crate) fn format_own_command(&self, options: &[&str]) -> String {
+        let typed = self
+            .arguments
+            .iter()
+            .map(|word| word.to_string_lossy().into_owned());
+        let mut words: Vec<String> = ["palette-maas".to_owned()]
+            .into_iter()
+            .chain(typed)
+            .collect();
+        for option in options {
+            if !words.iter().any(|word| word == option) {
+                let end_of_options = words.iter().position(|word| word == "--");
+                words.insert(end_of_options.unwrap_or(words.len()), (*option).to_owned());
+            }
+        }
+        sdk_transport::suggestion::shell_words(&words)
     }
 
     /// Records the warnings of a plan that was just printed, so that its run does not repeat them.
@@ -110,9 +139,14 @@ impl Invocation {
             .unwrap_or_else(PoisonError::into_inner) = Some(Box::new(interrupt_report));
     }
 
-    pub(crate) fn resolve_api_config(&self) -> Result<ApiConfig, Error> {
+    pub(crate) fn resolve_api_config(&self) -> Result<Arc<ApiConfig>, Error> {
+        if let Some(config) = self.api_config.get() {
+            return Ok(Arc::clone(config));
+        }
+
         let config = ApiConfig::from_profile_or_env(self.global_args.profile.as_deref())?;
-        Ok(config.with_project(self.project.clone()))
+        let config = Arc::new(config.with_project(self.project.clone()));
+        Ok(Arc::clone(self.api_config.get_or_init(|| config)))
     }
 
     /// Runs `work` until it finishes or a shutdown signal arrives, and returns the exit code.

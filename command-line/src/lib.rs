@@ -102,7 +102,8 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     if log_args.log_format == LogFormat::Json {
         output::enable_json_logs();
     }
-    let invocation = Invocation::new(program, arguments.global_args, log_args.verbose);
+    let invocation = Invocation::new(program, arguments.global_args, log_args.verbose)
+        .with_arguments(typed.get(1..).unwrap_or_default());
     servers.profile.clone_from(&invocation.global_args.profile);
     servers.project = invocation.project.clone();
     let call_options = call

@@ -49,6 +49,7 @@ pub mod simulated_host;
 mod status;
 pub mod stored_file;
 mod time_zone_hint;
+mod warning_codes;
 
 pub use self::cluster_api::{ClusterApiDriver, ManagementCluster};
 pub use any::machine_holders;
@@ -94,13 +95,15 @@ pub use region::OTHER_REGION;
 #[doc(hidden)]
 pub use set::stepwise;
 pub use set::{
-    DocumentCheck, DocumentOutcome, DocumentPreview, DocumentSet, NOT_STARTED, SetCheck,
-    SetOptions, SetOutcome, SetPlan, SetPreview,
+    DocumentCheck, DocumentOutcome, DocumentPreview, DocumentSet, NOT_STARTED, ReadOptions,
+    SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview,
 };
 pub use status::created_resources::{Created, Holder, Resource, ResourceKind};
 pub use status::{
     ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,
 };
+#[doc(hidden)]
+pub use warning_codes::WARNING_CODES;
 
 // Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
 #[doc(hidden)]

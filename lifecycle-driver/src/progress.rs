@@ -72,6 +72,20 @@ pub struct Line {
 }
 
 impl Line {
+    /// Starts each line of the text with the name of a document.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_document(mut self, document: &str) -> Self {
+        let prefix = into_one_line(format!("[{document}]"));
+        let lines: Vec<String> = self
+            .text
+            .lines()
+            .map(|line| format!("{prefix} {line}"))
+            .collect();
+        self.text = lines.join("\n");
+        self
+    }
+
     /// Returns the text, preceded by the local time of `event`.
     #[must_use]
     pub fn with_time(&self, event: &Event) -> String {
@@ -93,6 +107,8 @@ pub struct ProgressLog {
     has_abnormal_status: bool,
     /// The error of the previous event, if that was a failed poll.
     last_poll_error: Option<String>,
+    /// The log of each document of a set.
+    documents: BTreeMap<String, Self>,
 }
 
 impl ProgressLog {
@@ -106,6 +122,7 @@ impl ProgressLog {
             is_deleting: false,
             has_abnormal_status: false,
             last_poll_error: None,
+            documents: BTreeMap::new(),
         }
     }
 
@@ -117,7 +134,20 @@ impl ProgressLog {
     }
 
     /// Returns the line for an event, or `None` if the event is too detailed. Pass every event, in order.
+    ///
+    /// The line of an event that belongs to a document of a set starts with that document.
     pub fn line(&mut self, event: &Event) -> Option<Line> {
+        let Some(document) = &event.document else {
+            return self.unnamed_line(event);
+        };
+        let log = self.documents.entry(document.clone());
+        let log = log.or_insert_with(|| Self::new(self.detail));
+        Some(log.unnamed_line(event)?.for_document(document))
+    }
+
+    /// Like [`line`](Self::line), for a log that gets the events of only one document.
+    #[doc(hidden)]
+    pub fn unnamed_line(&mut self, event: &Event) -> Option<Line> {
         let last_poll_error = self.last_poll_error.take();
         let shown_if = |is_shown: bool, tone| if is_shown { tone } else { Tone::Dim };
         let mut text = event.kind.to_string();

@@ -166,6 +166,16 @@ impl Client {
         }
     }
 
+    /// Returns a copy of the client that takes the responses to repeated GET requests from `cache`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_read_cache(&self, cache: sdk_transport::ReadCache) -> Self {
+        Self {
+            http: self.http.with_read_cache(cache),
+            ..self.clone()
+        }
+    }
+
     /// Returns the proxy that the requests go through.
     #[doc(hidden)]
     pub fn proxy(&self) -> Option<&sdk_transport::route::ProxyServer> {

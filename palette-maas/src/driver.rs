@@ -28,7 +28,7 @@ pub use lifecycle_driver::{
     HeldMachine, HolderKind, IN_MAINTENANCE, Leftover, MachineHolders, ManagementCluster,
     NOT_STARTED, OTHER_REGION, ObservedCondition, ObservedMachine, ObservedNode, Operation,
     PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange, ProfileDocument,
-    ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, RepairStatus, Resource,
-    ResourceKind, SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview, Status,
-    TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE, gateway,
+    ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, ReadOptions, RepairStatus,
+    Resource, ResourceKind, SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview,
+    Status, TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE, gateway,
 };

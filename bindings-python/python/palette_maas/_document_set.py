@@ -11,6 +11,7 @@ from . import _native, errors
 from ._calls import checked
 from ._documents import ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument, _Document, _written
 from ._native import ANY
+from ._warning import warn
 from .lifecycle_types import SetPreview
 
 AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocument
@@ -67,14 +68,18 @@ class DocumentSet(Sequence[AnyDocument]):
 
     @classmethod
     @checked
-    def read(cls, *sources: Source | Iterable[Source], recursive: bool = False) -> DocumentSet:
+    def read(
+        cls, *sources: Source | Iterable[Source], recursive: bool = False, exclude: str | Sequence[str] = ()
+    ) -> DocumentSet:
         """Reads files, and the `*.yaml`, `*.yml` and `*.json` files of directories. A file can have several documents.
 
-        In a directory, files of other kinds are skipped, such as Kubernetes manifests, user data and saved plans.
+        In a directory, files of other kinds are skipped, such as Kubernetes manifests, Helm values and saved plans. So
+        are empty files, and files that a document names.
 
         Args:
             sources: Paths, documents, or lists of them.
-            recursive: Read subdirectories too.
+            recursive: Read subdirectories too. A link to a directory is not followed, and gives a warning.
+            exclude: Glob patterns of files and subdirectories to skip, such as `*.sops.yaml` or `vendor/**`.
 
         Raises:
             InvalidInputError: A path cannot be read, a directory has no documents, a document is invalid, or two
@@ -85,9 +90,14 @@ class DocumentSet(Sequence[AnyDocument]):
             raise errors.InvalidInputError("`sources`: expected at least one file, directory or document")
 
         paths = [os.fspath(source) for source in flattened if not isinstance(source, Mapping)]
+        patterns = [exclude] if isinstance(exclude, str) else list(exclude)
+        read = _call("read_documents", paths=paths, recursive=recursive, exclude=patterns)
+        for warning in read["warnings"]:
+            warn(warning)
+
         documents: list[Mapping[str, Any]] = [
             _CLASSES[entry["kind"]]._from_source(entry["fields"], entry["text"], entry["file"], entry["warnings"])
-            for entry in _call("read_documents", paths=paths, recursive=recursive)
+            for entry in read["documents"]
         ]
         return cls(documents + [source for source in flattened if isinstance(source, Mapping)])
 

@@ -344,6 +344,8 @@ class _Driver:
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
+        concurrency: int = 1,
+        fail_fast: bool = False,
     ) -> Operation[SetOutcome]: ...
 
     @overload
@@ -401,6 +403,8 @@ class _Driver:
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
+        concurrency: int = 1,
+        fail_fast: bool = False,
     ) -> Operation[Any]:
         """Creates or updates a cluster, gateway or cluster profile to match the document, or resumes an interrupted run.
 
@@ -438,6 +442,10 @@ class _Driver:
                 `gateway-manifest.yaml`.
             bootstrap_kubeconfig: Kubeconfig of the temporary cluster to apply that manifest to, instead of writing it
                 to a file. Overrides the driver's `bootstrap_kubeconfig`.
+            concurrency: For a set, the maximum number of documents that run at once. A document starts only if the free
+                machines and addresses cover the peaks of all running documents.
+            fail_fast: For a set, start no document after a failure. The first cluster that moves to a profile version
+                must then succeed before the others with that move start.
         """
         options = {
             "approve_repave": approve_repave,
@@ -447,7 +455,9 @@ class _Driver:
         path = None if manifest is None else os.fspath(manifest)
         bootstrap = {"bootstrap_kubeconfig": None if bootstrap_kubeconfig is None else os.fspath(bootstrap_kubeconfig)}
         if isinstance(document, DocumentSet):
-            asked = _set_argument(document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, manifest=path, **options)
+            asked = _set_argument(
+                document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast, manifest=path, **options
+            )
             return self._begin("apply", asked, SetOutcome, _limits(timeout) | bootstrap)
 
         arguments = [_written(document), options, path]
@@ -505,7 +515,9 @@ class _Driver:
         return self._begin("delete_profile", _target(profile), DeletedProfile, _limits(timeout, plan, agreed))
 
     @overload
-    def delete(self, cluster: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None) -> Operation[SetOutcome]: ...
+    def delete(
+        self, cluster: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None, concurrency: int = 1, fail_fast: bool = False
+    ) -> Operation[SetOutcome]: ...
 
     @overload
     def delete(  # type: ignore[overload-overlap]
@@ -517,7 +529,14 @@ class _Driver:
 
     @checked
     def delete(
-        self, cluster: str | Document | DocumentSet, *, plan: Agreed | SetPlan = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self,
+        cluster: str | Document | DocumentSet,
+        *,
+        plan: Agreed | SetPlan = ANY,
+        agreed: Agreed = ANY,
+        timeout: float | timedelta | None = None,
+        concurrency: int = 1,
+        fail_fast: bool = False,
     ) -> Operation[Any]:
         """Deletes a cluster and the cloud account that was created for it.
 
@@ -532,9 +551,12 @@ class _Driver:
             plan: The result of `preview_delete()`, or its `agreement`. If the deletion would now release more than
                 the preview showed, the call deletes nothing and raises `RefusedError` with the code `PLAN_CHANGED`.
             timeout: See `apply()`.
+            concurrency: See `apply()`.
+            fail_fast: See `apply()`.
         """
         if isinstance(cluster, DocumentSet):
-            return self._begin("delete", _set_argument(cluster, plan=plan, agreed=agreed), SetOutcome, _limits(timeout))
+            asked = _set_argument(cluster, plan=plan, agreed=agreed, concurrency=concurrency, fail_fast=fail_fast)
+            return self._begin("delete", asked, SetOutcome, _limits(timeout))
 
         result: type[Any] = DeletedProfile if _is_profile(cluster) else DeletedCluster
         return self._begin("delete", _target(cluster), result, _limits(timeout, plan, agreed))
@@ -731,7 +753,7 @@ class Driver(_Driver):
         return given(Preflight, self._native.ask("preflight", _written(document)))
 
     @overload
-    def preview(self, document: DocumentSet) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
 
     @overload
     def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
@@ -739,14 +761,19 @@ class Driver(_Driver):
     @overload
     def preview(self, document: Document | Gateway) -> ClusterPreview: ...
 
-    def preview(self, document: Document | Gateway | DocumentSet) -> ClusterPreview | ProfilePreview | SetPreview:
+    def preview(
+        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+    ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`. The result shows which nodes would be
         replaced and whether that needs approval. `blockers` lists the problems that would prevent the operation.
+
+        The total time of a set reflects `concurrency` and `fail_fast`, which are options of `apply()`.
         """
         if isinstance(document, DocumentSet):
-            return given(SetPreview, self._native.ask("preview", _set_argument(document)))
+            asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
+            return given(SetPreview, self._native.ask("preview", asked))
         preview = self._native.ask("preview", _written(document))
         return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
 
@@ -921,7 +948,7 @@ class AsyncDriver(_Driver):
         return given(Preflight, await self._native.ask("preflight", _written(document)))
 
     @overload
-    async def preview(self, document: DocumentSet) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
 
     @overload
     async def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
@@ -929,14 +956,19 @@ class AsyncDriver(_Driver):
     @overload
     async def preview(self, document: Document | Gateway) -> ClusterPreview: ...
 
-    async def preview(self, document: Document | Gateway | DocumentSet) -> ClusterPreview | ProfilePreview | SetPreview:
+    async def preview(
+        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+    ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`. The result shows which nodes would be
         replaced and whether that needs approval. `blockers` lists the problems that would prevent the operation.
+
+        The total time of a set reflects `concurrency` and `fail_fast`, which are options of `apply()`.
         """
         if isinstance(document, DocumentSet):
-            return given(SetPreview, await self._native.ask("preview", _set_argument(document)))
+            asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
+            return given(SetPreview, await self._native.ask("preview", asked))
         preview = await self._native.ask("preview", _written(document))
         return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
 

@@ -560,6 +560,7 @@ class ErrorCode(StrEnum):
     UNAVAILABLE: Final = "UNAVAILABLE"
     W_ADDRESS_RESERVED: Final = "W_ADDRESS_RESERVED"
     W_ADOPTION_UNVERIFIED: Final = "W_ADOPTION_UNVERIFIED"
+    W_AWAITS_RELEASE: Final = "W_AWAITS_RELEASE"
     W_BELOW_FLOOR: Final = "W_BELOW_FLOOR"
     W_BELOW_SIZE: Final = "W_BELOW_SIZE"
     W_BINDING_KEPT: Final = "W_BINDING_KEPT"
@@ -580,6 +581,7 @@ class ErrorCode(StrEnum):
     W_MANUAL_POWER: Final = "W_MANUAL_POWER"
     W_MOUNT_LOST: Final = "W_MOUNT_LOST"
     W_NAMESPACE_KEPT: Final = "W_NAMESPACE_KEPT"
+    W_NODE_NOT_READY: Final = "W_NODE_NOT_READY"
     W_NOT_REPORTED: Final = "W_NOT_REPORTED"
     W_NO_PROGRESS: Final = "W_NO_PROGRESS"
     W_NO_SPARE: Final = "W_NO_SPARE"
@@ -588,6 +590,7 @@ class ErrorCode(StrEnum):
     W_OTHER_PROGRAM: Final = "W_OTHER_PROGRAM"
     W_OTHER_USER: Final = "W_OTHER_USER"
     W_PACK_VALUES: Final = "W_PACK_VALUES"
+    W_PCG_SINGLE_ROUTE: Final = "W_PCG_SINGLE_ROUTE"
     W_PODS_END: Final = "W_PODS_END"
     W_PODS_SHARED: Final = "W_PODS_SHARED"
     W_POWER_CUT: Final = "W_POWER_CUT"
@@ -1267,6 +1270,7 @@ class Unfinished(StrEnum):
 
     CREATION: Final = "creation"
     CHANGE: Final = "change"
+    RECOVERY: Final = "recovery"
 
 
 class UpdateStrategyType(StrEnum):

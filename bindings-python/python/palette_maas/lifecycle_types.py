@@ -1359,6 +1359,8 @@ class EventApplyManifest(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1373,6 +1375,8 @@ class EventCondition(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1393,6 +1397,8 @@ class EventCreated(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1407,6 +1413,8 @@ class EventDifference(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1421,6 +1429,8 @@ class EventLookFailed(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1437,6 +1447,8 @@ class EventMachine(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1459,6 +1471,8 @@ class EventNode(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1481,6 +1495,8 @@ class EventPaletteEvent(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1499,6 +1515,8 @@ class EventProgress(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1517,6 +1535,8 @@ class EventRemoved(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1531,6 +1551,8 @@ class EventRepavePending(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1545,6 +1567,8 @@ class EventReused(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1559,6 +1583,8 @@ class EventState(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1575,6 +1601,8 @@ class EventStep(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -1589,6 +1617,8 @@ class EventWarning(Data, of='Event'):
 
     at_ms: int
     """Milliseconds since the epoch, on the driver's clock. In a simulation, this is simulated time."""
+    document: str | None = None
+    """The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too."""
     left_s: int | None = None
     """The estimated remaining time of the operation, in seconds. Absent if unknown."""
     up_to_date: bool | None = None
@@ -3797,10 +3827,16 @@ class SetPreview(Data):
 
     documents: list[DocumentPreview]
     """The plan of each document, in the order of the run."""
+    duration_p50_s: int
+    """The estimated time of the whole run in seconds, if every step takes its median time."""
+    duration_p90_s: int
+    """The estimated time of the whole run in seconds, if every step takes its 90th-percentile time."""
     feasible: bool
     """Whether the run can start, which means that no document has a blocker."""
     has_changes: bool
     """Whether the run has anything to do."""
+    most_at_once: int | None = None
+    """The largest number of documents that are expected to run at once. Present for a `concurrency` above 1."""
     needs_approval: bool
     """Whether a document replaces cluster or gateway nodes, and needs approval for that."""
 
@@ -4301,7 +4337,7 @@ Tri = Literal[True, False, 'unknown']
 """True, false or unknown."""
 UnblockKind = Literal['time', 'machine', 'node', 'etcd', 'control_plane', 'gateway', 'approval', 'operator']
 """What the engine is waiting for."""
-Unfinished = Literal['creation', 'change']
+Unfinished = Literal['creation', 'change', 'recovery']
 """An operation on a cluster that is still in progress."""
 VariableValue = Union["str", "SecretVariable"]
 """Value of a variable in an add-on profile."""

@@ -225,6 +225,8 @@ class _PoolDriver:
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
+        concurrency: int = 1,
+        fail_fast: bool = False,
     ) -> Operation[SetOutcome]: ...
 
     @overload
@@ -249,6 +251,8 @@ class _PoolDriver:
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
+        concurrency: int = 1,
+        fail_fast: bool = False,
     ) -> Operation[Any]:
         """Reconciles the machine pools with the document, or resumes an interrupted run.
 
@@ -276,21 +280,35 @@ class _PoolDriver:
                 the call does what it may, and then raises `RefusedError` with the code `E_OUTSIDE_WINDOW`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout. Changes that have
                 started continue after a timeout; repeat the call to resume.
+            concurrency: For a set, the maximum number of documents that run at once. A document starts only if the free
+                machines and addresses cover the peaks of all running documents.
+            fail_fast: For a set, start no document after a failure.
         """
         if isinstance(document, DocumentSet):
-            asked = _set_argument(document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows)
+            asked = _set_argument(
+                document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast
+            )
             return self._begin("apply", asked, SetOutcome, _limits(timeout))
         return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, agreed, max_lost, ignore_windows))
 
     @overload
-    def delete(self, pools: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None) -> Operation[SetOutcome]: ...
+    def delete(
+        self, pools: DocumentSet, *, plan: SetPlan = ANY, timeout: float | timedelta | None = None, concurrency: int = 1, fail_fast: bool = False
+    ) -> Operation[SetOutcome]: ...
 
     @overload
     def delete(self, pools: str | Pools, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[ReleasedPools]: ...
 
     @checked
     def delete(
-        self, pools: str | Pools | DocumentSet, *, plan: Agreed | SetPlan = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self,
+        pools: str | Pools | DocumentSet,
+        *,
+        plan: Agreed | SetPlan = ANY,
+        agreed: Agreed = ANY,
+        timeout: float | timedelta | None = None,
+        concurrency: int = 1,
+        fail_fast: bool = False,
     ) -> Operation[Any]:
         """Releases all machines in a document's pools.
 
@@ -305,9 +323,12 @@ class _PoolDriver:
             plan: The result of `preview_delete()`, or its `agreement`. If the call would release any other machine,
                 it raises `RefusedError` with the code `PLAN_CHANGED` instead.
             timeout: See `apply()`.
+            concurrency: See `apply()`.
+            fail_fast: See `apply()`.
         """
         if isinstance(pools, DocumentSet):
-            return self._begin("delete", _set_argument(pools, plan=plan, agreed=agreed), SetOutcome, _limits(timeout))
+            documents = _set_argument(pools, plan=plan, agreed=agreed, concurrency=concurrency, fail_fast=fail_fast)
+            return self._begin("delete", documents, SetOutcome, _limits(timeout))
 
         asked = _written(pools) if isinstance(pools, Mapping) else _name_of(pools)
         return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan, agreed))
@@ -453,18 +474,23 @@ class PoolDriver(_PoolDriver):
         return given(Preflight, self._native.ask("check", _written(document)))
 
     @overload
-    def preview(self, document: DocumentSet) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
 
     @overload
     def preview(self, document: Pools) -> PoolsPreview: ...
 
-    def preview(self, document: Pools | DocumentSet) -> PoolsPreview | SetPreview:
+    def preview(
+        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+    ) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         `blockers` lists the problems that would prevent the operation.
+
+        The total time of a set reflects `concurrency` and `fail_fast`, which are options of `apply()`.
         """
         if isinstance(document, DocumentSet):
-            return given(SetPreview, self._native.ask("preview", _set_argument(document)))
+            asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
+            return given(SetPreview, self._native.ask("preview", asked))
         return given(PoolsPreview, self._native.ask("preview", _written(document)))
 
     @overload
@@ -662,18 +688,23 @@ class AsyncPoolDriver(_PoolDriver):
         return given(Preflight, await self._native.ask("check", _written(document)))
 
     @overload
-    async def preview(self, document: DocumentSet) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
 
     @overload
     async def preview(self, document: Pools) -> PoolsPreview: ...
 
-    async def preview(self, document: Pools | DocumentSet) -> PoolsPreview | SetPreview:
+    async def preview(
+        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+    ) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
         `blockers` lists the problems that would prevent the operation.
+
+        The total time of a set reflects `concurrency` and `fail_fast`, which are options of `apply()`.
         """
         if isinstance(document, DocumentSet):
-            return given(SetPreview, await self._native.ask("preview", _set_argument(document)))
+            asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
+            return given(SetPreview, await self._native.ask("preview", asked))
         return given(PoolsPreview, await self._native.ask("preview", _written(document)))
 
     @overload

@@ -102,7 +102,7 @@ pub(crate) async fn adopt(
         .machines(arguments.machines)
         .allow_replacement(arguments.allow_replacement);
     options.pool = arguments.pool;
-    let driver = adoption_driver(&invocation.resolve_api_config()?)?;
+    let driver = adoption_driver(&*invocation.resolve_api_config()?)?;
     if arguments.dry_run {
         let preview = driver.preview_adopt(&document, &options).await?;
         let (mut view, code) = (

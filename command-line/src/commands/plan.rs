@@ -6,7 +6,9 @@ use clap::Args;
 use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
 use lifecycle_driver::ffi::run_cancellable;
-use lifecycle_driver::stepwise::{SetMember, Versions, preview_members, preview_versions};
+use lifecycle_driver::stepwise::{
+    SetMember, Versions, estimate_offline, plan_members, preview_versions,
+};
 use lifecycle_driver::{PlanView, Preflight, Status, timed_steps};
 use sdk_transport::{Error, ErrorKind};
 
@@ -15,12 +17,13 @@ use crate::context::driver_selection::{BackendArgs, BootstrapArgs};
 use crate::context::target_endpoints::TargetEndpoints;
 use crate::input::documents::{DocumentArgs, log_document_warnings};
 use crate::input::inapplicable_options;
+use crate::input::schedule::ScheduleArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::format::Format;
 use crate::output::html_report::{Section, Timeline, render_page};
 use crate::output::plan_text::Layout;
-use crate::output::plans::{print_plans, shows_all};
+use crate::output::plans::{print_plans_with_estimate, shows_all};
 use lifecycle_driver::stepwise::PlanFile;
 
 #[derive(Args, Debug)]
@@ -64,6 +67,8 @@ pub(crate) struct PlanArguments {
     #[arg(long, value_name = "COUNT")]
     pub(crate) max_lost: Option<Pct>,
     #[command(flatten)]
+    pub(crate) schedule: ScheduleArgs,
+    #[command(flatten)]
     pub(crate) bootstrap: BootstrapArgs,
     #[command(flatten)]
     backend: BackendArgs,
@@ -79,6 +84,7 @@ impl PlanArguments {
             spare_machines: None,
             approve_repave: false,
             max_lost: None,
+            schedule: ScheduleArgs::default(),
             ignore_windows: false,
             bootstrap: BootstrapArgs::default(),
             backend,
@@ -155,10 +161,11 @@ pub(crate) async fn run(
         .create_set_members(backend, documents, limited)
         .await?;
 
+    let plans = plan_members(&members).await;
+    let estimate = plans.estimate(arguments.schedule.to_options()).await;
+
     let (mut planned, mut sections, mut views) = (Vec::new(), Vec::new(), Vec::new());
-    for (SetMember { document, driver }, preview) in
-        members.iter().zip(preview_members(&members).await)
-    {
+    for (SetMember { document, driver }, preview) in members.iter().zip(plans.into_previews()) {
         let mut shown = Vec::new();
         if let Ok(preview) = &preview {
             let mut view = build_view(invocation, backend, driver, document, preview).await?;
@@ -186,7 +193,7 @@ pub(crate) async fn run(
 
     match invocation.output.format {
         Some(Format::Html) if previews().all(|result| result.is_ok()) => {
-            let totals = Layout::default().format(&PlanView::totals_of_set(&views, 0));
+            let totals = Layout::default().format(&PlanView::totals_of_set(&views, 0, estimate));
             document_results::combine_print_result_with_exit_code(
                 invocation
                     .output
@@ -194,7 +201,7 @@ pub(crate) async fn run(
                 code,
             )
         }
-        _ => print_plans(invocation, planned, &views, code),
+        _ => print_plans_with_estimate(invocation, planned, &views, estimate, code),
     }
 }
 
@@ -229,6 +236,12 @@ async fn plan_offline(
         (versions, previews)
     })
     .await?;
+    let estimate = estimate_offline(
+        &versions,
+        &previews,
+        spare_machines,
+        arguments.schedule.to_options(),
+    );
 
     let (mut planned, mut views) = (Vec::new(), Vec::new());
     let (mut is_feasible, mut has_work) = (true, false);
@@ -249,10 +262,11 @@ async fn plan_offline(
         planned.push(DocumentResult::new(document, preview));
     }
 
-    print_plans(
+    print_plans_with_estimate(
         invocation,
         planned,
         &views,
+        estimate,
         exit_code(is_feasible, arguments.detailed_exitcode && has_work),
     )
 }

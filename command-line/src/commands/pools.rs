@@ -107,7 +107,7 @@ pub(crate) async fn reconcile_continuously(
         metrics.select_machines_to_count(driver, &name, Some(document));
     }
     let on_event = move |event| {
-        report.record_event(event);
+        report.record_event(0, event);
         let hint = format!(
             "The machines of \"{name}\" stay as they are. To resume, run `{}` again.",
             command!("apply")
@@ -115,7 +115,7 @@ pub(crate) async fn reconcile_continuously(
         invocation.set_interrupt_message_callback(move || Some(hint.clone()));
     };
     let operation = driver.pools("`--watch`")?.reconcile(source);
-    Ok(run_with_progress_and_event_callback(invocation, operation, 0, on_event).await?)
+    Ok(run_with_progress_and_event_callback(invocation, operation, on_event).await?)
 }
 
 pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Result<(), ExitReason> {

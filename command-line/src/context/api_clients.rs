@@ -35,6 +35,14 @@ pub(crate) struct ApiConfig {
     /// The name of the login profile that `stored` was read from.
     profile: Option<String>,
     project: SelectedProject,
+    clients: SharedClients,
+}
+
+/// The clients that have been built. Documents that use the same clients share connections and rate limits.
+#[derive(Default)]
+struct SharedClients {
+    maas: OnceLock<maas_client::Client>,
+    palette: OnceLock<palette_client::Client>,
 }
 
 impl ApiConfig {
@@ -62,6 +70,7 @@ impl ApiConfig {
             stored,
             profile,
             project: SelectedProject::default(),
+            clients: SharedClients::default(),
         })
     }
 
@@ -74,6 +83,7 @@ impl ApiConfig {
             stored: Some(variables),
             profile: None,
             project: SelectedProject::default(),
+            clients: SharedClients::default(),
         }
     }
 
@@ -143,6 +153,10 @@ impl ApiConfig {
     }
 
     pub(crate) fn maas_client(&self) -> Result<maas_client::Client, Error> {
+        if let Some(client) = self.clients.maas.get() {
+            return Ok(client.clone());
+        }
+
         let client = maas_client::ClientBuilder::from_vars(|name| {
             self.read_variable_from_profile_or_env(name)
         })
@@ -152,14 +166,22 @@ impl ApiConfig {
         .application(APPLICATION)
         .ca_variables(CA_VARIABLES)
         .build()?;
-        Ok(client.for_people())
+        Ok(self
+            .clients
+            .maas
+            .get_or_init(|| client.for_people())
+            .clone())
     }
 
     pub(crate) fn palette_client(&self) -> Result<palette_client::Client, Error> {
+        if let Some(client) = self.clients.palette.get() {
+            return Ok(client.clone());
+        }
+
         if let (None, Some(project)) = (&self.stored, non_empty_env_var("PALETTE_PROJECT")) {
             self.project.get_or_init(|| project);
         }
-        palette_client::ClientBuilder::from_vars(|name| {
+        let client = palette_client::ClientBuilder::from_vars(|name| {
             self.read_variable_from_profile_or_env(name)
         })
         .map_err(|error| {
@@ -167,7 +189,8 @@ impl ApiConfig {
         })?
         .application(APPLICATION)
         .ca_variables(CA_VARIABLES)
-        .build()
+        .build()?;
+        Ok(self.clients.palette.get_or_init(|| client).clone())
     }
 
     /// Creates a Palette driver, which uses the configured MAAS API key for new cloud accounts.

@@ -167,7 +167,9 @@ pub(crate) fn read_requested_deletions(
     }
 
     paths.extend(files.filename.iter().cloned());
-    let documents = read_documents(&paths, files.recursive)?.into_iter().rev();
+    let documents = read_documents(&paths, files.read_options())?
+        .into_iter()
+        .rev();
     requested.extend(documents.map(|document| RequestedDeletion {
         name: document.name().to_owned(),
         kind: Some(document.kind().into()),

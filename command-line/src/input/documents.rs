@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::document::decode;
-use lifecycle_driver::stepwise::{SetReader, Versions, pair_versions};
-use lifecycle_driver::{DocumentSet, Problem};
-use sdk_transport::Error;
+use lifecycle_driver::stepwise::{ReadNote, SetReader, Versions, pair_versions};
+use lifecycle_driver::{DocumentSet, Problem, ReadOptions};
 use sdk_transport::file::{MAX_FILE_BYTES, read_at_most, read_stream};
+use sdk_transport::{Error, Report};
 
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct DocumentArgs {
@@ -34,17 +34,28 @@ pub(crate) struct FilenameArgs {
     /// Also read documents in subdirectories
     #[arg(short = 'R', long, help_heading = "Input options")]
     pub(crate) recursive: bool,
+    /// Skip the files and directories that match GLOB, such as 'values*.yaml' or 'charts/**' (repeatable)
+    #[arg(long, value_name = "GLOB", help_heading = "Input options")]
+    exclude: Vec<String>,
+}
+
+impl FilenameArgs {
+    pub(crate) fn read_options(&self) -> ReadOptions {
+        ReadOptions::new()
+            .recursive(self.recursive)
+            .exclude(&self.exclude)
+    }
 }
 
 impl DocumentArgs {
     /// Reads all documents, and their earlier versions at `from`. One of the two folders may be empty.
     pub(crate) fn read_versions(&self, from: &Path) -> Result<Vec<Versions>, Error> {
-        let recursive = self.filename_args.recursive;
+        let options = self.filename_args.read_options();
         let paths = [&*self.file, &*self.filename_args.filename].concat();
-        let is_empty = |path: &Path| SetReader::new(recursive).is_empty_directory(path);
+        let is_empty = |path: &Path| SetReader::new(options.clone()).is_empty_directory(path);
         let earlier = match is_empty(from) {
             true => Vec::new(),
-            false => read_sorted_documents(&[from.to_owned()], recursive)?,
+            false => read_sorted_documents(&[from.to_owned()], options.clone())?,
         };
         let documents = match !earlier.is_empty() && paths.iter().all(|it| is_empty(it)) {
             true => Vec::new(),
@@ -61,16 +72,16 @@ impl DocumentArgs {
     /// One error that lists the problems of all documents.
     pub(crate) fn read_documents(&self) -> Result<Vec<AnyDocument>, Error> {
         let paths = [&*self.file, &*self.filename_args.filename].concat();
-        read_sorted_documents(&paths, self.filename_args.recursive)
+        read_sorted_documents(&paths, self.filename_args.read_options())
     }
 }
 
 /// Reads the documents in files and folders, and logs their warnings.
 pub(crate) fn read_documents(
     paths: &[PathBuf],
-    recursive: bool,
+    options: ReadOptions,
 ) -> Result<Vec<AnyDocument>, Error> {
-    let documents = read_sorted_documents(paths, recursive)?;
+    let documents = read_sorted_documents(paths, options)?;
     for document in &documents {
         log_document_warnings(document, &[]);
     }
@@ -85,13 +96,24 @@ pub(crate) fn log_document_warnings(document: &AnyDocument, shown: &[Problem]) {
 }
 
 /// Reads the documents in files and folders, in the order in which they are applied.
-fn read_sorted_documents(paths: &[PathBuf], recursive: bool) -> Result<Vec<AnyDocument>, Error> {
-    let reader = SetReader {
-        read_file: read_file_or_stdin,
-        report_skipped: |file, description| log!("Skipping {file}: it is {description}"),
-        ..SetReader::new(recursive)
-    };
-    Ok(Vec::from_iter(DocumentSet::new(reader.read(paths)?)?))
+fn read_sorted_documents(
+    paths: &[PathBuf],
+    options: ReadOptions,
+) -> Result<Vec<AnyDocument>, Error> {
+    let mut reader = SetReader::new(options);
+    reader.read_file = Some(read_file_or_stdin);
+    let documents = reader.read(paths);
+
+    for note in reader.notes {
+        match note {
+            ReadNote::Skipped { file, description } => log!("Skipping {file}: it is {description}"),
+            ReadNote::Subdirectory(name) => {
+                log!("Skipping directory {name}: it has documents, which `-R` would read");
+            }
+            ReadNote::Link(warning) => log_lines!("{}", Report::warning("", warning)),
+        }
+    }
+    Ok(DocumentSet::new(documents?)?.into_iter().collect())
 }
 
 /// Like [`read_name_or_document`], but rejects a profile document, whose name could be that of a cluster too.
@@ -113,7 +135,7 @@ pub(crate) fn read_name_or_document(name: &str) -> Result<(String, Option<AnyDoc
     if is_resource_name_not_file_path(name) {
         return Ok((name.to_owned(), None));
     }
-    let mut documents = read_documents(&[PathBuf::from(name)], false)?;
+    let mut documents = read_documents(&[PathBuf::from(name)], ReadOptions::new())?;
     match documents.pop() {
         Some(document) if documents.is_empty() => Ok((document.name().to_owned(), Some(document))),
         _ => Err(Error::invalid_input(format!(

@@ -5,4 +5,5 @@ pub(crate) mod deletion_operands;
 pub(crate) mod documents;
 pub(crate) mod inapplicable_options;
 pub(crate) mod saved_plan;
+pub(crate) mod schedule;
 pub(crate) mod timeout;

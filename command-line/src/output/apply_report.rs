@@ -15,6 +15,8 @@ pub(crate) struct RunReport {
 
 /// The events and result of applying one document.
 struct DocumentRun {
+    /// The position of the document in its set.
+    index: usize,
     name: String,
     before: Option<Status>,
     events: Vec<Event>,
@@ -43,8 +45,14 @@ impl RunReport {
         self.file.is_some()
     }
 
-    pub(crate) fn record_document_start(&mut self, name: &str, before: Option<Status>) {
+    pub(crate) fn record_document_start(
+        &mut self,
+        index: usize,
+        name: &str,
+        before: Option<Status>,
+    ) {
         self.runs.push(DocumentRun {
+            index,
             name: name.to_owned(),
             before,
             events: Vec::new(),
@@ -52,14 +60,21 @@ impl RunReport {
         });
     }
 
-    pub(crate) fn record_event(&mut self, event: Event) {
-        if let (Some(_), Some(run)) = (&self.file, self.runs.last_mut()) {
+    fn find_run(&mut self, index: usize) -> Option<&mut DocumentRun> {
+        let mut runs = self.runs.iter_mut();
+        runs.rfind(|run| run.index == index && run.summary.is_none())
+    }
+
+    pub(crate) fn record_event(&mut self, index: usize, event: Event) {
+        if self.is_enabled()
+            && let Some(run) = self.find_run(index)
+        {
             run.events.push(event);
         }
     }
 
-    pub(crate) fn record_document_result(&mut self, summary: String) {
-        if let Some(run) = self.runs.last_mut() {
+    pub(crate) fn record_document_result(&mut self, index: usize, summary: String) {
+        if let Some(run) = self.find_run(index) {
             run.summary = Some(summary);
         }
     }

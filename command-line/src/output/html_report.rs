@@ -401,6 +401,7 @@ mod tests {
             left_s: None,
             kind,
             up_to_date: false,
+            document: None,
             is_detail: false,
             unhealthy: Vec::new(),
         }

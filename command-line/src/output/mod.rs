@@ -13,6 +13,7 @@ pub(crate) mod plan_markdown;
 pub(crate) mod plan_text;
 pub(crate) mod plans;
 pub(crate) mod progress;
+pub(crate) mod run_log;
 pub(crate) mod secret_masking;
 pub(crate) mod shell_exports_and_hooks;
 pub(crate) mod table;

@@ -3,6 +3,7 @@
 use std::io::Write;
 
 use console::{Style, Term, measure_text_width};
+use lifecycle_driver::stepwise::RunEstimate;
 use lifecycle_driver::{Line, LineKind, PlanView};
 
 use crate::output::wrapping::{MIN_TEXT_WIDTH, append_wrapped, terminal_width};
@@ -67,8 +68,8 @@ pub(crate) fn log_plan(view: &PlanView) {
 }
 
 /// Writes the totals of several plans to standard error. `failed` documents have no plan.
-pub(crate) fn log_totals(views: &[PlanView], failed: usize) {
-    let lines = PlanView::totals_of_set(views, failed);
+pub(crate) fn log_totals(views: &[PlanView], failed: usize, estimate: Option<RunEstimate>) {
+    let lines = PlanView::totals_of_set(views, failed, estimate);
     if lines.is_empty() {
         return;
     }

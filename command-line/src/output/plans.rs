@@ -3,6 +3,7 @@
 use std::fmt::Display;
 
 use lifecycle_driver::PlanView;
+use lifecycle_driver::stepwise::RunEstimate;
 use serde::Serialize;
 
 use crate::invocation::{ExitReason, Invocation};
@@ -23,13 +24,24 @@ pub(crate) fn print_plans<T: Serialize + Display>(
     views: &[PlanView],
     code: u8,
 ) -> Result<(), ExitReason> {
+    print_plans_with_estimate(invocation, previews, views, None, code)
+}
+
+/// Like [`print_plans`], for documents that may overlap.
+pub(crate) fn print_plans_with_estimate<T: Serialize + Display>(
+    invocation: &Invocation,
+    previews: Vec<DocumentResult<T>>,
+    views: &[PlanView],
+    estimate: Option<RunEstimate>,
+    code: u8,
+) -> Result<(), ExitReason> {
     let is_markdown = invocation.output.format == Some(Format::Markdown);
     let is_text = is_human_readable_format(invocation) && !views.is_empty();
     if !is_markdown && !is_text {
         return document_results::print_results(invocation, previews, code);
     }
 
-    let totals = PlanView::totals_of_set(views, previews.len() - views.len());
+    let totals = PlanView::totals_of_set(views, previews.len() - views.len(), estimate);
     let mut views = views.iter();
     let plans = previews.iter().filter_map(|preview| match &preview.result {
         Ok(_) => views.next().map(Ok),

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use clap::{Args, ValueEnum};
 use console::style;
-use indicatif::{ProgressBar, ProgressStyle};
+use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use lifecycle_core::duration_text;
 use lifecycle_driver::progress::{Detail, Line, ProgressLog, Tone};
 use lifecycle_driver::{Event, EventKind, Operation, Remainder, Resource, ResourceKind};
@@ -42,7 +42,7 @@ pub(crate) async fn run_with_progress<T>(
     invocation: &Invocation,
     operation: Operation<T>,
 ) -> Result<T, Error> {
-    run_with_progress_and_event_callback(invocation, operation, 0, |_| ()).await
+    run_with_progress_and_event_callback(invocation, operation, |_| ()).await
 }
 
 /// Stands for the blockers that a plan has already shown.
@@ -59,28 +59,23 @@ pub(crate) async fn finish_restoring(
     error
 }
 
-/// Like [`run_with_progress`], but also passes each event to `on_event`, and counts up to `planned_replacements`.
+/// Like [`run_with_progress`], but also passes each event to `on_event`.
 pub(crate) async fn run_with_progress_and_event_callback<T>(
     invocation: &Invocation,
     mut operation: Operation<T>,
-    planned_replacements: u32,
     mut on_event: impl FnMut(Event),
 ) -> Result<T, Error> {
     let remainder = operation.remainder_handle();
     invocation.set_interrupt_message_callback(move || describe_leftover_resources(&remainder()));
 
-    let is_json = output::are_json_logs_enabled();
-    let bar = (supports_progress_bar() && !is_json).then(new_progress_bar);
     let metrics = invocation.metrics();
     let calls = metrics.map(|metrics| {
         let metrics = Arc::clone(metrics);
         record::tell(move |record| metrics.record_api_call(&record))
     });
-    let detail = match invocation.is_verbose {
-        true => Detail::Verbose,
-        false => Detail::Normal,
-    };
-    let mut log = ProgressLog::new(detail).with_planned_replacements(planned_replacements);
+    let screen = Screen::new();
+    let mut progress = Progress::new(invocation, 0);
+    progress.add_bar(&screen);
 
     loop {
         let next = operation.next();
@@ -93,27 +88,111 @@ pub(crate) async fn run_with_progress_and_event_callback<T>(
         if let Some(metrics) = metrics {
             metrics.record_event(&event);
         }
-        match (&bar, &event.kind, log.line(&event)) {
-            _ if is_json => output::log_event(&event),
-            (_, EventKind::Warning { problem }, _)
-                if invocation.take_duplicate_of_plan_warning(problem) => {}
-            (Some(bar), EventKind::Progress { .. }, _) => update_progress_bar(bar, &event),
-            (_, _, None) => {}
-            (Some(bar), _, Some(line)) => bar.println(output::wrapping::wrap_for(
-                &console::Term::stderr(),
-                style_line(&event, line),
-            )),
-            // Only the event itself has the remaining time.
-            (None, EventKind::Progress { .. }, Some(_)) => log!("{event}"),
-            (None, _, Some(line)) => log_lines!("{}", line.with_time(&event)),
-        }
+        progress.show(invocation, &screen, &event, None);
         on_event(event);
     }
 
-    if let Some(bar) = bar {
-        bar.finish_and_clear();
-    }
+    progress.remove_bar(&screen);
     operation.finish().await
+}
+
+/// Standard error, with the progress bars below the log if it is a terminal.
+pub(crate) struct Screen(Option<MultiProgress>);
+
+impl Screen {
+    pub(crate) fn new() -> Self {
+        Self((supports_progress_bar() && !output::are_json_logs_enabled()).then(MultiProgress::new))
+    }
+
+    /// Calls `write`, which logs something, while the bars are hidden.
+    pub(crate) fn above_bars(&self, write: impl FnOnce()) {
+        match &self.0 {
+            Some(bars) => bars.suspend(write),
+            None => write(),
+        }
+    }
+}
+
+/// The log and the progress bar of one operation.
+pub(crate) struct Progress {
+    log: ProgressLog,
+    bar: Option<ProgressBar>,
+}
+
+impl Progress {
+    pub(crate) fn new(invocation: &Invocation, planned_replacements: u32) -> Self {
+        let detail = if invocation.is_verbose {
+            Detail::Verbose
+        } else {
+            Detail::Normal
+        };
+        Self {
+            log: ProgressLog::new(detail).with_planned_replacements(planned_replacements),
+            bar: None,
+        }
+    }
+
+    pub(crate) fn add_bar(&mut self, screen: &Screen) {
+        self.bar = screen
+            .0
+            .as_ref()
+            .map(|bars| start_progress_bar(bars.add(ProgressBar::new(100))));
+    }
+
+    /// Puts a name in front of the bar, padded to `width`.
+    pub(crate) fn label_bar(&self, label: &str, width: usize) {
+        if let Some(bar) = &self.bar {
+            bar.set_prefix(format!("{:width$} ", into_one_line(label.to_owned())));
+        }
+    }
+
+    pub(crate) fn remove_bar(&mut self, screen: &Screen) {
+        if let (Some(bar), Some(bars)) = (self.bar.take(), &screen.0) {
+            bar.finish_and_clear();
+            bars.remove(&bar);
+        }
+    }
+
+    /// Logs an event, or moves the bar. `label` starts each line.
+    pub(crate) fn show(
+        &mut self,
+        invocation: &Invocation,
+        screen: &Screen,
+        event: &Event,
+        label: Option<&str>,
+    ) {
+        if output::are_json_logs_enabled() {
+            return output::log_event(event);
+        }
+
+        let line = self.log.unnamed_line(event).map(|line| match label {
+            Some(label) => line.for_document(label),
+            None => line,
+        });
+        match (&self.bar, &event.kind, line) {
+            (_, EventKind::Warning { problem }, _)
+                if invocation.take_duplicate_of_plan_warning(problem) => {}
+            (Some(bar), EventKind::Progress { .. }, _) => update_progress_bar(bar, event),
+            (_, _, None) => {}
+            // Only the event itself has the remaining time.
+            (None, EventKind::Progress { .. }, Some(_)) => {
+                let mut event = event.clone();
+                event.document = label.map(str::to_owned);
+                screen.above_bars(|| log!("{event}"));
+            }
+            (_, _, Some(line)) => match &screen.0 {
+                Some(bars) => {
+                    let text = output::wrapping::wrap_for(
+                        &console::Term::stderr(),
+                        style_line(event, line),
+                    );
+                    // A closed terminal must not stop a rollout.
+                    let _ = bars.println(text);
+                }
+                None => log_lines!("{}", line.with_time(event)),
+            },
+        }
+    }
 }
 
 fn supports_progress_bar() -> bool {
@@ -121,9 +200,8 @@ fn supports_progress_bar() -> bool {
     std::io::stderr().is_terminal() && !is_dumb
 }
 
-fn new_progress_bar() -> ProgressBar {
-    let bar = ProgressBar::new(100);
-    let template = "{spinner:.cyan} {bar:24.cyan/dim} {percent:>3}%  {wide_msg}";
+fn start_progress_bar(bar: ProgressBar) -> ProgressBar {
+    let template = "{spinner:.cyan} {prefix}{bar:24.cyan/dim} {percent:>3}%  {wide_msg}";
     if let Ok(style) = ProgressStyle::with_template(template) {
         bar.set_style(style.progress_chars("━╸─"));
     }

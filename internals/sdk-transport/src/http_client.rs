@@ -3,6 +3,7 @@
 mod change_log;
 mod classify;
 mod options;
+mod read_cache;
 mod response_log;
 mod sending;
 mod server_time;
@@ -24,6 +25,7 @@ use tokio::sync::Semaphore;
 
 pub use change_log::ChangeLog;
 pub use options::{ClientOptions, Limits};
+pub use read_cache::ReadCache;
 pub use response_log::{ResponseLog, ResponseMeta};
 pub use service::{Call, Failure, Retryability, Service};
 
@@ -44,6 +46,7 @@ pub struct HttpClient {
     timeout: Option<Duration>,
     logs: Vec<ResponseLog>,
     changes: Vec<ChangeLog>,
+    cache: Option<ReadCache>,
 }
 
 struct SharedState {
@@ -130,6 +133,7 @@ impl HttpClient {
             timeout: None,
             logs: Vec::new(),
             changes: Vec::new(),
+            cache: None,
         })
     }
 
@@ -166,6 +170,16 @@ impl HttpClient {
         let mut client = self.clone();
         client.changes.clear();
         client
+    }
+
+    /// Returns a copy of the client that takes the responses to repeated GET requests from `cache`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_read_cache(&self, cache: ReadCache) -> Self {
+        Self {
+            cache: Some(cache),
+            ..self.clone()
+        }
     }
 
     /// Returns the proxy that the requests go through.
@@ -236,7 +250,7 @@ impl HttpClient {
         let mut buffer = BufferedBody::new(self.limits().clone());
         let timeouts = self.timeouts(call);
         let head = self
-            .send_call(&self.with_redacted_names(call), timeouts, &mut buffer)
+            .send_unless_cached(&self.with_redacted_names(call), timeouts, &mut buffer)
             .await?;
         Ok(head.map(|()| buffer.body.freeze()))
     }
@@ -306,7 +320,7 @@ impl HttpClient {
         let mut elements = ElementReceiver::new(self.limits(), listener);
         let timeouts = self.list_timeouts(call);
         let head = self
-            .send_call(&self.with_redacted_names(call), timeouts, &mut elements)
+            .send_unless_cached(&self.with_redacted_names(call), timeouts, &mut elements)
             .await?;
         let about = |error| self.response_error(call, error, head.status());
         Ok(elements.unreadable.iter().map(about).collect())

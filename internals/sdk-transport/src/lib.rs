@@ -109,8 +109,8 @@ pub use {
     elements::ElementSplitter,
     environment::Environment,
     http_client::{
-        Call, ChangeLog, ClientOptions, Failure, HttpClient, Limits, ResponseLog, ResponseMeta,
-        Retryability, Service,
+        Call, ChangeLog, ClientOptions, Failure, HttpClient, Limits, ReadCache, ResponseLog,
+        ResponseMeta, Retryability, Service,
     },
     multipart::multipart,
     pager::{Page, Pager},

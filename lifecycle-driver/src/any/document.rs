@@ -1,7 +1,5 @@
 //! Documents of any kind: detection, parsing and conversion to the typed documents.
 
-use std::path::PathBuf;
-
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::tree::{Node, Positions, Value as Tree};
 use lifecycle_core::spec::{ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument};
@@ -10,7 +8,7 @@ use sdk_transport::text::into_one_line;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::document::pack_files::{folder_of, is_values_path, with_inline_values};
+use crate::document::pack_files::with_inline_values;
 use crate::document::{
     GatewayFile, cluster_of, gateway_of, pools_of, profile_of, read_checked_cluster,
     read_checked_gateway, read_checked_pools, read_checked_profile, read_tree, split_documents,
@@ -259,28 +257,6 @@ impl AnyDocument {
     #[must_use]
     pub fn heading(&self) -> String {
         format_heading(&self.file, self.kind(), self.name())
-    }
-
-    /// Returns the existing files from which the document takes pack values, as canonical paths.
-    pub(crate) fn values_files(&self) -> Vec<PathBuf> {
-        let values: Vec<&String> = match &self.described {
-            Described::Cluster(cluster) => {
-                let addons = cluster.addon_profiles.iter().flat_map(|it| &it.packs);
-                let packs = cluster
-                    .cluster_profile
-                    .iter()
-                    .flat_map(|it| &it.packs)
-                    .chain(addons);
-                packs.map(|it| &it.values).collect()
-            }
-            Described::Profile(profile) => profile.packs.iter().flat_map(|it| &it.values).collect(),
-            Described::Gateway(_) | Described::Pools(_) => Vec::new(),
-        };
-
-        let paths = values.into_iter().filter(|it| is_values_path(it));
-        paths
-            .filter_map(|it| folder_of(&self.file).join(it.trim()).canonicalize().ok())
-            .collect()
     }
 
     pub(crate) const fn is_profile(&self) -> bool {

@@ -156,12 +156,19 @@ impl AnyDriver {
 
     /// Returns a driver that plans against `forecast`. It must not start operations.
     pub(crate) fn with_forecast(mut self, forecast: &Forecast) -> Self {
-        let own = match &mut self {
-            Self::Clusters(driver) => &mut driver.context.forecast,
-            Self::ClusterApi(driver) => &mut driver.context.forecast,
-            Self::Pools(driver) => &mut driver.context.forecast,
+        let (own, maas) = match &mut self {
+            Self::Clusters(driver) => (&mut driver.context.forecast, &mut driver.context.maas),
+            Self::ClusterApi(driver) => (&mut driver.context.forecast, &mut driver.context.maas),
+            Self::Pools(driver) => (&mut driver.context.forecast, &mut driver.context.maas),
         };
         own.clone_from(forecast);
+
+        if let Some(responses) = forecast.responses() {
+            *maas = maas.with_read_cache(responses.clone());
+            if let Self::Clusters(driver) = &mut self {
+                driver.context.palette = driver.context.palette.with_read_cache(responses);
+            }
+        }
         self
     }
 

@@ -115,6 +115,15 @@ impl AnyPreview {
         }
     }
 
+    /// Returns the blockers and the warnings.
+    pub(crate) fn problems(&self) -> impl Iterator<Item = &Problem> {
+        match self {
+            Self::ClusterPreview(preview) => preview.blockers.iter().chain(&preview.warnings),
+            Self::ProfilePreview(preview) => preview.blockers.iter().chain(&preview.warnings),
+            Self::PoolsPreview(preview) => preview.blockers.iter().chain(&preview.warnings),
+        }
+    }
+
     pub(crate) fn problems_mut(&mut self) -> (&mut Vec<Problem>, &mut Vec<Problem>) {
         match self {
             Self::ClusterPreview(preview) => (&mut preview.blockers, &mut preview.warnings),

@@ -14,12 +14,15 @@ use super::preflight;
 use super::rollout_stages::{StagedChanges, is_capacity_problem};
 use super::stall_detection::find_pauses;
 use crate::gate::Assessment;
+use crate::inventory::usage::Usage;
 use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
 use crate::plan::preview::workload_downtime_s;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::status::pools_by_system_id;
-use crate::{Check, CheckName, ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
+use crate::{
+    Check, CheckName, ClusterPreview, DocumentRef, ObservedNode, Preflight, Problem, Unfinished,
+};
 
 pub(super) fn assess_apply<'a>(
     ctx: &'a Context,
@@ -48,7 +51,12 @@ pub(super) fn assess_apply<'a>(
 
         let observed = &staged.observed;
         preview.is_new = observed.cluster.is_none();
+        let nodes = observed.nodes();
+        let is_only_sick = !observed.is_replacing_machines()
+            && nodes.iter().all(ObservedNode::has_joined)
+            && nodes.iter().any(ObservedNode::is_sick);
         preview.unfinished = match observed.state() {
+            ClusterState::Updating if is_only_sick => Some(Unfinished::Recovery),
             ClusterState::Provisioning => Some(Unfinished::Creation),
             ClusterState::Updating => Some(Unfinished::Change),
             _ => None,
@@ -64,12 +72,14 @@ pub(super) fn assess_apply<'a>(
             .extend(pauses.map(|pause| pause.to_warning(observed.at_ms)));
 
         let mut assessed = Assessment::of_cluster(preview, proposal, &ctx.limits);
+        assessed.usage = Usage::of_nodes(&nodes, &[]);
         let preview = &mut assessed.preview;
         // An earlier rollout may still be in progress. `apply` waits for it.
         let mut outdated = observed.outdated_nodes();
         outdated.retain(|name| !preview.replaces.contains(name));
         preview.replaces.extend(outdated);
-        preview.warn_if_node_rejoins(document, &observed.nodes());
+        preview.warn_about_sick_nodes(&nodes);
+        preview.warn_if_node_rejoins(document, &nodes);
         Ok(assessed)
     })
 }

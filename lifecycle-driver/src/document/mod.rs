@@ -225,6 +225,11 @@ pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
     yaml::parse_manifest_stream(text).map_err(|it| DocumentError::not_yaml(text, it))
 }
 
+/// Returns whether a YAML stream has only comments and document markers.
+pub(crate) fn is_blank(text: &str) -> bool {
+    !text.lines().any(yaml::line_has_content)
+}
+
 /// Splits a YAML stream into the text of each document, padded so that line numbers stay those of the stream.
 pub(crate) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, DocumentError> {
     yaml::split_documents(text).map_err(DocumentError::syntax)

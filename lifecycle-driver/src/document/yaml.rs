@@ -442,7 +442,7 @@ fn is_document_marker(line: &str, marker: &str) -> bool {
     rest.is_some_and(|rest| rest.is_empty() || rest.starts_with(char::is_whitespace))
 }
 
-fn line_has_content(line: &str) -> bool {
+pub(super) fn line_has_content(line: &str) -> bool {
     let markers = ["---", "..."];
     let rest = markers
         .iter()

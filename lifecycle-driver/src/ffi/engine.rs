@@ -68,7 +68,10 @@ pub fn call_engine(
         )?),
         "read_documents" => read_documents(
             &args.required::<Vec<_>>("paths")?,
-            args.optional("recursive")?.unwrap_or_default(),
+            crate::ReadOptions {
+                recursive: args.optional("recursive")?.unwrap_or_default(),
+                exclude: args.optional("exclude")?.unwrap_or_default(),
+            },
         ),
         "order_documents" => order_documents(&args.required::<Vec<_>>("documents")?),
         "running_world" => {

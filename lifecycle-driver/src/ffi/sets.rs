@@ -13,8 +13,8 @@ use super::operations::deserialize_rejecting_null;
 use crate::any::{AnyDocument, AnyDriver};
 use crate::pools::HookedOperation;
 use crate::set::{identity, pool_driver_like};
-use crate::stepwise::SetReader;
-use crate::{DocumentSet, SetOptions, SetPlan};
+use crate::stepwise::{ReadNote, SetReader};
+use crate::{DocumentSet, ReadOptions, SetOptions, SetPlan};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -54,6 +54,9 @@ struct OptionsArg {
     #[serde(alias = "ignoreWindows")]
     ignore_windows: bool,
     manifest: Option<PathBuf>,
+    concurrency: Option<u32>,
+    #[serde(alias = "failFast")]
+    fail_fast: bool,
 }
 
 impl OptionsArg {
@@ -70,6 +73,8 @@ impl OptionsArg {
             ignore_blockers: self.ignore_blockers,
             ignore_windows: self.ignore_windows,
             manifest: self.manifest,
+            concurrency: self.concurrency,
+            fail_fast: self.fail_fast,
             pool_driver: None,
         })
     }
@@ -90,10 +95,11 @@ pub(super) fn to_set(documents: &[DocumentArg]) -> Result<DocumentSet, Error> {
     DocumentSet::new(parse_documents(documents)?)
 }
 
-/// Returns the kind, fields, source and warnings of each document in files and directories.
-pub(super) fn read_documents(paths: &[PathBuf], is_recursive: bool) -> Result<String, Error> {
+/// Returns the kind, fields, source and warnings of each document in files and directories, and the warnings about links.
+pub(super) fn read_documents(paths: &[PathBuf], options: ReadOptions) -> Result<String, Error> {
+    let mut reader = SetReader::new(options);
     let mut documents = Vec::new();
-    for (document, text) in SetReader::new(is_recursive).read_with_texts(paths)? {
+    for (document, text) in reader.read_with_texts(paths)? {
         documents.push(json!({
             "kind": document.kind(),
             "fields": to_fields(&document, &text)?,
@@ -102,7 +108,12 @@ pub(super) fn read_documents(paths: &[PathBuf], is_recursive: bool) -> Result<St
             "warnings": document.warnings,
         }));
     }
-    to_json(&documents)
+
+    let warnings = reader.notes.iter().filter_map(|note| match note {
+        ReadNote::Link(warning) => Some(warning),
+        _ => None,
+    });
+    to_json(&json!({"documents": documents, "warnings": warnings.collect::<Vec<_>>()}))
 }
 
 /// Returns the index and kind of each document, in the order in which a set applies them.

@@ -4,19 +4,30 @@ use sdk_transport::Error;
 
 use super::proposal::Proposal;
 use crate::ClusterPreview;
+use crate::inventory::usage::Usage;
 use crate::plan::safety_limits::OperationLimits;
 
 /// A preview, and the proposal that it shows.
 pub(crate) struct Assessment<P> {
     pub(crate) preview: P,
     pub(crate) proposal: Proposal,
+    pub(crate) usage: Usage,
 }
 
 impl<P> Assessment<P> {
+    pub(crate) fn new(preview: P, proposal: Proposal) -> Self {
+        Self {
+            preview,
+            proposal,
+            usage: Usage::default(),
+        }
+    }
+
     pub(crate) fn map_preview<Q: From<P>>(self) -> Assessment<Q> {
         Assessment {
             preview: self.preview.into(),
             proposal: self.proposal,
+            usage: self.usage,
         }
     }
 }
@@ -37,7 +48,7 @@ impl Assessment<ClusterPreview> {
         proposal.effect.hide_revisions(&mut preview.plan);
         preview.blockers = verdict.blockers;
         preview.warnings.extend(verdict.limit_warning);
-        Self { preview, proposal }
+        Self::new(preview, proposal)
     }
 
     /// Returns the assessment of a change that cannot even be planned.

@@ -94,7 +94,7 @@ impl Target {
         }
     }
 
-    pub(super) fn pool(&self) -> &str {
+    pub(crate) fn pool(&self) -> &str {
         self.resource.pool.as_deref().unwrap_or_default()
     }
 }
@@ -318,6 +318,12 @@ impl Effect {
     pub(crate) fn own_takedowns(&self) -> impl Iterator<Item = &Takedown> {
         let takedowns = self.takedowns.iter();
         takedowns.filter(|takedown| takedown.cause != Cause::EarlierRequest)
+    }
+
+    /// Returns the takedowns that release machines, whoever has requested them.
+    pub(crate) fn releases(&self) -> impl Iterator<Item = &Takedown> {
+        let takedowns = self.takedowns.iter();
+        takedowns.filter(|takedown| takedown.cause.is_loss() || takedown.cause == Cause::Repair)
     }
 
     /// Returns every machine that this operation takes down, or lets the back end choose.

@@ -7,7 +7,17 @@ use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use maas_client::{Client, Machine, MachineFilter, NodeStatus, RESERVING_TAG};
-use sdk_transport::Error;
+use sdk_transport::{Error, ReadCache};
+
+use super::cache::restrict_filter;
+use super::to_engine_machine;
+
+/// The statuses of the machines that are free, or soon will be.
+pub(crate) const UNHELD_STATUSES: [NodeStatus; 3] = [
+    NodeStatus::Ready,
+    NodeStatus::Releasing,
+    NodeStatus::DiskErasing,
+];
 
 /// The effect of one document on the machines, by system ID.
 #[derive(Clone, Debug, Default)]
@@ -41,25 +51,40 @@ struct Effects {
     proposed: Option<MachineMoves>,
     /// The names of the gateways that will be running.
     gateways: BTreeSet<String>,
-    /// The UIDs of the clusters that will be gone, and the names of their nodes.
-    deleted_clusters: BTreeSet<String>,
-    deleted_nodes: BTreeSet<String>,
+    /// The position of the deletion that removes each cluster, by its UID, and each node, by its name.
+    deleted_clusters: BTreeMap<String, usize>,
+    deleted_nodes: BTreeMap<String, usize>,
+    /// The positions of the deletions that the current one relies on.
+    relied_on: BTreeSet<usize>,
+    /// Whether the current document counts the machines that MAAS is releasing as free.
+    awaits_releases: bool,
+    /// The machines being released that the current document has read, by system ID.
+    releasing: BTreeMap<String, lifecycle_core::Machine>,
+}
+
+/// Which machines of a resource pool a document reads.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Listing {
+    /// Those with one of [`UNHELD_STATUSES`], and those that earlier documents release.
+    Unheld,
+    All,
 }
 
 /// The responses of MAAS.
 #[derive(Default)]
 struct Lists {
     by_filter: Vec<(MachineFilter, Vec<Machine>)>,
-    /// The machines of the resource pools in `resource_pools`, in any status.
+    /// The machines of `resource_pools`, and those that were looked up by their system ID.
     machines: Vec<Machine>,
-    /// An empty name stands for all resource pools.
-    resource_pools: BTreeSet<String>,
+    /// How much of each resource pool has been read. An empty name stands for all resource pools.
+    resource_pools: BTreeMap<String, Listing>,
 }
 
 #[derive(Default)]
 struct Shared {
     effects: Mutex<Effects>,
     lists: tokio::sync::Mutex<Lists>,
+    responses: ReadCache,
 }
 
 /// Clones share their state. The default value is for a single document, and forecasts nothing.
@@ -75,6 +100,15 @@ impl fmt::Debug for Forecast {
 impl Forecast {
     pub(crate) fn for_documents(count: usize) -> Self {
         Self((count > 1).then(Arc::default))
+    }
+
+    pub(crate) fn enabled() -> Self {
+        Self(Some(Arc::default()))
+    }
+
+    /// Returns the cache with which all documents share the responses about users, images, versions and the like.
+    pub(crate) fn responses(&self) -> Option<ReadCache> {
+        Some(self.0.as_ref()?.responses.clone())
     }
 
     pub(crate) const fn is_enabled(&self) -> bool {
@@ -111,12 +145,19 @@ impl Forecast {
         &self,
         maas: &Client,
         names: &BTreeSet<String>,
+        listing: Listing,
     ) -> Result<Option<Vec<Machine>>, Error> {
         let Some(shared) = &self.0 else {
             return Ok(None);
         };
         let mut lists = shared.lists.lock().await;
-        lists.read_resource_pools(maas, names).await?;
+        lists.read_resource_pools(maas, names, listing).await?;
+        if listing == Listing::Unheld {
+            let released = self.effects().map(|effects| effects.released.clone());
+            lists
+                .read_machines(maas, released.unwrap_or_default())
+                .await?;
+        }
 
         let is_wanted = |machine: &&Machine| {
             names.contains("")
@@ -126,10 +167,53 @@ impl Forecast {
                     .is_some_and(|it| names.contains(&it.name))
         };
         let mut machines = Vec::from_iter(lists.machines.iter().filter(is_wanted).cloned());
-        if let Some(effects) = self.effects() {
-            machines.iter_mut().for_each(|it| effects.apply_to(it));
+        if let Some(mut effects) = self.effects() {
+            for machine in &mut machines {
+                effects.apply_to(machine);
+            }
         }
         Ok(Some(machines))
+    }
+
+    /// Returns these machines as they are now. Sends a request only for those that no list has.
+    pub(crate) async fn find_machines(
+        &self,
+        maas: &Client,
+        system_ids: &BTreeSet<String>,
+    ) -> Result<Vec<lifecycle_core::Machine>, Error> {
+        let shared = self.0.clone().unwrap_or_default();
+        let mut lists = shared.lists.lock().await;
+        lists.read_machines(maas, system_ids.clone()).await?;
+
+        let found = lists
+            .machines
+            .iter()
+            .filter(|machine| system_ids.contains(&machine.system_id));
+        Ok(found.map(to_engine_machine).collect())
+    }
+
+    /// Returns the machines being released among those that the current document has read.
+    pub(crate) fn releasing_machines(&self) -> Vec<lifecycle_core::Machine> {
+        self.effects().map_or_else(Vec::new, |effects| {
+            effects.releasing.values().cloned().collect()
+        })
+    }
+
+    /// Lets the current document be planned again, with the machines that MAAS is releasing counted as free. Returns the
+    /// moves of its first plan.
+    pub(crate) fn await_releases(&self) -> MachineMoves {
+        let Some(mut effects) = self.effects() else {
+            return MachineMoves::default();
+        };
+        effects.awaits_releases = true;
+        effects.proposed.take().unwrap_or_default()
+    }
+
+    /// Returns to the moves of an earlier plan of the current document.
+    pub(crate) fn restore(&self, moves: MachineMoves) {
+        if let Some(mut effects) = self.effects() {
+            effects.proposed = Some(moves);
+        }
     }
 
     /// Records the moves of the document that is being planned. Its own reads do not see them. The first call counts.
@@ -139,20 +223,21 @@ impl Forecast {
         }
     }
 
-    /// Ends the planning of a document. Returns the machines that it allocates after an earlier document released them.
+    /// Ends the planning of a document. Returns the system IDs of the machines that it frees.
     pub(crate) fn commit(&self, document: &str) -> BTreeSet<String> {
         let Some(mut effects) = self.effects() else {
             return BTreeSet::new();
         };
         let moves = effects.proposed.take().unwrap_or_default();
-        let handed_over = &moves.allocated & &effects.released;
+        effects.awaits_releases = false;
+        effects.releasing.clear();
 
         for system_id in moves.allocated {
             effects.released.remove(&system_id);
             effects.allocated.insert(system_id, document.to_owned());
         }
-        effects.released.extend(moves.released);
-        handed_over
+        effects.released.extend(moves.released.iter().cloned());
+        moves.released
     }
 
     /// Describes the machines of a resource pool that earlier documents will allocate, such as `node14 for "web"`.
@@ -196,21 +281,37 @@ impl Forecast {
         self.effects().is_some_and(|it| it.gateways.contains(name))
     }
 
-    pub(crate) fn add_deleted_cluster(&self, uid: &str, nodes: &[String]) {
+    /// Records that the deletion at `position` removes a cluster and its nodes.
+    pub(crate) fn add_deleted_cluster(&self, position: usize, uid: &str, nodes: &[String]) {
         if let Some(mut effects) = self.effects() {
-            effects.deleted_clusters.insert(uid.to_owned());
-            effects.deleted_nodes.extend(nodes.iter().cloned());
+            effects.deleted_clusters.insert(uid.to_owned(), position);
+            let nodes = nodes.iter().map(|node| (node.clone(), position));
+            effects.deleted_nodes.extend(nodes);
         }
     }
 
     pub(crate) fn is_cluster_deleted(&self, uid: &str) -> bool {
-        self.effects()
-            .is_some_and(|it| it.deleted_clusters.contains(uid))
+        self.rely_on(|effects| effects.deleted_clusters.get(uid).copied())
     }
 
     pub(crate) fn is_node_deleted(&self, hostname: &str) -> bool {
-        self.effects()
-            .is_some_and(|it| it.deleted_nodes.contains(hostname))
+        self.rely_on(|effects| effects.deleted_nodes.get(hostname).copied())
+    }
+
+    fn rely_on(&self, find_deletion: impl FnOnce(&Effects) -> Option<usize>) -> bool {
+        let Some(mut effects) = self.effects() else {
+            return false;
+        };
+        let position = find_deletion(&effects);
+        effects.relied_on.extend(position);
+        position.is_some()
+    }
+
+    /// Returns the positions of the deletions that planning has relied on since the last call.
+    pub(crate) fn take_dependencies(&self) -> BTreeSet<usize> {
+        self.effects().map_or_else(BTreeSet::new, |mut effects| {
+            std::mem::take(&mut effects.relied_on)
+        })
     }
 }
 
@@ -219,41 +320,95 @@ impl Lists {
         &mut self,
         maas: &Client,
         names: &BTreeSet<String>,
+        listing: Listing,
     ) -> Result<(), Error> {
-        let unread = names - &self.resource_pools;
-        if unread.is_empty() || self.resource_pools.contains("") {
+        let is_read = |name: &str| {
+            self.resource_pools
+                .get(name)
+                .is_some_and(|read| *read >= listing)
+        };
+        let unread = names.iter().filter(|name| !is_read(name) && !is_read(""));
+        let unread: Vec<String> = unread.cloned().collect();
+        if unread.is_empty() {
             return Ok(());
         }
 
-        let filter = match unread.contains("") {
-            true => MachineFilter::new(),
-            false => MachineFilter::new().pool(Vec::from_iter(unread.iter().cloned())),
-        };
-        let mut listed = maas.machines().list(&filter).await?.into_items();
-        let known = BTreeSet::from_iter(self.machines.iter().map(|it| &it.system_id));
-        listed.retain(|it| !known.contains(&it.system_id));
-
-        self.machines.extend(listed);
-        self.resource_pools.extend(unread);
+        let mut filter = MachineFilter::new();
+        if !unread.contains(&String::new()) {
+            filter = filter.pool(unread.clone());
+        }
+        if listing == Listing::Unheld {
+            filter = filter.status(UNHELD_STATUSES);
+        }
+        self.add(maas.machines().list(&filter).await?.into_items());
+        self.resource_pools
+            .extend(unread.into_iter().map(|name| (name, listing)));
         Ok(())
+    }
+
+    async fn read_machines(
+        &mut self,
+        maas: &Client,
+        mut system_ids: BTreeSet<String>,
+    ) -> Result<(), Error> {
+        for machine in &self.machines {
+            system_ids.remove(&machine.system_id);
+        }
+        let listed = self.by_filter.iter().flat_map(|(_, machines)| machines);
+        let listed = listed.filter(|machine| system_ids.remove(&machine.system_id));
+        self.machines.extend(listed.cloned());
+
+        for filter in restrict_filter(MachineFilter::new(), Some(&system_ids)) {
+            self.add(maas.machines().list(&filter).await?.into_items());
+        }
+        Ok(())
+    }
+
+    /// The first record of a machine counts, so that all documents see the same.
+    fn add(&mut self, mut listed: Vec<Machine>) {
+        let known: BTreeSet<&String> = self
+            .machines
+            .iter()
+            .map(|machine| &machine.system_id)
+            .collect();
+        listed.retain(|machine| !known.contains(&machine.system_id));
+        self.machines.extend(listed);
     }
 }
 
 impl Effects {
-    fn apply_to(&self, machine: &mut Machine) {
+    fn apply_to(&mut self, machine: &mut Machine) {
         if self.allocated.contains_key(&machine.system_id) {
             machine.status = NodeStatus::Allocated;
             machine
                 .tag_names
-                .retain(|it| !it.starts_with(RESERVING_TAG));
+                .retain(|tag| !tag.starts_with(RESERVING_TAG));
         }
+
         // MAAS may delete a virtual machine when it is released.
-        if self.released.contains(&machine.system_id) && machine.pod.is_none() {
-            (machine.status, machine.owner) = (NodeStatus::Ready, None);
-            machine.workload_annotations.clear();
+        if machine.pod.is_some() {
+            return;
+        }
+        if self.released.contains(&machine.system_id) {
+            set_free(machine);
             machine
                 .tag_names
-                .retain(|it| !it.starts_with(RESERVING_TAG));
+                .retain(|tag| !tag.starts_with(RESERVING_TAG));
+        } else if matches!(
+            machine.status,
+            NodeStatus::Releasing | NodeStatus::DiskErasing
+        ) {
+            self.releasing
+                .insert(machine.system_id.clone(), to_engine_machine(machine));
+            if self.awaits_releases {
+                set_free(machine);
+            }
         }
     }
+}
+
+fn set_free(machine: &mut Machine) {
+    machine.status = NodeStatus::Ready;
+    machine.owner = None;
+    machine.workload_annotations.clear();
 }

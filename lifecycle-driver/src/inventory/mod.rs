@@ -5,6 +5,7 @@ pub(crate) mod cluster_moves;
 pub(crate) mod events;
 pub(crate) mod forecast;
 pub(crate) mod reservations;
+pub(crate) mod usage;
 pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +21,7 @@ use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
 use self::cache::{MAX_FILTER_VALUES, MachineListCache};
-use self::forecast::Forecast;
+use self::forecast::{Forecast, Listing};
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
@@ -337,7 +338,10 @@ async fn list_resource_pool_machines(
     if wanted.is_empty() {
         return Ok(Vec::new());
     }
-    if let Some(machines) = forecast.list_resource_pools(maas, &wanted).await? {
+    if let Some(machines) = forecast
+        .list_resource_pools(maas, &wanted, Listing::All)
+        .await?
+    {
         return Ok(machines);
     }
 

@@ -8,7 +8,7 @@ use maas_client::reserved_by;
 use super::is_being_released;
 use crate::Problem;
 use crate::plan::text::format_names;
-use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
+use crate::preflight::maas::{least_sent_constraints, pools_with_paths};
 
 /// The error code for a cluster or gateway that could allocate a machine that is reserved for a machine pool.
 pub const RESERVED_MACHINE: &str = "E_RESERVED_MACHINE";
@@ -41,15 +41,11 @@ fn describe_reserved_machines(
     managed_by: ManagedBy,
     machines: &[Machine],
 ) -> Vec<String> {
-    let mut sent = pool.clone();
-    // Palette before 4.9.14 sends only the last tag to MAAS.
-    if managed_by != ManagedBy::ClusterApi {
-        sent.tags = Vec::from_iter(pool.tags.last().cloned());
-    }
+    let sent = least_sent_constraints(pool, managed_by);
 
     // A pool that selects a reserving tag asks for those machines.
     let named = Vec::from_iter(pool.tags.iter().map(String::as_str));
-    let matching = machines_matching_sent_constraints(&sent, machines);
+    let matching = machines.iter().filter(|machine| machine.fits(&sent));
     let described = matching
         .filter(|it| may_be_allocated(it))
         .filter_map(|machine| {

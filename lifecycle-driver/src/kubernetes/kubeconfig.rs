@@ -11,6 +11,7 @@ use super::proxy::select_proxy;
 pub(super) struct Kubeconfig {
     pub(super) file: String,
     pub(super) server: Url,
+    pub(super) ca_pem: Option<Vec<u8>>,
     pub(super) tls: TlsOptions,
     pub(super) proxy: Proxy,
     pub(super) user: User,
@@ -73,6 +74,7 @@ impl Kubeconfig {
             file: files.format_file_paths(),
             proxy: select_proxy(cluster, &server, environment)?,
             server,
+            ca_pem,
             tls,
             user: User {
                 file: user.source_path(),

@@ -54,6 +54,8 @@ struct PageMetadata {
 pub(crate) struct ApiServer {
     client: HttpClient,
     base: String,
+    /// Its address and its CA. Two kubeconfigs that agree on either are taken to name the same cluster.
+    pub(crate) identities: Vec<String>,
     pub(crate) file: String,
     pub(crate) namespace: Option<String>,
 }
@@ -105,7 +107,12 @@ impl ApiServer {
         // The next poll repeats the request anyway.
         options.retry = RetryPolicy::default().max_attempts(2);
         let service = Authenticator::new(config.user, redactor.clone());
+
+        let ca = config
+            .ca_pem
+            .map(|pem| String::from_utf8_lossy(&pem).split_whitespace().collect());
         Ok(Self {
+            identities: ca.into_iter().chain([config.server.to_string()]).collect(),
             client: HttpClient::new(Arc::new(service), &config.server, redactor, options)?,
             base: config.server.as_str().trim_end_matches('/').to_owned(),
             file: config.file,

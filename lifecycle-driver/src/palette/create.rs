@@ -145,7 +145,14 @@ impl CreationPlan {
             plan,
             ..ClusterPreview::empty(&document.name)
         };
-        Ok(Assessment::of_cluster(preview, proposal, &context.limits))
+        let mut assessed = Assessment::of_cluster(preview, proposal, &context.limits);
+        let account = document
+            .cloud_account
+            .as_ref()
+            .map(|account| account.name.clone());
+        assessed.usage.new_cloud_account =
+            account.filter(|name| palette.find_cloud_account(name).is_none());
+        Ok(assessed)
     }
 }
 

@@ -10,12 +10,13 @@ use super::diff::ClusterDiff;
 use super::plan::{blockers_with_source_positions, build_update_plan};
 use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::stored_cluster::ClusterState;
-use super::update_goal::UpdateGoal;
+use super::update_goal::{UpdateGoal, is_adding_nodes};
 use super::update_proposal::ProposedUpdate;
-use super::watch::failed_packs_error;
+use super::watch::{failed_packs_error, is_ready_and_staying};
 use crate::deletion::cluster_deleting_error;
 use crate::gate::Assessment;
 use crate::inventory::cluster_moves::predict_moves;
+use crate::inventory::usage::Usage;
 use crate::plan::preview::workload_downtime_s;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
@@ -103,7 +104,9 @@ pub(crate) async fn assess_existing_cluster(
     });
 
     let mut assessed = Assessment::of_cluster(result, proposal, &context.limits);
+    assessed.usage = describe_usage(&diff, assessed.preview.unfinished);
     let preview = &mut assessed.preview;
+    preview.warn_about_sick_nodes(&diff.status.nodes);
     preview.warn_if_node_rejoins(source.document, &diff.status.nodes);
     if !stalls.is_empty() {
         preview.blockers.extend(stalls);
@@ -117,8 +120,43 @@ fn find_unfinished(diff: &ClusterDiff) -> Option<Unfinished> {
     if diff.is_being_created() {
         return Some(Unfinished::Creation);
     }
-    let is_complete = UpdateGoal::for_update(diff).is_reached(&diff.status);
-    (diff.changes.steps.is_empty() && !is_complete).then_some(Unfinished::Change)
+    let goal = UpdateGoal::for_update(diff);
+    if !diff.changes.steps.is_empty() || goal.is_reached(&diff.status) {
+        return None;
+    }
+
+    let mut recovered = diff.status.clone();
+    recovered.health = Some("Healthy".to_owned());
+    for node in &mut recovered.nodes {
+        node.ready |= node.has_joined();
+    }
+    let is_only_sick = goal.is_reached(&recovered) && !is_adding_nodes(&diff.status);
+    Some(if is_only_sick {
+        Unfinished::Recovery
+    } else {
+        Unfinished::Change
+    })
+}
+
+fn describe_usage(diff: &ClusterDiff, unfinished: Option<Unfinished>) -> Usage {
+    let status = &diff.status;
+    let is_at_rest = unfinished.is_none()
+        && status.is_running_and_healthy()
+        && status.unready_packs.is_empty()
+        && !is_adding_nodes(status)
+        && status.nodes.iter().all(is_ready_and_staying);
+
+    let mut usage = Usage::of_nodes(&status.nodes, &diff.world.observed.machines);
+    for resolved in &diff.profiles.resolved {
+        let profile = &resolved.profile;
+        let version = format!("{}:{}", profile.metadata.name, profile.spec.version);
+        if !resolved.is_attached() {
+            usage.moves_to.insert(version);
+        } else if !is_at_rest && !diff.is_being_created() {
+            usage.unproven.insert(version);
+        }
+    }
+    usage
 }
 
 pub(crate) fn preflight_document<'a>(

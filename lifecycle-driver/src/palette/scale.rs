@@ -287,7 +287,9 @@ impl Resize {
 
     async fn run(&self, report: &Reporter) -> Result<AppliedCluster, Error> {
         let (context, name, pool) = (&self.context, &self.stored.name, &self.pool);
-        let Assessment { preview, proposal } = self.assess().await?;
+        let Assessment {
+            preview, proposal, ..
+        } = self.assess().await?;
         let permit = proposal.admit(&context.limits, Consent::NONE)?;
 
         let mut watch = ClusterWatch::for_cluster(context, name, &self.stored);

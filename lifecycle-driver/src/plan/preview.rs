@@ -14,6 +14,7 @@ use super::render::{PlanView, display_as_plan};
 use super::saved_plan::PoolTurnover;
 use super::steps::{describe_actions, timed_steps};
 use super::text::{append_lines, append_reports};
+use crate::warning_codes::NODE_NOT_READY;
 use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
@@ -98,6 +99,20 @@ impl ClusterPreview {
         }
     }
 
+    /// Names the nodes whose recovery `apply` would wait for.
+    pub(crate) fn warn_about_sick_nodes(&mut self, nodes: &[ObservedNode]) {
+        if self.unfinished != Some(Unfinished::Recovery) {
+            return;
+        }
+        for node in nodes.iter().filter(|node| node.is_sick()) {
+            let state = if node.ready { "unhealthy" } else { "not ready" };
+            let message = format!("node {} of pool \"{}\" is {state}", node.name, node.pool);
+            let hint = "check its machine and its kubelet";
+            self.warnings
+                .push(Problem::warning(NODE_NOT_READY, message).hint(hint));
+        }
+    }
+
     /// Returns whether `apply` has anything to do, including waiting for an earlier change.
     #[must_use]
     pub fn has_work(&self) -> bool {
@@ -170,6 +185,9 @@ impl ClusterPreview {
             Unfinished::Change => {
                 "An earlier change is still in progress; `apply` waits for it.".to_owned()
             }
+            Unfinished::Recovery => {
+                "The cluster is not healthy; `apply` waits until it has recovered.".to_owned()
+            }
         }));
         if self.feasible {
             view.notes.extend(self.plan.notes.iter().cloned());
@@ -215,6 +233,8 @@ pub enum Unfinished {
     Creation,
     /// An update of the cluster.
     Change,
+    /// No change is in progress, but the cluster is not healthy.
+    Recovery,
 }
 
 display_as_plan!(ClusterPreview);

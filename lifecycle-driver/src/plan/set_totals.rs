@@ -6,12 +6,17 @@ use super::format_count;
 use super::line::{Line, LineKind};
 use super::render::PlanView;
 use crate::Problem;
+use crate::stepwise::RunEstimate;
 
 impl PlanView {
     /// Returns the totals of `views` and of `failed` documents that have no plan, or nothing for a single document.
     /// These lines contain no text from users or servers.
     #[must_use]
-    pub fn totals_of_set(views: &[Self], failed: usize) -> Vec<Line> {
+    pub fn totals_of_set(
+        views: &[Self],
+        failed: usize,
+        estimate: Option<RunEstimate>,
+    ) -> Vec<Line> {
         let documents = views.len() + failed;
         if documents < 2 {
             return Vec::new();
@@ -38,10 +43,10 @@ impl PlanView {
             format_count(added, "machine")
         ))];
 
-        let [median, slow] = [0, 1].map(|index| {
-            let durations = views.iter().map(|view| view.duration_s[index]);
-            durations.fold(0, u32::saturating_add)
-        });
+        let [median, slow] = estimate.map_or_else(
+            || Self::serial_duration_s(views),
+            |estimate| estimate.duration_s,
+        );
         if slow > 0 {
             let [median, slow] = [median, slow].map(duration_text);
             let windows = if count(|view| view.waits_for_windows) > 0 {
@@ -49,8 +54,15 @@ impl PlanView {
             } else {
                 ""
             };
+            let overlap = match estimate.map(|estimate| estimate.most_at_once) {
+                Some(most @ 2..) => format!(", with up to {most} documents at once"),
+                Some(_) if changed > 1 => {
+                    ", with one document at a time, because no two may overlap".to_owned()
+                }
+                _ => String::new(),
+            };
             lines.push(Line::plain(&format!(
-                "Estimated time: {median} (90th percentile: {slow}){windows}."
+                "Estimated time: {median} (90th percentile: {slow}){overlap}{windows}."
             )));
         }
 
@@ -62,5 +74,13 @@ impl PlanView {
             )));
         }
         lines
+    }
+
+    /// Returns the median and the 90th percentile of the time of the plans, one after the other.
+    pub(crate) fn serial_duration_s(views: &[Self]) -> [u32; 2] {
+        [0, 1].map(|index| {
+            let durations = views.iter().map(|view| view.duration_s[index]);
+            durations.fold(0, u32::saturating_add)
+        })
     }
 }

@@ -3,7 +3,7 @@
 //! All state is stored in MAAS, in agent names and workload annotations, so any process can resume an operation.
 
 mod commands;
-mod context;
+pub(crate) mod context;
 mod execute;
 mod observe;
 mod plan;

@@ -240,9 +240,26 @@ pub(crate) fn machines_matching_sent_constraints<'m>(
     pool: &PoolSpec,
     machines: &'m [Machine],
 ) -> impl Iterator<Item = &'m Machine> + Clone + use<'m> {
-    let mut sent = pool.clone();
-    (sent.min_disk_gb, sent.arch) = (0, None);
+    let sent = without_unsent_constraints(pool);
     machines.iter().filter(move |machine| machine.fits(&sent))
+}
+
+fn without_unsent_constraints(pool: &PoolSpec) -> PoolSpec {
+    PoolSpec {
+        min_disk_gb: 0,
+        arch: None,
+        ..pool.clone()
+    }
+}
+
+/// Returns the constraints that reach MAAS with every version of Palette or of the Cluster API provider.
+pub(crate) fn least_sent_constraints(pool: &PoolSpec, managed_by: ManagedBy) -> PoolSpec {
+    let mut sent = without_unsent_constraints(pool);
+    // Palette before 4.9.14 sends only the last tag to MAAS.
+    if managed_by != ManagedBy::ClusterApi {
+        sent.tags = pool.tags.last().cloned().into_iter().collect();
+    }
+    sent
 }
 
 /// Warns about constraints that Palette and the Cluster API provider do not send to MAAS, if this could select a wrong

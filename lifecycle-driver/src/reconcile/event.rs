@@ -28,6 +28,9 @@ pub struct Event {
     /// Whether a watch of machine pools found them up to date, and now waits for changes. Set only on a `step` event.
     #[serde(default, skip_serializing_if = "core::ops::Not::not")]
     pub up_to_date: bool,
+    /// The document of a set that the event belongs to: its name, or `KIND/NAME` if another document has that name too.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub document: Option<String>,
     /// The kind of event and its data.
     #[serde(flatten)]
     pub kind: EventKind,
@@ -211,6 +214,7 @@ impl Event {
             at_ms,
             left_s: None,
             up_to_date: false,
+            document: None,
             kind,
             is_detail: false,
             unhealthy: Vec::new(),
@@ -231,6 +235,9 @@ impl fmt::Display for Event {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(time) = self.format_local_time() {
             write!(f, "{time} ")?;
+        }
+        if let Some(document) = &self.document {
+            write_escaped!(f, "[{document}] ")?;
         }
         self.kind.fmt(f)?;
         match (&self.kind, self.left_s) {

@@ -206,6 +206,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
         if report.is_timed_out(options) {
             return Err(reconciler.timeout_error());
         }
+        report.mark_waiting();
         reconciler.sleep(clock, options, report).await;
     }
 }

@@ -71,6 +71,7 @@ pub struct Operation<T> {
     outcome: Option<Result<T, Error>>,
     events: mpsc::UnboundedReceiver<Event>,
     remainder: Arc<Mutex<SharedRemainder>>,
+    has_waited: Arc<AtomicBool>,
 }
 
 /// The resources and work that an operation leaves behind if it is stopped now.
@@ -103,8 +104,10 @@ impl<T> Operation<T> {
     {
         let (sender, events) = mpsc::unbounded_channel();
         let remainder = Arc::new(Mutex::new(SharedRemainder::default()));
+        let has_waited = Arc::default();
         let reporter = Reporter {
             clock,
+            has_waited: Arc::clone(&has_waited),
             started: Arc::default(),
             eta_ms: Arc::default(),
             has_polled: Arc::default(),
@@ -137,7 +140,13 @@ impl<T> Operation<T> {
             outcome: None,
             events,
             remainder,
+            has_waited,
         }
+    }
+
+    /// Returns whether the operation has had to wait for its next poll.
+    pub(crate) fn has_waited(&self) -> bool {
+        self.has_waited.load(Ordering::Relaxed)
     }
 
     /// Returns the resources that the operation created, or may have created by a request with an unknown outcome.
@@ -206,18 +215,18 @@ impl<T> Operation<T> {
     }
 }
 
-/// The remainder of an operation, and that of the operation which it is running.
+/// The remainder of an operation, and that of the operations which it is running.
 #[derive(Default)]
 struct SharedRemainder {
     own: Remainder,
-    nested: Option<Arc<Mutex<Self>>>,
+    nested: Option<Box<dyn Fn() -> Remainder + Send>>,
 }
 
 impl SharedRemainder {
     fn total(&self) -> Remainder {
         let mut total = self.own.clone();
         if let Some(nested) = &self.nested {
-            let nested = lock_remainder(nested).total();
+            let nested = nested();
             total.created.put_all(nested.created.resources().to_vec());
             total.goes_on = nested.goes_on;
         }
@@ -251,6 +260,7 @@ impl<T: 'static> Operation<T> {
             outcome: self.outcome.map(|outcome| into(outcome?)),
             events: self.events,
             remainder: self.remainder,
+            has_waited: self.has_waited,
         }
     }
 
@@ -319,6 +329,7 @@ pub(crate) struct Reporter {
     started: Arc<OnceLock<LocalTimestamp>>,
     eta_ms: Arc<Mutex<Option<Millis>>>,
     has_polled: Arc<AtomicBool>,
+    has_waited: Arc<AtomicBool>,
     stall_timer: Arc<Mutex<StallTimer>>,
     sender: mpsc::UnboundedSender<Event>,
     remainder: Arc<Mutex<SharedRemainder>>,
@@ -378,6 +389,10 @@ impl Reporter {
 
     pub(super) fn mark_first_poll_done(&self) {
         self.has_polled.store(true, Ordering::Relaxed);
+    }
+
+    pub(super) fn mark_waiting(&self) {
+        self.has_waited.store(true, Ordering::Relaxed);
     }
 
     pub(crate) fn emit(&self, kind: EventKind) {
@@ -511,18 +526,31 @@ impl Reporter {
 
     /// Runs another operation as a part of this one. If it fails, its resources remain in this operation's remainder.
     pub(crate) async fn run_nested<T>(&self, mut operation: Operation<T>) -> Result<T, Error> {
-        lock_remainder(&self.remainder).nested = Some(Arc::clone(&operation.remainder));
+        self.set_nested_remainder(operation.remainder_handle());
         while let Some(event) = operation.next().await {
-            let _ = self.sender.send(event);
-            // The consumer must receive an announced step before the change is made.
-            tokio::task::yield_now().await;
+            self.forward(event).await;
         }
 
         let created = operation.created();
-        lock_remainder(&self.remainder).nested = None;
+        self.clear_nested_remainder();
         operation.finish().await.inspect_err(|_| {
             self.update_created_resources(|own| own.put_all(created.resources().to_vec()));
         })
+    }
+
+    /// Passes on the event of a nested operation.
+    pub(crate) async fn forward(&self, event: Event) {
+        let _ = self.sender.send(event);
+        // The consumer must receive an announced step before the change is made.
+        tokio::task::yield_now().await;
+    }
+
+    pub(crate) fn set_nested_remainder(&self, remainder: impl Fn() -> Remainder + Send + 'static) {
+        lock_remainder(&self.remainder).nested = Some(Box::new(remainder));
+    }
+
+    pub(crate) fn clear_nested_remainder(&self) {
+        lock_remainder(&self.remainder).nested = None;
     }
 
     /// Records the work that continues if the operation is stopped, and how to resume.

@@ -1,18 +1,17 @@
 //! Checks, previews, applies and deletes a set with one driver, without a prompt between the steps.
 
-use std::path::Path;
-
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 use serde_json::{Value, json};
 
 use super::deletion::{DeletionTarget, is_gone, is_missing, preview_deletions};
 use super::documents::DocumentSet;
+use super::event_forwarder::EventForwarder;
 use super::options::SetOptions;
-use super::planner::{SetMember, check_members, preview_members};
+use super::planner::{SetMember, check_members, plan_members};
 use super::results::{
     DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview,
 };
-use super::run::SetRun;
+use super::run::{ApplyRun, DeletionRun};
 use super::verdict::NOT_STARTED;
 use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind};
 use crate::gateway::DEFAULT_MANIFEST;
@@ -97,11 +96,14 @@ pub(super) async fn preview(
     options: &SetOptions,
 ) -> Result<SetPreview, Error> {
     let members = to_members(driver, set.documents(), options)?;
+    let planned = plan_members(&members).await;
+    let estimate = planned.estimate(options.to_schedule_options()?).await;
+
     let mut documents = Vec::new();
-    for (document, preview) in set.documents().iter().zip(preview_members(&members).await) {
+    for (document, preview) in set.documents().iter().zip(planned.into_previews()) {
         documents.push(DocumentPreview::apply(document, preview?));
     }
-    Ok(SetPreview::new(documents))
+    Ok(SetPreview::new(documents).with_estimate(estimate))
 }
 
 pub(super) async fn apply(
@@ -121,26 +123,22 @@ pub(super) async fn apply(
         member.driver = member.driver.clone().with_limits(Some(&plan.saved), None);
     }
 
-    report.report_step("checking all documents before the first change");
-    let manifest = options
-        .manifest
-        .as_deref()
-        .unwrap_or(Path::new(DEFAULT_MANIFEST));
-    let mut run = SetRun::apply(members.clone(), &options.to_apply_options(), manifest).await;
-    if let Err(refusals) = &mut run {
-        for (member, error) in members.iter().zip(std::mem::take(refusals)) {
-            let Err(error) = async {
-                report
-                    .run_nested(member.restore_after_failed_plan(error)?)
-                    .await
-            }
-            .await;
-            refusals.push(error);
-        }
-    }
+    let run = ApplyRun {
+        members,
+        options: options.to_apply_options(),
+        manifest: options
+            .manifest
+            .clone()
+            .unwrap_or_else(|| DEFAULT_MANIFEST.into()),
+        schedule: options.to_schedule_options()?,
+    };
 
-    let results = run_steps(run, &documents, report).await;
-    to_outcome(documents.iter().zip(results), report)
+    report.report_step("checking all documents before the first change");
+    let headings = documents.iter().map(AnyDocument::heading);
+    let mut forwarder = EventForwarder::new(report, headings.collect());
+    let results = run.run(&mut forwarder).await;
+    forwarder.finish();
+    to_outcome(documents.into_iter().zip(results), report)
 }
 
 /// Returns the documents in the order of deletion, each with its target.
@@ -198,83 +196,36 @@ pub(super) async fn delete(
     options: &SetOptions,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
-    let targets = to_targets(driver, set, options)?;
+    let run = DeletionRun {
+        targets: to_targets(driver, set, options)?,
+        force: None,
+        has_previews: true,
+        schedule: options.to_schedule_options()?,
+    };
+
     report.report_step("checking all documents before the first change");
-    let previews = preview_deletions(&targets).await;
+    let mut forwarder =
+        EventForwarder::new(report, Vec::new()).with_deletion_plan(options.plan.as_ref());
+    let results = run.review_and_run(&mut forwarder).await?.into_iter();
+    forwarder.finish();
 
-    let (mut existing, mut missing) = (Vec::new(), Vec::new());
-    for (target, preview) in targets.into_iter().zip(previews) {
-        match is_missing(&preview) {
-            true => missing.push(target),
-            false => existing.push(target),
-        }
-    }
-    if existing.is_empty() && !missing.is_empty() && options.plan.is_none() {
-        return Err(nothing_to_delete_error(&missing));
-    }
-    if let Some(plan) = &options.plan {
-        let plans = plan.for_deletion(&existing, &missing)?;
-        for (target, plan) in existing.iter_mut().zip(plans) {
-            target.driver = target.driver.clone().with_limits(Some(&plan), None);
-        }
-    }
-
-    let documents = Vec::from_iter(existing.iter().filter_map(|it| it.document.clone()));
-    let results = run_steps(SetRun::delete(existing).await, &documents, report).await;
     // Another process may have deleted a target since the preview.
-    let results = documents.iter().zip(results);
+    let results = results.filter(|(_, result)| !result.as_ref().is_err_and(is_gone));
     to_outcome(
-        results.filter(|(_, it)| !it.as_ref().is_err_and(is_gone)),
+        results.filter_map(|(target, result)| Some((target.document?, result))),
         report,
     )
 }
 
-fn nothing_to_delete_error(missing: &[DeletionTarget]) -> Error {
-    let names = Vec::from_iter(missing.iter().map(|it| it.name.clone()));
-    Error::new(
-        ErrorKind::NotFound,
-        "none of the resources in the documents exists",
-    )
-    .with_evidence("not found", crate::plan::text::format_names(&names))
-    .with_hint("check the names, the MAAS user and the Palette project")
-}
-
-async fn run_steps(
-    run: Result<SetRun, Vec<Error>>,
-    documents: &[AnyDocument],
-    report: &Reporter,
-) -> Vec<Result<AnyOutcome, Error>> {
-    let mut run = match run {
-        Ok(run) => run,
-        Err(refusals) => return refusals.into_iter().map(Err).collect(),
-    };
-
-    let mut results = Vec::new();
-    while let Some(step) = run.next_step() {
-        let document = &documents[step.index];
-        report.announce_step(document.heading()).await;
-        let result = match step.operation {
-            Ok(operation) => report.run_nested(operation).await,
-            Err(error) => Err(error),
-        };
-        if let Err(error) = &result {
-            report.report_step(format!("{}: failed [{}]", document.name(), error.code()));
-        }
-        run.record(&result);
-        results.push(result.map_err(|error| error.in_file(&document.file)));
-    }
-    results
-}
-
 /// Fails with the first document's own error. Its details list the result or the error of every document.
-fn to_outcome<'a>(
-    results: impl Iterator<Item = (&'a AnyDocument, Result<AnyOutcome, Error>)>,
+fn to_outcome(
+    results: impl Iterator<Item = (AnyDocument, Result<AnyOutcome, Error>)>,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
     let (mut documents, mut listed) = (Vec::new(), Vec::new());
     let mut failures = Vec::new();
     for (document, result) in results {
-        let outcome = DocumentOutcome::new(document, result.as_ref().ok().cloned());
+        let outcome = DocumentOutcome::new(&document, result.as_ref().ok().cloned());
         let mut entry = json!(outcome);
         if let Err(error) = result {
             entry["error"] =

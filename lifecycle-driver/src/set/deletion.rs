@@ -1,5 +1,7 @@
 //! Plans the deletion of several resources in order, each as the earlier deletions will leave it.
 
+use std::collections::BTreeSet;
+
 use sdk_transport::{Error, ErrorKind};
 
 use super::verdict::refuse_all;
@@ -42,6 +44,20 @@ impl DeletionTarget {
             (AnyDriver::Clusters(driver), ..) => driver.preview_delete_or_abort(name).await,
             _ => driver.preview_delete(name, self.document.as_ref()).await,
         }
+    }
+
+    /// Returns the target's name for messages, with its kind.
+    #[must_use]
+    pub fn heading(&self) -> String {
+        match &self.document {
+            Some(document) => document.heading(),
+            None => format!("{} {}", self.kind.title().to_lowercase(), self.name),
+        }
+    }
+
+    pub(super) fn force_delete(&self, reason: &str) -> Result<Operation<AnyOutcome>, Error> {
+        let driver = self.driver.palette("`--force`")?;
+        Ok(driver.force_delete(&self.name, reason).map(to_any))
     }
 
     /// A cluster that Palette is still provisioning is aborted.
@@ -92,28 +108,44 @@ pub(super) fn is_gone(error: &Error) -> bool {
     error.kind() == ErrorKind::NotFound && (error.status().is_none() || is_from_server)
 }
 
-/// Previews each deletion. A gateway, profile or VM host is not in use by the clusters that are deleted before it.
-pub async fn preview_deletions(targets: &[DeletionTarget]) -> Vec<Result<DeletionPreview, Error>> {
+/// The previews of several deletions, and the earlier ones that each relies on.
+#[derive(Default)]
+pub(super) struct PlannedDeletions {
+    pub(super) previews: Vec<Result<DeletionPreview, Error>>,
+    pub(super) dependencies: Vec<BTreeSet<usize>>,
+}
+
+pub(super) async fn plan_deletions(targets: &[DeletionTarget]) -> PlannedDeletions {
     let forecast = Forecast::for_documents(targets.len());
-    let mut previews = Vec::new();
-    for target in targets {
+    let mut planned = PlannedDeletions::default();
+    for (index, target) in targets.iter().enumerate() {
         let driver = target.driver.clone().with_forecast(&forecast);
         let preview = target.preview_with(&driver).await;
         if let Ok(preview) = &preview
-            && let Some(uid) = preview.agreement.as_ref().and_then(|it| it.uid.as_ref())
+            && let Some(uid) = preview
+                .agreement
+                .as_ref()
+                .and_then(|plan| plan.uid.as_ref())
         {
-            forecast.add_deleted_cluster(uid, &preview.machines);
+            forecast.add_deleted_cluster(index, uid, &preview.machines);
         }
-        previews.push(preview);
+
+        planned.previews.push(preview);
+        planned.dependencies.push(forecast.take_dependencies());
     }
-    previews
+    planned
+}
+
+/// Previews each deletion. A gateway, profile or VM host is not in use by the clusters that are deleted before it.
+pub async fn preview_deletions(targets: &[DeletionTarget]) -> Vec<Result<DeletionPreview, Error>> {
+    plan_deletions(targets).await.previews
 }
 
 /// Gives the verdict from the previews of the targets. A target that no longer exists stops no other.
 ///
 /// # Errors
 /// One error for each target, if any deletion is blocked or exceeds its saved plan.
-pub fn refuse_blocked_deletions(
+pub(super) fn refuse_blocked_deletions(
     targets: &[DeletionTarget],
     previews: Vec<Result<DeletionPreview, Error>>,
 ) -> Result<(), Vec<Error>> {
@@ -129,8 +161,4 @@ pub fn refuse_blocked_deletions(
     });
     let names = Vec::from_iter(targets.iter().map(|it| &*it.name));
     refuse_all(&names, refusals.collect(), "deleted")
-}
-
-pub(super) async fn judge_deletions(targets: &[DeletionTarget]) -> Result<(), Vec<Error>> {
-    refuse_blocked_deletions(targets, preview_deletions(targets).await)
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use sdk_transport::Error;
 
-use super::reader::SetReader;
+use super::files::{ReadNote, ReadOptions, SetReader};
 use crate::ProfileSelector;
 use crate::any::{AnyDocument, Described, DocumentKind};
 
@@ -36,13 +36,14 @@ pub struct DocumentSet {
 impl DocumentSet {
     /// Reads files, and the `*.yaml`, `*.yml` and `*.json` files of directories. A file can have several documents.
     ///
-    /// In a directory, files of other kinds are skipped, such as Kubernetes manifests, user data and saved plans.
+    /// In a directory, files of other kinds are skipped, such as Kubernetes manifests, user data and saved plans. A file
+    /// that may be a document with a mistake is an error.
     ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) with the problems of all documents, for a directory
     /// without documents, and for the errors of [`DocumentSet::new`].
     pub fn read(paths: impl IntoIterator<Item: AsRef<Path>>) -> Result<Self, Error> {
-        Self::new(SetReader::new(false).read(paths)?)
+        Self::read_with(paths, &ReadOptions::new())
     }
 
     /// Like [`DocumentSet::read`], but also reads subdirectories.
@@ -50,7 +51,25 @@ impl DocumentSet {
     /// # Errors
     /// The errors of [`DocumentSet::read`].
     pub fn read_recursive(paths: impl IntoIterator<Item: AsRef<Path>>) -> Result<Self, Error> {
-        Self::new(SetReader::new(true).read(paths)?)
+        Self::read_with(paths, &ReadOptions::new().recursive(true))
+    }
+
+    /// Like [`DocumentSet::read`], with options. Logs a warning for each linked directory that has documents.
+    ///
+    /// # Errors
+    /// The errors of [`DocumentSet::read`], and an invalid pattern.
+    pub fn read_with(
+        paths: impl IntoIterator<Item: AsRef<Path>>,
+        options: &ReadOptions,
+    ) -> Result<Self, Error> {
+        let mut reader = SetReader::new(options.clone());
+        let documents = reader.read(paths);
+        for note in &reader.notes {
+            if let ReadNote::Link(warning) = note {
+                sdk_transport::warning::warn(warning);
+            }
+        }
+        Self::new(documents?)
     }
 
     /// Creates a set from documents. Documents of one kind keep their order.
@@ -130,4 +149,40 @@ pub(super) fn uses_profile(cluster: &AnyDocument, profile: &AnyDocument) -> bool
         .filter_map(|it| it.name.as_ref());
     main.chain(cluster.addon_profiles.iter().map(|it| &it.name))
         .any(|name| *name == profile.name)
+}
+
+pub(super) fn uses_gateway(cluster: &AnyDocument, gateway: &AnyDocument) -> bool {
+    let (Described::Cluster(cluster), Described::Gateway(gateway)) =
+        (&cluster.described, &gateway.described)
+    else {
+        return false;
+    };
+    let mut accounts = cluster.cloud_account.iter();
+    accounts.any(|account| account.gateway == gateway.name)
+}
+
+/// Returns the name of each document for events and logs.
+pub(super) fn label_documents<'a>(documents: impl Iterator<Item = &'a AnyDocument>) -> Vec<String> {
+    let resources = documents.map(|document| (document.name().to_owned(), identity(document)));
+    label_resources(&resources.collect::<Vec<_>>())
+}
+
+/// Takes the name and the identity of each resource. A name that several have becomes `KIND/NAME`.
+pub(super) fn label_resources(resources: &[(String, (DocumentKind, String))]) -> Vec<String> {
+    let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
+    for (name, _) in resources {
+        *counts.entry(name).or_default() += 1;
+    }
+
+    let labels = resources.iter().map(|(name, (kind, full_name))| {
+        let kind = match kind {
+            _ if counts[name.as_str()] == 1 => return name.clone(),
+            DocumentKind::Cluster => "cluster",
+            DocumentKind::Gateway => "gateway",
+            DocumentKind::Pools => "pools",
+            DocumentKind::Profile => "profile",
+        };
+        format!("{kind}/{full_name}")
+    });
+    labels.collect()
 }

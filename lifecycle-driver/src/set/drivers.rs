@@ -41,10 +41,11 @@ macro_rules! set_methods {
                 Box::pin(async move { calls::preview(&$to_any(self), set, options).await })
             }
 
-            /// Applies the documents of a set, one at a time. Repeat the call to resume an interrupted run.
+            /// Applies the documents of a set, by default one at a time. Repeat the call to resume an interrupted run.
             ///
             /// A blocker, a missing approval or an exceeded limit in any document stops all of them before the first
-            /// change. If a document fails later, the others continue. The timeout applies to each document.
+            /// change. If a document fails later, the others continue, unless [`SetOptions::fail_fast`] is set. The
+            /// timeout applies to each document. Each event names its document.
             ///
             /// # Errors
             /// The error of the first document that was refused or has failed. `documents` in its details lists the

@@ -2,32 +2,43 @@
 //!
 //! | Module | Job |
 //! |---|---|
-//! | `documents`, `reader`, `other_files` | The documents, in the order in which they are applied |
-//! | `planner` | Checks and previews each document against what the earlier ones leave |
-//! | `verdict`, `run`, `deletion` | The verdict before the first write, and the operations that follow it |
-//! | `offline` | The change between two sets, without any server |
+//! | `documents`, `files` | The documents, in the order in which they are applied |
+//! | `planner`, `shortages`, `deletion` | Checks and previews each document against what the earlier ones leave |
+//! | `planned_set`, `verdict` | The verdict before the first write |
+//! | `footprints`, `shared_clusters`, `survey` | What each document uses, and what is free |
+//! | `schedule` | Decides which documents may start |
+//! | `run` | The runner of the SDKs and the CLI |
+//! | `offline`, `offline_estimate`, `followed_profiles` | The change between two sets, without any server |
 //! | `options`, `saved_plans`, `results` | The arguments and results of the public methods |
-//! | `calls`, `drivers` | The public methods, for a set with one driver |
+//! | `calls`, `drivers`, `event_forwarder` | The public methods, for a set with one driver |
 
 mod calls;
 mod deletion;
 mod documents;
 mod drivers;
+mod event_forwarder;
+mod files;
 mod followed_profiles;
+mod footprints;
 mod offline;
+mod offline_estimate;
 mod options;
-mod other_files;
 pub(crate) mod plan_file;
+mod planned_set;
 mod planner;
-mod reader;
 mod results;
 mod run;
 mod saved_plans;
+mod schedule;
+mod shared_clusters;
+mod shortages;
+mod survey;
 mod verdict;
 
 pub(crate) use self::calls::pool_driver_like;
 pub use self::documents::DocumentSet;
 pub(crate) use self::documents::identity;
+pub use self::files::ReadOptions;
 pub(crate) use self::offline::preview_change;
 pub use self::options::SetOptions;
 pub use self::results::{
@@ -38,13 +49,17 @@ pub use self::verdict::NOT_STARTED;
 
 /// The parts of the public methods, for a front end that prompts between them and has a driver for each document.
 pub mod stepwise {
-    pub use super::deletion::{
-        DeletionTarget, is_missing, preview_deletions, refuse_blocked_deletions,
-    };
+    pub use super::deletion::{DeletionTarget, is_missing, preview_deletions};
+    pub use super::files::{ReadNote, SetReader};
     pub use super::offline::{Versions, pair_versions, preview_versions};
+    pub use super::offline_estimate::estimate_offline;
     pub use super::plan_file::PlanFile;
-    pub use super::planner::{SetMember, check_members, preview_members};
-    pub use super::reader::SetReader;
-    pub use super::run::{SetRun, SetStep};
+    pub use super::planned_set::PlannedSet;
+    pub use super::planner::{SetMember, check_members, plan_members};
+    pub use super::run::{
+        ApplyApproval, ApplyReviewer, ApplyRun, DeletionApproval, DeletionReviewer, DeletionRun,
+        RunObserver, RunState,
+    };
     pub use super::saved_plans::{ReviewedPlan, text_is_saved_plan};
+    pub use super::schedule::{RunEstimate, ScheduleOptions};
 }

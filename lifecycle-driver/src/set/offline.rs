@@ -193,7 +193,7 @@ fn check_total_losses(
     }
 }
 
-fn count_machines(document: &AnyDocument) -> u32 {
+pub(super) fn count_machines(document: &AnyDocument) -> u32 {
     match &document.described {
         Described::Cluster(cluster) => cluster.plan().pools().map(|pool| pool.size).sum(),
         Described::Pools(pools) => pools.pools.iter().map(|pool| pool.size).sum(),

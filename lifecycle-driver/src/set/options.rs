@@ -1,11 +1,14 @@
 //! The options of the calls for a set of documents.
 
+use std::num::NonZero;
 use std::path::PathBuf;
 
 use call_definitions::Setters;
 use lifecycle_core::Pct;
+use sdk_transport::Error;
 
 use super::saved_plans::SetPlan;
+use super::schedule::ScheduleOptions;
 use crate::{ApplyOptions, PoolDriver};
 
 /// Options for previewing, applying and deleting a [`DocumentSet`](crate::DocumentSet).
@@ -28,11 +31,28 @@ pub struct SetOptions {
     pub ignore_windows: bool,
     /// Where to save the manifest that registers a new gateway. Default: `gateway-manifest.yaml`.
     pub manifest: Option<PathBuf>,
+    /// The maximum number of documents that run at once. A document starts only if the free machines and addresses
+    /// cover the peaks of all running documents. Default: 1.
+    pub concurrency: Option<u32>,
+    /// Start no document after a failure; those that have not started end with `NOT_STARTED`. The first cluster that
+    /// moves to a profile version must succeed before the others with that move start.
+    pub fail_fast: bool,
     /// The driver for machine pools, such as one with hooks. Default: a driver with the same MAAS client.
     pub pool_driver: Option<PoolDriver>,
 }
 
 impl SetOptions {
+    pub(super) fn to_schedule_options(&self) -> Result<ScheduleOptions, Error> {
+        let concurrency = NonZero::new(self.concurrency.unwrap_or(1)).ok_or_else(|| {
+            Error::invalid_input("`concurrency` must be at least 1")
+                .with_hint("omit it to run one document at a time")
+        })?;
+        Ok(ScheduleOptions {
+            concurrency,
+            fail_fast: self.fail_fast,
+        })
+    }
+
     pub(super) fn to_apply_options(&self) -> ApplyOptions {
         ApplyOptions::new()
             .approve_repave(self.approve_repave)

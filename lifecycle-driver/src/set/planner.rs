@@ -1,21 +1,23 @@
 //! Plans the documents of a set in order, each against what the earlier ones will leave. Makes no writes.
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
 
-use std::collections::BTreeSet;
-
-use lifecycle_core::{Code, arg};
 use sdk_transport::Error;
 
 use super::documents::uses_profile;
-use crate::Operation;
+use super::footprints::pools_of;
+use super::planned_set::PlannedSet;
+use super::shortages::{
+    LateRelease, Scarcity, awaited_release_warning, is_shortage, name_earlier_allocations,
+    name_fitting, name_later_releases,
+};
 use crate::any::{AnyDocument, AnyDriver, AnyPreview, DocumentKind, PlannedProfiles};
 use crate::gate::Assessment;
 use crate::inventory::forecast::Forecast;
 use crate::plan::loss_limit::SetLimit;
-use crate::plan::text::format_names;
 use crate::pools::{InterruptedWork, RepairOptions, restore_after_failed_plan};
-use crate::{Preflight, Problem};
+use crate::{Operation, Preflight, Problem};
 
 /// A document, and the driver that applies it with its saved plan and its limits.
 #[derive(Clone, Debug)]
@@ -26,40 +28,146 @@ pub struct SetMember {
     pub driver: AnyDriver,
 }
 
+/// The result of planning or checking one document.
+trait Findings {
+    fn scarcity(&self) -> Scarcity;
+    /// Returns the errors about missing machines, in every place that has them.
+    fn shortages_mut(&mut self) -> Vec<&mut Problem>;
+    fn warn(&mut self, warning: Problem);
+}
+
+impl Findings for Assessment<AnyPreview> {
+    fn scarcity(&self) -> Scarcity {
+        Scarcity::of_preview(&self.preview)
+    }
+
+    fn shortages_mut(&mut self) -> Vec<&mut Problem> {
+        let shown = self.preview.problems_mut().0.iter_mut();
+        let blockers = shown
+            .chain(&mut self.proposal.blockers)
+            .chain(&mut self.proposal.waivable);
+        blockers.filter(|problem| is_shortage(problem)).collect()
+    }
+
+    fn warn(&mut self, warning: Problem) {
+        self.preview.problems_mut().1.push(warning);
+    }
+}
+
+impl Findings for Preflight {
+    fn scarcity(&self) -> Scarcity {
+        Scarcity::of_preflight(self)
+    }
+
+    fn shortages_mut(&mut self) -> Vec<&mut Problem> {
+        let problems = self.checks.iter_mut().flat_map(|check| &mut check.problems);
+        problems
+            .filter(|problem| problem.is_error() && is_shortage(problem))
+            .collect()
+    }
+
+    fn warn(&mut self, warning: Problem) {
+        if let Some(check) = self.checks.last_mut() {
+            check.problems.push(warning);
+        }
+    }
+}
+
 /// What the documents that have been planned provide to the next one.
-pub(super) struct SetPlanner<'a> {
-    members: &'a [SetMember],
-    forecast: Forecast,
+pub(super) struct SetPlanner {
+    pub(super) members: Vec<SetMember>,
+    pub(super) forecast: Forecast,
     pub(super) profiles: PlannedProfiles,
     /// The `max_lost` of the call, if there are several documents.
     pub(super) limit: Option<SetLimit>,
+    /// The system IDs of the machines that each planned document frees.
+    released: Vec<BTreeSet<String>>,
 }
 
-impl<'a> SetPlanner<'a> {
-    pub(super) fn new(members: &'a [SetMember]) -> Self {
-        let max_lost = members.iter().find_map(|it| it.driver.limits().max_lost);
+impl SetPlanner {
+    fn new(members: &[SetMember]) -> Self {
+        let max_lost = members
+            .iter()
+            .find_map(|member| member.driver.limits().max_lost);
         Self {
-            members,
+            members: members.to_vec(),
             forecast: Forecast::for_documents(members.len()),
             profiles: PlannedProfiles::default(),
-            limit: if members.len() > 1 {
-                max_lost.map(SetLimit::new)
-            } else {
-                None
-            },
+            limit: max_lost.filter(|_| members.len() > 1).map(SetLimit::new),
+            released: Vec::new(),
         }
     }
 
-    /// Returns the driver that plans the document at `index`. Call [`Self::finish`] before planning the next one.
+    /// Returns the driver that plans the document at `index`.
     pub(super) fn driver(&self, index: usize) -> AnyDriver {
         let driver = self.profiles.assume(&self.members[index].driver);
         let mut driver = driver.with_forecast(&self.forecast);
-        driver.limits_mut().share = self.limit.as_ref().map(|it| it.share_for_planning(index));
+        driver.limits_mut().share = self
+            .limit
+            .as_ref()
+            .map(|limit| limit.share_for_planning(index));
         driver
     }
 
-    /// Adds the effects of a document. Returns the machines that it allocates after an earlier document released them.
-    pub(super) async fn finish(&mut self, index: usize) -> BTreeSet<String> {
+    /// Calls `plan` for each document in turn.
+    async fn plan_all<T: Findings, F: Future<Output = Result<T, Error>>>(
+        &mut self,
+        plan: impl Fn(AnyDriver, AnyDocument) -> F,
+    ) -> Vec<Result<T, Error>> {
+        let mut results = Vec::new();
+        for index in 0..self.members.len() {
+            let plan = || plan(self.driver(index), self.members[index].document.clone());
+            let mut result = self.plan_document(index, plan).await;
+            if let Ok(findings) = &mut result {
+                for shortage in findings.shortages_mut() {
+                    name_earlier_allocations(shortage, &self.forecast).await;
+                }
+            }
+
+            results.push(result);
+            self.finish(index).await;
+        }
+
+        for (index, result) in results.iter_mut().enumerate() {
+            if let Ok(findings) = result {
+                self.explain_order(index, findings).await;
+            }
+        }
+        results
+    }
+
+    /// Counts the machines that MAAS is still releasing as free, if the document is short without them. An interrupted
+    /// run leaves such machines.
+    async fn plan_document<T: Findings, F: Future<Output = Result<T, Error>>>(
+        &self,
+        index: usize,
+        plan: impl Fn() -> F,
+    ) -> Result<T, Error> {
+        let first = plan().await?;
+        if first.scarcity() == Scarcity::default() {
+            return Ok(first);
+        }
+        let pools = pools_of(&self.members[index].document);
+        let awaited = name_fitting(&self.forecast.releasing_machines(), &pools);
+        if awaited.is_empty() {
+            return Ok(first);
+        }
+
+        let moves = self.forecast.await_releases();
+        match plan().await {
+            Ok(mut second) if second.scarcity() < first.scarcity() => {
+                second.warn(awaited_release_warning(&awaited));
+                Ok(second)
+            }
+            _ => {
+                self.forecast.restore(moves);
+                Ok(first)
+            }
+        }
+    }
+
+    /// Adds the effects of a document.
+    async fn finish(&mut self, index: usize) {
         let SetMember { document, driver } = &self.members[index];
         if document.kind() == DocumentKind::Gateway {
             self.forecast.add_gateway(document.name());
@@ -67,95 +175,66 @@ impl<'a> SetPlanner<'a> {
         if self
             .members
             .iter()
-            .any(|it| uses_profile(&it.document, document))
+            .any(|member| uses_profile(&member.document, document))
         {
-            self.profiles.add(driver, document).await;
+            let driver = driver.clone().with_forecast(&self.forecast);
+            self.profiles.add(&driver, document).await;
         }
-        self.forecast.commit(document.name())
+        self.released.push(self.forecast.commit(document.name()));
     }
 
-    /// Plans a document, and counts its losses towards the limit of the set.
-    pub(super) async fn assess(&self, index: usize) -> Result<Assessment<AnyPreview>, Error> {
-        let document = &self.members[index].document;
-        let mut assessed = self.driver(index).assess(document).await?;
-        let Assessment { preview, proposal } = &mut assessed;
-
-        let shown = preview.problems_mut().0.iter_mut();
-        for blocker in shown
-            .chain(&mut proposal.blockers)
-            .chain(&mut proposal.waivable)
-        {
-            self.explain_shortage(blocker).await;
+    /// Names the later documents that free the machines which the document at `index` lacks.
+    async fn explain_order(&self, index: usize, findings: &mut impl Findings) {
+        if findings.shortages_mut().is_empty() {
+            return;
         }
 
-        if let Some(limit) = &self.limit {
+        let mut releases = Vec::new();
+        for (later, system_ids) in self.members.iter().zip(&self.released).skip(index + 1) {
+            let maas = later.driver.maas_and_watch().0;
+            let machines = self.forecast.find_machines(maas, system_ids).await;
+            releases.push(LateRelease {
+                document: later.document.heading(),
+                machines: machines.unwrap_or_default(),
+            });
+        }
+
+        let pools = pools_of(&self.members[index].document);
+        for shortage in findings.shortages_mut() {
+            name_later_releases(shortage, &pools, &releases);
+        }
+    }
+}
+
+/// Checks each document.
+pub async fn check_members(members: &[SetMember]) -> Vec<Result<Preflight, Error>> {
+    let check = |driver: AnyDriver, document: AnyDocument| async move {
+        Ok(driver.check(&document).await?.in_file(&document.file))
+    };
+    SetPlanner::new(members).plan_all(check).await
+}
+
+/// Plans each document, and counts its losses towards the limit of the set.
+pub async fn plan_members(members: &[SetMember]) -> PlannedSet {
+    let mut planner = SetPlanner::new(members);
+    let assess = |driver: AnyDriver, document: AnyDocument| async move {
+        let assessed = driver.assess(&document).await;
+        assessed.map_err(|error| error.in_file(&document.file))
+    };
+    let assessments = planner.plan_all(assess).await;
+
+    for (index, (member, assessed)) in members.iter().zip(&assessments).enumerate() {
+        if let (Some(limit), Ok(Assessment { proposal, .. })) = (&planner.limit, assessed) {
             let may_start = proposal.blockers.is_empty();
             let lost = if may_start {
                 proposal.effect.count_lost()
             } else {
                 0
             };
-            limit.record(index, document.name(), lost, proposal.in_use);
+            limit.record(index, member.document.name(), lost, proposal.in_use);
         }
-        Ok(assessed)
     }
-
-    /// A machine that an earlier document allocates still looks free in MAAS.
-    async fn explain_shortage(&self, problem: &mut Problem) {
-        let shortages = [Code::Capacity, Code::ContractWouldLoseCapacity].map(Code::as_str);
-        if !shortages.contains(&&*problem.code) && !problem.args.has(arg::EXCLUDED_BY) {
-            return;
-        }
-        let resource_pool = problem.args.read(arg::RESOURCE_POOL).unwrap_or_default();
-        let allocated = self.forecast.describe_allocations(resource_pool).await;
-        *problem = problem
-            .clone()
-            .with_evidence("already planned", format_names(&allocated));
-    }
-
-    /// Returns a warning if the documents together exceed the limit, with the last document that adds to the total.
-    fn limit_warning(&self) -> Option<(usize, Problem)> {
-        let limit = self.limit.as_ref()?;
-        let error = limit.check("applying this plan will fail").err()?;
-        let index = limit.documents_with_losses().pop()?;
-        Some((index, Problem::from_error(&error).into_warning()))
-    }
-}
-
-/// Checks each document.
-pub async fn check_members(members: &[SetMember]) -> Vec<Result<Preflight, Error>> {
-    let mut planner = SetPlanner::new(members);
-    let mut checks = Vec::new();
-    for (index, SetMember { document, .. }) in members.iter().enumerate() {
-        let mut checked = planner.driver(index).check(document).await;
-        let problems = checked.iter_mut().flat_map(|it| &mut it.checks);
-        let problems = problems.flat_map(|it| &mut it.problems);
-        for problem in Vec::from_iter(problems.filter(|it| it.is_error())) {
-            planner.explain_shortage(problem).await;
-        }
-
-        checks.push(checked.map(|it| it.in_file(&document.file)));
-        planner.finish(index).await;
-    }
-    checks
-}
-
-/// Previews each document.
-pub async fn preview_members(members: &[SetMember]) -> Vec<Result<AnyPreview, Error>> {
-    let mut planner = SetPlanner::new(members);
-    let mut previews = Vec::new();
-    for (index, member) in members.iter().enumerate() {
-        let preview = planner.assess(index).await.map(|assessed| assessed.preview);
-        previews.push(preview.map_err(|error| error.in_file(&member.document.file)));
-        planner.finish(index).await;
-    }
-
-    if let Some((index, warning)) = planner.limit_warning()
-        && let Ok(preview) = &mut previews[index]
-    {
-        preview.problems_mut().1.push(warning);
-    }
-    previews
+    PlannedSet::new(planner, assessments)
 }
 
 impl SetMember {

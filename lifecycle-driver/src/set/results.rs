@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::plan_file::save_preview;
 use super::saved_plans::SetPlan;
+use super::schedule::RunEstimate;
 use crate::any::offline_preview::OfflinePreview;
 use crate::any::{AnyDocument, AnyOutcome, AnyPreview, DocumentKind, format_heading};
 use crate::gateway::InstalledGateway;
@@ -66,6 +67,17 @@ pub struct SetPreview {
     pub has_changes: bool,
     /// Whether a document replaces cluster or gateway nodes, and needs approval for that.
     pub needs_approval: bool,
+    /// The estimated time of the whole run in seconds, if every step takes its median time.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub duration_p50_s: u32,
+    /// The estimated time of the whole run in seconds, if every step takes its 90th-percentile time.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub duration_p90_s: u32,
+    /// The largest number of documents that are expected to run at once. Present for a `concurrency` above 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub most_at_once: Option<u32>,
     /// The plan of each document, in the order of the run.
     pub documents: Vec<DocumentPreview>,
 }
@@ -101,12 +113,28 @@ pub struct DocumentPreview {
 impl SetPreview {
     pub(super) fn new(documents: Vec<DocumentPreview>) -> Self {
         let mut clusters = documents.iter().filter_map(|it| it.cluster.as_ref());
+        let views: Vec<PlanView> = documents
+            .iter()
+            .map(|document| document.view(false))
+            .collect();
+        let [duration_p50_s, duration_p90_s] = PlanView::serial_duration_s(&views);
         Self {
+            duration_p50_s,
+            duration_p90_s,
+            most_at_once: None,
             needs_approval: clusters.any(|it| it.needs_approval),
             feasible: documents.iter().all(|it| it.blockers.is_empty()),
             has_changes: documents.iter().any(|it| it.has_changes),
             documents,
         }
+    }
+
+    pub(super) const fn with_estimate(mut self, estimate: Option<RunEstimate>) -> Self {
+        if let Some(estimate) = estimate {
+            [self.duration_p50_s, self.duration_p90_s] = estimate.duration_s;
+            self.most_at_once = Some(estimate.most_at_once);
+        }
+        self
     }
 
     /// Returns the plan to pass to [`SetOptions::plan`](crate::SetOptions).
@@ -135,7 +163,11 @@ impl fmt::Display for SetPreview {
             .iter()
             .map(|document| document.view(f.alternate()))
             .collect();
-        let totals = PlanView::totals_of_set(&views, 0).into_iter();
+        let estimate = self.most_at_once.map(|most_at_once| RunEstimate {
+            duration_s: [self.duration_p50_s, self.duration_p90_s],
+            most_at_once,
+        });
+        let totals = PlanView::totals_of_set(&views, 0, estimate).into_iter();
         let totals: String = totals
             .map(|line| format!("{}{}{}\n", line.label, line.columns, line.text))
             .collect();

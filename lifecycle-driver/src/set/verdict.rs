@@ -1,6 +1,6 @@
 //! The verdict on a set: if one document is refused, all are.
 
-use sdk_transport::Error;
+use sdk_transport::{Error, Suggestion, message};
 
 /// Returns one error for each of `names` if any has a refusal. `verb` says what was not done, such as `applied`.
 pub(super) fn refuse_all(
@@ -26,5 +26,12 @@ pub(super) fn refuse_all(
         .collect())
 }
 
-/// The error code of a document that was not started, because another document of its set was refused.
+/// Returns the error of a document that did not start, because `culprit` has failed in a run with `fail_fast`.
+pub(super) fn stopped_error(name: &str, culprit: &str, verb: &str) -> Error {
+    let message = format!("\"{name}\" was not {verb}, because \"{culprit}\" failed");
+    let hint = message!["fix that error, and repeat ", Suggestion::Retry];
+    Error::refused(NOT_STARTED, message).with_hint(hint)
+}
+
+/// The error code of a document that was not started, because another document of its set was refused or has failed.
 pub const NOT_STARTED: &str = "NOT_STARTED";

@@ -192,4 +192,9 @@ impl ObservedNode {
     pub(crate) fn has_joined(&self) -> bool {
         ["Running", NOT_READY, UNHEALTHY].contains(&&*self.state)
     }
+
+    /// Whether the node has joined its cluster, but is not ready or not healthy.
+    pub(crate) fn is_sick(&self) -> bool {
+        self.has_joined() && (!self.ready || self.state != "Running")
+    }
 }

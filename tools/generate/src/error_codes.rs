@@ -8,7 +8,7 @@ use lifecycle_core::Code;
 use lifecycle_driver::pools::CODES;
 use lifecycle_driver::{
     APPROVAL_NEEDED, IN_MAINTENANCE, NOT_STARTED, OTHER_REGION, PLAN_CHANGED, RESERVED_MACHINE,
-    TOO_MANY_LOST, VM_HOST_IN_USE,
+    TOO_MANY_LOST, VM_HOST_IN_USE, WARNING_CODES,
 };
 use sdk_transport::ErrorKind;
 
@@ -27,6 +27,7 @@ fn driver_codes() -> Vec<&'static str> {
         TOO_MANY_LOST,
         VM_HOST_IN_USE,
     ];
+    codes.extend(WARNING_CODES);
     codes.extend(CODES.map(|(code, _)| code));
     codes
 }

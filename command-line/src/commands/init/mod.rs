@@ -93,7 +93,7 @@ pub(crate) async fn run(
         invocation
             .resolve_api_config()
             .iter()
-            .flat_map(configured_urls),
+            .flat_map(|config| configured_urls(config)),
     );
     let text = render_template(template, &values);
     validate_document_name(&text)?;

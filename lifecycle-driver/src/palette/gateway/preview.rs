@@ -94,7 +94,9 @@ async fn assess_installed_gateway(
     let mut assessed = assess_existing_cluster(context, source, cluster_uid).await?;
 
     // A saved plan is bound to the document that the user wrote.
-    let Assessment { preview, proposal } = &mut assessed;
+    let Assessment {
+        preview, proposal, ..
+    } = &mut assessed;
     proposal.effect.base.document = fingerprint(gateway);
     if preview.feasible {
         preview.agreement = Some(proposal.effect.to_saved_plan());
@@ -126,6 +128,7 @@ fn add_preflight(
     let Assessment {
         mut preview,
         mut proposal,
+        usage,
     } = assessed;
 
     let is_new_warning = |new: &&Problem| {
@@ -139,7 +142,11 @@ fn add_preflight(
         .collect();
     preview.warnings.extend(warnings);
     if preflight.ok {
-        return Assessment { preview, proposal };
+        return Assessment {
+            preview,
+            proposal,
+            usage,
+        };
     }
 
     // The run stops at a failed preflight check, before it reaches the update, which would repeat the findings.
@@ -154,5 +161,9 @@ fn add_preflight(
     preview.blockers = proposal.review(&context.limits).blockers;
     preview.feasible = false;
     preview.agreement = None;
-    Assessment { preview, proposal }
+    Assessment {
+        preview,
+        proposal,
+        usage,
+    }
 }

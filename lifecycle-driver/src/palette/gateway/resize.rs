@@ -11,9 +11,8 @@ use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::inventory::list_gateways;
 use crate::palette::stored_cluster::{StoredCluster, fetch_cluster};
+use crate::warning_codes::SINGLE_ROUTE;
 
-/// The code of the warning about a gateway that has only one route left, and the rule of the error if that is refused.
-const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
 const USE_PALETTE_UI: &str = "change the gateway in the Palette UI";
 
 /// Warns that a change to the pool of a gateway fails if Palette refuses the first route. Only a write would tell.

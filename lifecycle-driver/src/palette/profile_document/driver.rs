@@ -43,10 +43,8 @@ impl Driver {
     ) -> BoxFuture<'a, Result<Assessment<ProfilePreview>, Error>> {
         Box::pin(async move {
             let plan = plan_profile(&self.context, profile).await?;
-            Ok(Assessment {
-                proposal: plan.to_proposal(),
-                preview: plan.preview,
-            })
+            let proposal = plan.to_proposal();
+            Ok(Assessment::new(plan.preview, proposal))
         })
     }
 

@@ -13,6 +13,7 @@ use super::member_search::{
     Ids, MemberSearch, ids_of, is_annotated_for, list_among, must_search_before_change,
 };
 use crate::inventory::cache::{EventCursor, merge_machines};
+use crate::inventory::forecast::Listing;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::known_members::MemberSource;
@@ -58,6 +59,13 @@ impl MachineLists {
         if let Some(desired) = desired {
             lists.free = list_free_machines(ctx, &desired.spec).await?;
         }
+        if ctx.forecast.is_enabled() {
+            // A forecast can count a member that is being released as free.
+            let members: Ids = ids_of(&lists.claimed).into_iter().collect();
+            lists
+                .free
+                .retain(|machine| !members.contains(&machine.system_id));
+        }
         Ok(lists)
     }
 
@@ -93,7 +101,11 @@ impl MachineLists {
 
 async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Member>, Error> {
     let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
-    if let Some(mut machines) = ctx.forecast.list_resource_pools(&ctx.maas, &pools).await? {
+    if let Some(mut machines) = ctx
+        .forecast
+        .list_resource_pools(&ctx.maas, &pools, Listing::Unheld)
+        .await?
+    {
         machines.retain(|it| it.status == NodeStatus::Ready);
         return Ok(machines.into_iter().map(Member::parse).collect());
     }

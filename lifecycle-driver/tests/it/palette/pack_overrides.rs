@@ -81,7 +81,7 @@ async fn values_file_and_typed_numbers_reach_palette() {
         "mtu: 9000\na: 0x1F\nb: 1e3\nc: .5\nd: 123456789012345678901\n"
     );
 
-    let documents = lifecycle_driver::stepwise::SetReader::new(false)
+    let documents = lifecycle_driver::stepwise::SetReader::default()
         .read([folder.path()])
         .unwrap();
     assert_eq!(

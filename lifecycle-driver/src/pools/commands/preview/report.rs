@@ -16,6 +16,7 @@ use super::local_volumes::local_volume_warnings;
 use super::protection::protection_problems;
 use super::view::PoolsPreview;
 use crate::gate::{Assessment, Cause, Effect};
+use crate::inventory::usage::Usage;
 use crate::plan::format_count;
 use crate::plan::settings::PlannedSettings;
 use crate::plan::steps::{describe_actions, timed_steps};
@@ -120,7 +121,27 @@ impl PreviewReport<'_> {
             steps,
             plan,
         };
-        Ok(Assessment { preview, proposal })
+        Ok(Assessment {
+            preview,
+            proposal,
+            usage: self.to_usage(),
+        })
+    }
+
+    fn to_usage(&self) -> Usage {
+        let clusters = self.world.desired.clusters.iter();
+        let members = self.snapshot.members();
+        let members = members
+            .filter_map(|(machine, owner)| Some((machine.system_id.clone(), owner.pool.clone()?)));
+        Usage {
+            pools: Some(
+                clusters
+                    .flat_map(|cluster| cluster.pools().cloned())
+                    .collect(),
+            ),
+            machines: members.collect(),
+            ..Usage::default()
+        }
     }
 
     fn to_effect(&self, plan: &Plan, released: &BTreeSet<&str>) -> Effect {

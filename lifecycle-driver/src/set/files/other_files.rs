@@ -4,8 +4,8 @@ use lifecycle_core::spec::tree::Node;
 use sdk_transport::{Error, Suggestion};
 use serde_json::Value;
 
-use super::saved_plans::text_is_saved_plan;
 use crate::document::{ForeignFile, read_trees};
+use crate::set::saved_plans::text_is_saved_plan;
 
 fn describe_hint() -> String {
     format!(
@@ -82,10 +82,12 @@ impl OtherFile {
                     Suggestion::command(["apply", "FILE", "--plan", file])
                 ),
             ),
-            None if text.starts_with("#cloud-config") => (
-                "cloud-init user data",
-                "refer to it in the `user_data` field of a machine pool".to_owned(),
-            ),
+            None if text.starts_with("#cloud-config") || text.starts_with("## template: jinja") => {
+                (
+                    "cloud-init user data",
+                    "refer to it in the `user_data` field of a machine pool".to_owned(),
+                )
+            }
             None => return None,
         };
 

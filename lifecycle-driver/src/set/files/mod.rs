@@ -1,0 +1,10 @@
+//! Finds and reads the documents in files and directories.
+
+mod classification;
+mod listing;
+mod named_files;
+mod other_files;
+mod reader;
+
+pub use self::listing::ReadOptions;
+pub use self::reader::{ReadNote, SetReader};

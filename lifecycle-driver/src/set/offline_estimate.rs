@@ -1,0 +1,119 @@
+//! Estimates the time of a concurrent run from offline plans, in which all spare machines suit all pools.
+
+use lifecycle_core::{Machine, PoolSpec};
+use sdk_transport::Error;
+
+use super::documents::{uses_gateway, uses_profile};
+use super::offline::{Versions, count_machines};
+use super::schedule::{Capacity, Footprint, Lock, Need, RunEstimate, ScheduleOptions};
+use crate::any::offline_preview::OfflinePreview;
+use crate::any::{Described, DocumentKind};
+use crate::plan::saved_plan::PoolTurnover;
+
+/// Returns `None` if the documents run one at a time, or cannot run. Default for `spare_machines`: enough for all.
+#[must_use]
+pub fn estimate_offline(
+    versions: &[Versions],
+    previews: &[Result<OfflinePreview, Error>],
+    spare_machines: Option<u32>,
+    options: ScheduleOptions,
+) -> Option<RunEstimate> {
+    if !options.is_concurrent() {
+        return None;
+    }
+
+    let mut footprints = Vec::new();
+    for (index, (pair, preview)) in versions.iter().zip(previews).enumerate() {
+        let earlier = versions[..index]
+            .iter()
+            .map(|other| &other.document)
+            .enumerate();
+        let used = earlier.filter(|(_, other)| {
+            uses_profile(&pair.document, other) || uses_gateway(&pair.document, other)
+        });
+        footprints.push(Footprint {
+            dependencies: used.map(|(position, _)| position).collect(),
+            ..to_footprint(pair, preview.as_ref().ok()?)
+        });
+    }
+
+    let peaks = footprints
+        .iter()
+        .map(|footprint| footprint.count_allocations() + footprint.surge);
+    let enough: u32 = peaks.sum();
+    let capacity = Capacity {
+        free: equal_machines(spare_machines.map_or(enough, |spares| spares.min(enough))),
+        ..Capacity::default()
+    };
+    Some(RunEstimate::new(&footprints, options, &capacity))
+}
+
+fn any_machine_pool() -> PoolSpec {
+    PoolSpec::worker("", 0)
+}
+
+fn equal_machines(count: u32) -> Vec<Machine> {
+    let machine = Machine {
+        cpu: any_machine_pool().min_cpu,
+        ..Machine::default()
+    };
+    vec![machine; count as usize]
+}
+
+fn to_footprint(pair: &Versions, preview: &OfflinePreview) -> Footprint {
+    let plan = &preview.plan;
+    let pools = PoolTurnover::of_plan(plan);
+    let total = |of: fn(&PoolTurnover) -> usize| {
+        u32::try_from(pools.values().map(of).sum::<usize>()).unwrap_or(u32::MAX)
+    };
+    let replacements = total(|pool| pool.joining.min(pool.leaving));
+    let growth = total(|pool| pool.joining) - replacements;
+    let leaving = total(|pool| pool.leaving);
+    let in_use = pair.earlier.as_ref().map_or(0, count_machines);
+
+    let mut footprint = Footprint {
+        is_idle: !preview.has_work(),
+        surge: plan
+            .total_peak_machines
+            .saturating_sub(in_use + growth)
+            .max(1),
+        leaving: equal_machines(leaving),
+        releases: leaving - replacements,
+        moves_to: list_profile_moves(preview).collect(),
+        duration_s: [plan.duration_p50_s, plan.duration_p90_s],
+        ..Footprint::default()
+    };
+    if growth + replacements > 0 {
+        footprint.selectors.push(any_machine_pool());
+        footprint.needs.push(Need {
+            required: any_machine_pool(),
+            sent: any_machine_pool(),
+            growth,
+            replacements,
+            returning: equal_machines(replacements),
+        });
+    }
+
+    if pair.document.kind() == DocumentKind::Gateway {
+        footprint.locks.insert(Lock::Gateways);
+    }
+    if let Described::Pools(document) = &pair.document.described
+        && document.pools.iter().any(|pool| pool.same_machine)
+    {
+        footprint.reserved = equal_machines(replacements);
+        footprint.selectors.retain(|_| growth > 0);
+    }
+    footprint
+}
+
+/// A change has the form `OLD → NEW`.
+fn list_profile_moves(preview: &OfflinePreview) -> impl Iterator<Item = String> {
+    preview.changes.iter().filter_map(|(field, change)| {
+        let is_profile =
+            field.starts_with("cluster_profile/") || field.starts_with("addon_profiles/");
+        let (_, version) = change
+            .rsplit_once('→')
+            .filter(|_| is_profile && field.ends_with("/version"))?;
+        Some(format!("{field}:{version}"))
+    })
+}

@@ -1,0 +1,240 @@
+//! [`PlannedSet`]: the plans of all documents, from which the previews, the estimate and the verdict follow.
+
+use maas_client::region_may_erase;
+use sdk_transport::Error;
+
+use super::documents::{label_documents, uses_gateway, uses_profile};
+use super::footprints::PlannedMember;
+use super::planner::{SetMember, SetPlanner};
+use super::schedule::{Footprint, RunEstimate, ScheduleOptions};
+use super::shared_clusters::{Drainer, lock_drained_clusters};
+use super::shortages::Scarcity;
+use super::survey::Surveyor;
+use super::verdict::refuse_all;
+use crate::any::{AnyDriver, AnyPreview};
+use crate::gate::Assessment;
+use crate::inventory::forecast::Forecast;
+use crate::progress::count_planned_replacements;
+use crate::{ApplyOptions, Problem};
+
+/// The plans of the documents of a set. It holds cached responses, so drop it when the run starts.
+pub struct PlannedSet {
+    planner: SetPlanner,
+    assessments: Vec<Result<Assessment<AnyPreview>, Error>>,
+}
+
+impl std::fmt::Debug for PlannedSet {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("PlannedSet").finish_non_exhaustive()
+    }
+}
+
+/// A document that has passed the verdict.
+pub(super) struct AdmittedMember {
+    /// Its driver has its share of the limit.
+    pub(super) member: SetMember,
+    pub(super) footprint: Footprint,
+    pub(super) replacements: Option<u32>,
+    /// The shortage of machines that its plan has shown.
+    pub(super) scarcity: Scarcity,
+}
+
+impl PlannedSet {
+    pub(super) const fn new(
+        planner: SetPlanner,
+        assessments: Vec<Result<Assessment<AnyPreview>, Error>>,
+    ) -> Self {
+        Self {
+            planner,
+            assessments,
+        }
+    }
+
+    /// Returns the preview of each document.
+    #[must_use]
+    pub fn into_previews(self) -> Vec<Result<AnyPreview, Error>> {
+        self.split().0
+    }
+
+    /// Returns the previews, and the plans again unless one of them is an error.
+    pub(super) fn split(self) -> (Vec<Result<AnyPreview, Error>>, Option<Self>) {
+        let warning = self.limit_warning();
+        let mut previews = Vec::new();
+        let mut assessments = Vec::new();
+        for assessed in self.assessments {
+            previews.push(assessed.map(|assessed| {
+                let preview = assessed.preview.clone();
+                assessments.push(Ok(assessed));
+                preview
+            }));
+        }
+
+        if let Some((index, warning)) = warning
+            && let Ok(preview) = &mut previews[index]
+        {
+            preview.problems_mut().1.push(warning);
+        }
+        let is_complete = assessments.len() == previews.len();
+        (
+            previews,
+            is_complete.then(|| Self::new(self.planner, assessments)),
+        )
+    }
+
+    /// Returns a warning if the documents together exceed the limit, with the last document that adds to the total.
+    fn limit_warning(&self) -> Option<(usize, Problem)> {
+        let limit = self.planner.limit.as_ref()?;
+        let error = limit.check("applying this plan will fail").err()?;
+        let index = limit.documents_with_losses().pop()?;
+        Some((index, Problem::from_error(&error).into_warning()))
+    }
+
+    /// Estimates the time of a concurrent run. Returns `None` if the documents run one at a time, or cannot run.
+    pub async fn estimate(&self, options: ScheduleOptions) -> Option<RunEstimate> {
+        let planned = self.planned_members().filter(|_| options.is_concurrent())?;
+        if planned.len() < 2
+            || planned
+                .iter()
+                .any(|planned| !planned.assessment.preview.feasible())
+        {
+            return None;
+        }
+
+        let footprints = self.footprints(&planned).await;
+        let mut surveyor = Surveyor::new(&self.planner.members, &footprints)?;
+        // As in a run, nothing counts as free if MAAS cannot be read.
+        let mut capacity = surveyor.survey(&[]).await.unwrap_or_default();
+        let mut releasing = std::mem::take(&mut capacity.releasing);
+        capacity.free.append(&mut releasing);
+        Some(RunEstimate::new(&footprints, options, &capacity))
+    }
+
+    fn planned_members(&self) -> Option<Vec<PlannedMember<'_>>> {
+        let pairs = self.planner.members.iter().zip(&self.assessments);
+        let planned = pairs.map(|(member, assessed)| {
+            let assessment = assessed.as_ref().ok()?;
+            Some(PlannedMember { member, assessment })
+        });
+        planned.collect()
+    }
+
+    async fn footprints(&self, planned: &[PlannedMember<'_>]) -> Vec<Footprint> {
+        let documents = planned.iter().map(|planned| &planned.member.document);
+        let labels = label_documents(documents.clone());
+
+        let mut footprints = Vec::new();
+        for (index, (own, name)) in planned.iter().zip(labels).enumerate() {
+            let cluster = &own.member.document;
+            let earlier = documents.clone().take(index).enumerate();
+            let used = earlier
+                .filter(|(_, other)| uses_profile(cluster, other) || uses_gateway(cluster, other));
+            let dependencies = used.map(|(position, _)| position).collect();
+            footprints.push(Footprint {
+                name,
+                dependencies,
+                ..read_footprint(*own, &self.planner.driver(index), &self.planner.forecast).await
+            });
+        }
+
+        let draining = planned
+            .iter()
+            .enumerate()
+            .filter(|(_, planned)| planned.drains());
+        let drainers = draining.map(|(index, planned)| {
+            let SetMember { document, driver } = planned.member;
+            Drainer {
+                index,
+                name: document.name(),
+                kind: document.kind(),
+                document: Some(document),
+                driver,
+            }
+        });
+        lock_drained_clusters(&mut footprints, &drainers.collect::<Vec<_>>()).await;
+        footprints
+    }
+
+    /// Asks the gate about each document, and gives each its share of the limit.
+    ///
+    /// # Errors
+    /// One error for each document, if any of them would not start.
+    pub(super) async fn judge(
+        self,
+        options: &ApplyOptions,
+    ) -> Result<Vec<AdmittedMember>, Vec<Error>> {
+        let footprints = match self.planned_members() {
+            Some(planned) => self.footprints(&planned).await,
+            None => Vec::new(),
+        };
+        let Self {
+            planner,
+            assessments,
+        } = self;
+
+        let mut previews = Vec::new();
+        let mut refusals = Vec::new();
+        for (index, assessed) in assessments.into_iter().enumerate() {
+            let driver = planner.driver(index);
+            let admitted = assessed.and_then(|assessed| {
+                previews.push(assessed.preview);
+                let admitted = assessed
+                    .proposal
+                    .admit(driver.limits(), driver.consent(options));
+                admitted.map_err(|error| error.in_file(&planner.members[index].document.file))
+            });
+            refusals.push(admitted.err());
+        }
+
+        if let Some(limit) = &planner.limit {
+            for index in limit.documents_with_losses() {
+                let exceeded = limit.check("nothing was changed").err();
+                refusals[index] = refusals[index].take().or(exceeded);
+            }
+        }
+        let names: Vec<&str> = planner
+            .members
+            .iter()
+            .map(|member| member.document.name())
+            .collect();
+        refuse_all(&names, refusals, "applied")?;
+
+        let members = planner
+            .members
+            .into_iter()
+            .zip(footprints)
+            .zip(previews)
+            .enumerate();
+        let admitted = members.map(|(index, ((mut member, footprint), preview))| {
+            planner.profiles.reveal_values(&mut member.driver);
+            member.driver.limits_mut().share = planner
+                .limit
+                .as_ref()
+                .map(|limit| limit.share_for_run(index));
+            AdmittedMember {
+                member,
+                footprint,
+                replacements: preview.agreement().map(count_planned_replacements),
+                scarcity: Scarcity::of_preview(&preview),
+            }
+        });
+        Ok(admitted.collect())
+    }
+}
+
+/// A machine that cannot be read counts as one that does not return, and an unknown region as one that erases disks.
+pub(super) async fn read_footprint(
+    planned: PlannedMember<'_>,
+    driver: &AnyDriver,
+    forecast: &Forecast,
+) -> Footprint {
+    let maas = driver.maas_and_watch().0;
+    let departing = planned.departing_machines();
+    let machines = forecast
+        .find_machines(maas, &departing)
+        .await
+        .unwrap_or_default();
+
+    let replaces = !departing.is_empty() && planned.allocates();
+    let region_erases = replaces && region_may_erase(maas).await.unwrap_or(true);
+    planned.to_footprint(&machines, region_erases)
+}

@@ -1,0 +1,108 @@
+//! Delays a document until MAAS has released the machines that it needs. A cluster's update does not wait for erasure.
+
+use std::ops::ControlFlow;
+
+use lifecycle_core::PoolSpec;
+use maas_client::{MachineFilter, NodeStatus};
+use sdk_transport::Error;
+use tokio::sync::Mutex;
+
+use crate::Operation;
+use crate::any::AnyOutcome;
+use crate::deletion::awaited_release;
+use crate::inventory::to_engine_machine;
+use crate::reconcile::{Reporter, Wait, is_transient, poll_until};
+use crate::set::planned_set::AdmittedMember;
+use crate::set::planner::SetMember;
+use crate::set::shortages::Scarcity;
+
+/// Returns an operation that runs `operation` once no machine that is being released would improve its plan.
+pub(super) fn after_erasure(
+    admitted: &AdmittedMember,
+    operation: Operation<AnyOutcome>,
+) -> Operation<AnyOutcome> {
+    let footprint = &admitted.footprint;
+    if footprint.is_idle || footprint.needs.is_empty() {
+        return operation;
+    }
+
+    let wait = ErasureWait {
+        member: admitted.member.clone(),
+        pools: footprint
+            .needs
+            .iter()
+            .map(|need| need.required.clone())
+            .collect(),
+        planned: admitted.scarcity,
+        awaited: Mutex::default(),
+    };
+    let clock = wait.member.driver.maas_and_watch().0.clock().clone();
+    Operation::start("apply", clock, |report| async move {
+        wait.run(&report).await?;
+        report.run_nested(operation).await
+    })
+}
+
+struct ErasureWait {
+    member: SetMember,
+    pools: Vec<PoolSpec>,
+    /// The shortage that the verdict has accepted.
+    planned: Scarcity,
+    /// The system IDs of the machines that were being released when the document was last found short.
+    awaited: Mutex<Vec<String>>,
+}
+
+impl ErasureWait {
+    async fn run(&self, report: &Reporter) -> Result<(), Error> {
+        let (maas, watch) = self.member.driver.maas_and_watch();
+        poll_until(maas.clock(), watch, report, || self.poll()).await
+    }
+
+    async fn poll(&self) -> Result<ControlFlow<(), Wait>, Error> {
+        let SetMember { document, driver } = &self.member;
+        let filter = MachineFilter::new().status([NodeStatus::Releasing, NodeStatus::DiskErasing]);
+        let mut machines = driver
+            .maas_and_watch()
+            .0
+            .machines()
+            .list(&filter)
+            .await?
+            .into_items();
+        machines.retain(|machine| {
+            let machine = to_engine_machine(machine);
+            self.pools.iter().any(|pool| machine.fits(pool))
+        });
+        let Some(machine) = machines.first() else {
+            return Ok(ControlFlow::Break(()));
+        };
+
+        // Planning takes many requests, so it is repeated only when the machines have changed.
+        let system_ids: Vec<String> = machines
+            .iter()
+            .map(|machine| machine.system_id.clone())
+            .collect();
+        let mut awaited = self.awaited.lock().await;
+        if *awaited != system_ids {
+            // The operation reports any other error itself.
+            let preview = match Box::pin(driver.preview(document)).await {
+                Err(error) if is_transient(&error) => return Err(error),
+                preview => preview,
+            };
+            if !preview.is_ok_and(|preview| Scarcity::of_preview(&preview) > self.planned) {
+                return Ok(ControlFlow::Break(()));
+            }
+            *awaited = system_ids;
+        }
+
+        let line = format!(
+            "{}: waiting until MAAS has released {}",
+            document.name(),
+            machine.hostname
+        );
+        let wait = Wait::new(
+            line,
+            awaited_release(&machine.hostname, &machine.status_name),
+        );
+        Ok(ControlFlow::Continue(wait))
+    }
+}

@@ -1,0 +1,343 @@
+//! Decides which documents of a set may start. Performs no I/O, so that a run and the estimate of its time share it.
+
+mod capacity;
+mod estimate;
+mod footprint;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::fmt;
+use std::num::NonZero;
+
+pub(crate) use self::capacity::{Capacity, Shortage, SubnetCapacity};
+use self::capacity::{Entry, Rivals};
+pub use self::estimate::RunEstimate;
+pub(crate) use self::footprint::{Footprint, Lock, Need};
+
+/// How the documents of a set share a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ScheduleOptions {
+    /// The maximum number of documents that run at once. Those that have nothing to send and only wait do not count.
+    pub concurrency: NonZero<u32>,
+    /// Whether a failure stops the documents that have not started, and each profile version has a canary.
+    pub fail_fast: bool,
+}
+
+impl Default for ScheduleOptions {
+    fn default() -> Self {
+        Self {
+            concurrency: NonZero::<u32>::MIN,
+            fail_fast: false,
+        }
+    }
+}
+
+impl ScheduleOptions {
+    /// Returns whether documents that have changes can overlap.
+    #[must_use]
+    pub const fn is_concurrent(self) -> bool {
+        self.concurrency.get() > 1
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum State {
+    Pending,
+    Running,
+    /// It is running, but has nothing to send and only waits.
+    Watching,
+    Finished,
+}
+
+/// Why a document does not start, although fewer than the maximum are running. Each name is that of a document.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Reason {
+    Dependency(String),
+    Canary(String),
+    Lock(String, Lock),
+    /// The hostname is that of a machine that a pool must get back.
+    ReservedMachine(String, String),
+    Shortage(Shortage),
+}
+
+impl Reason {
+    /// Returns whether the two reasons differ at most in their numbers.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        match (self, other) {
+            (Self::Shortage(one), Self::Shortage(other)) => one.resource == other.resource,
+            _ => self == other,
+        }
+    }
+}
+
+impl fmt::Display for Reason {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Dependency(name) => write!(
+                f,
+                "waiting until \"{name}\" has finished, because it depends on that document"
+            ),
+            Self::Canary(name) => write!(f, "waiting until the canary \"{name}\" has succeeded"),
+            Self::Lock(name, lock) => {
+                let shared = match lock {
+                    Lock::Gateways => "both are gateways",
+                    Lock::VmHosts => "both compose virtual machines",
+                    Lock::Kubernetes(_) => "both drain the same Kubernetes cluster",
+                    Lock::NewCloudAccount(_) => "both would create the same cloud account",
+                    Lock::DeletedCloudAccount(_) => "both would delete the same cloud account",
+                };
+                write!(f, "waiting until \"{name}\" has finished, because {shared}")
+            }
+            Self::ReservedMachine(name, hostname) => write!(
+                f,
+                "waiting until \"{name}\" has finished, because {hostname} must return to its `same_machine` pool"
+            ),
+            Self::Shortage(Shortage {
+                resource,
+                free,
+                needed,
+            }) => write!(
+                f,
+                "waiting for {resource}: {free} free, and the documents together may need {needed}"
+            ),
+        }
+    }
+}
+
+/// The decisions about the pending documents at one moment.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct Round {
+    pub(crate) started: Vec<usize>,
+    pub(crate) waiting: Vec<(usize, Reason)>,
+    /// Whether the next decision depends on the free machines, which the caller did not give.
+    pub(crate) needs_capacity: bool,
+}
+
+/// The state of each document of a run, by its position in the set.
+#[derive(Clone, Debug)]
+pub(crate) struct Schedule {
+    footprints: Vec<Footprint>,
+    states: Vec<State>,
+    /// The positions in the order of their turns. A document waits only for earlier ones, so that none waits forever.
+    order: Vec<usize>,
+    canaries: Vec<Vec<usize>>,
+    options: ScheduleOptions,
+    first_failure: Option<usize>,
+}
+
+impl Schedule {
+    pub(crate) fn new(footprints: Vec<Footprint>, options: ScheduleOptions) -> Self {
+        let mut schedule = Self {
+            states: vec![State::Pending; footprints.len()],
+            order: (0..footprints.len()).collect(),
+            canaries: vec![Vec::new(); footprints.len()],
+            footprints,
+            options,
+            first_failure: None,
+        };
+        if options.fail_fast {
+            schedule.choose_canaries();
+        }
+        schedule
+    }
+
+    /// The canaries of a profile version are the clusters that an earlier run has left with it, or else the first to move.
+    fn choose_canaries(&mut self) {
+        let footprints = &self.footprints;
+        let is_wanted = |version: &String| {
+            footprints
+                .iter()
+                .any(|other| other.moves_to.contains(version))
+        };
+        let is_resumed_canary = |index: usize| footprints[index].unproven.iter().any(is_wanted);
+
+        // Profiles and gateways come before every cluster, so the canaries still follow those that they depend on.
+        let first_move = footprints
+            .iter()
+            .position(|footprint| !footprint.moves_to.is_empty());
+        let clusters = &mut self.order[first_move.unwrap_or(0)..];
+        clusters.sort_by_key(|index| !is_resumed_canary(*index));
+
+        let mut by_version: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+        for &index in &self.order {
+            for version in &footprints[index].moves_to {
+                let canaries = by_version.entry(version).or_insert_with(|| vec![index]);
+                self.canaries[index].extend(canaries.iter().filter(|canary| **canary != index));
+            }
+            for version in &footprints[index].unproven {
+                by_version.entry(version).or_default().push(index);
+            }
+        }
+    }
+
+    pub(crate) fn footprint(&self, index: usize) -> &Footprint {
+        &self.footprints[index]
+    }
+
+    /// Returns the positions of the documents that have not started, in the order of their turns.
+    pub(crate) fn pending(&self) -> impl Iterator<Item = usize> {
+        let order = self.order.iter().copied();
+        order.filter(|index| self.states[*index] == State::Pending)
+    }
+
+    pub(crate) fn running(&self) -> impl Iterator<Item = usize> {
+        let order = self.order.iter().copied();
+        order.filter(|index| matches!(self.states[*index], State::Running | State::Watching))
+    }
+
+    /// Returns the document whose failure has stopped the run.
+    pub(crate) fn stopped_by(&self) -> Option<usize> {
+        self.first_failure.filter(|_| self.options.fail_fast)
+    }
+
+    /// Starts every document that may start now.
+    pub(crate) fn advance(&mut self, capacity: Option<&Capacity>) -> Round {
+        let mut round = Round::default();
+        if self.stopped_by().is_some() {
+            return round;
+        }
+
+        let mut overtaken = Vec::new();
+        for index in self.pending().collect::<Vec<_>>() {
+            let busy = self.states.iter().filter(|state| **state == State::Running);
+            if busy.count() >= self.options.concurrency.get() as usize {
+                break;
+            }
+
+            let running = self.active_beside(index);
+            let mut reason = self
+                .find_dependency(index)
+                .or_else(|| self.find_conflict(index, &running, &overtaken));
+            if reason.is_none() && self.may_compete(index, &running, &overtaken) {
+                let Some(capacity) = capacity else {
+                    round.needs_capacity = true;
+                    break;
+                };
+                let rivals = Rivals {
+                    candidate: (index, &self.footprints[index]),
+                    running: &self.entries(&running),
+                    overtaken: &self.entries(&overtaken),
+                };
+                reason = capacity.find_shortage(&rivals).map(Reason::Shortage);
+            }
+
+            if let Some(reason) = reason {
+                // A document that has nothing to send delays no other.
+                overtaken.extend((!self.footprints[index].is_idle).then_some(index));
+                round.waiting.push((index, reason));
+            } else {
+                self.states[index] = State::Running;
+                round.started.push(index);
+            }
+        }
+        round
+    }
+
+    /// Takes back the start of a document, because the run has stopped in the meantime.
+    pub(crate) fn withdraw(&mut self, index: usize) {
+        self.states[index] = State::Pending;
+    }
+
+    /// Records that a document which had nothing to send has begun to wait. `current` is its footprint now.
+    pub(crate) fn record_wait(&mut self, index: usize, mut current: Footprint) {
+        if self.states[index] != State::Running {
+            return;
+        }
+        if current.is_idle {
+            self.states[index] = State::Watching;
+        }
+
+        // Only planning the whole set finds the clusters that two documents share.
+        current.locks.append(&mut self.footprints[index].locks);
+        current.name = std::mem::take(&mut self.footprints[index].name);
+        self.footprints[index] = current;
+    }
+
+    pub(crate) fn record_end(&mut self, index: usize, has_succeeded: bool) {
+        self.states[index] = State::Finished;
+        if !has_succeeded {
+            self.first_failure.get_or_insert(index);
+            return;
+        }
+
+        // The account exists now.
+        let mut created = self.footprints[index].locks.clone();
+        created.retain(|lock| matches!(lock, Lock::NewCloudAccount(_)));
+        for footprint in &mut self.footprints {
+            footprint.locks.retain(|lock| !created.contains(lock));
+        }
+    }
+
+    /// Returns the running documents, and the pending ones whose back end is rolling out without them.
+    fn active_beside(&self, index: usize) -> Vec<usize> {
+        if self.footprints[index].is_idle || self.options == ScheduleOptions::default() {
+            return self.running().collect();
+        }
+        // One that cannot start yet may be waiting for this document.
+        let is_unattended = |other: &usize| {
+            let footprint = &self.footprints[*other];
+            footprint.is_idle && footprint.is_rolling_out && self.find_dependency(*other).is_none()
+        };
+        self.running()
+            .chain(self.pending().filter(is_unattended))
+            .collect()
+    }
+
+    fn entries(&self, indices: &[usize]) -> Vec<Entry<'_>> {
+        indices
+            .iter()
+            .map(|index| (*index, &self.footprints[*index]))
+            .collect()
+    }
+
+    fn find_dependency(&self, index: usize) -> Option<Reason> {
+        let name = |index: &usize| self.footprints[*index].name.clone();
+        let is_unfinished = |index: &&usize| self.states[**index] != State::Finished;
+        // Waiting does not heal a gateway.
+        let is_only_sick = |index: &&usize| {
+            self.states[**index] == State::Watching && !self.footprints[**index].is_rolling_out
+        };
+
+        let mut dependencies = self.footprints[index].dependencies.iter();
+        let dependency = dependencies.find(|other| is_unfinished(other) && !is_only_sick(other));
+        let canary = || self.canaries[index].iter().find(is_unfinished).map(name);
+        dependency
+            .map(name)
+            .map(Reason::Dependency)
+            .or_else(|| canary().map(Reason::Canary))
+    }
+
+    /// Two documents that must not overlap also keep their order.
+    fn find_conflict(
+        &self,
+        index: usize,
+        running: &[usize],
+        overtaken: &[usize],
+    ) -> Option<Reason> {
+        let own = &self.footprints[index];
+        // The back end continues a rollout whether or not its document starts.
+        if own.is_idle {
+            return None;
+        }
+        running.iter().chain(overtaken).find_map(|other| {
+            let other = &self.footprints[*other];
+            if let Some(lock) = own.locks.intersection(&other.locks).next() {
+                return Some(Reason::Lock(other.name.clone(), lock.clone()));
+            }
+            let machine = own.find_contested_machine(other)?;
+            Some(Reason::ReservedMachine(
+                other.name.clone(),
+                machine.hostname.clone(),
+            ))
+        })
+    }
+
+    fn may_compete(&self, index: usize, running: &[usize], overtaken: &[usize]) -> bool {
+        let own = &self.footprints[index];
+        let mut others = running.iter().chain(overtaken);
+        !own.is_idle
+            && !own.needs.is_empty()
+            && others.any(|other| self.footprints[*other].moves_machines())
+    }
+}

@@ -1,0 +1,9 @@
+//! The codes of the warnings that the drivers give about clusters, gateways and sets. The engine has its own.
+
+pub(crate) const AWAITS_RELEASE: &str = "W_AWAITS_RELEASE";
+pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
+pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
+
+/// All of these codes, for the reference.
+#[doc(hidden)]
+pub const WARNING_CODES: [&str; 3] = [AWAITS_RELEASE, NODE_NOT_READY, SINGLE_ROUTE];
