@@ -8,6 +8,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Machine, MachineStatus, PoolSpec};
 
 use super::forecast::MachineMoves;
+use super::usage::Usage;
 use crate::{ObservedNode, SavedPlan};
 
 /// `machines` are those of the document's resource pools, and `nodes` those that the cluster has now.
@@ -17,7 +18,13 @@ pub(crate) fn predict_moves(
     nodes: &[ObservedNode],
     machines: &[Machine],
 ) -> MachineMoves {
-    let mut moves = MachineMoves::default();
+    let mut moves = MachineMoves {
+        held: Usage::of_nodes(nodes, machines)
+            .machines
+            .into_keys()
+            .collect(),
+        ..MachineMoves::default()
+    };
     let leaving = leaving_nodes(document, plan, nodes);
     for node in &leaving {
         let mut listed = machines.iter();

@@ -24,6 +24,8 @@ pub(crate) const UNHELD_STATUSES: [NodeStatus; 3] = [
 pub(crate) struct MachineMoves {
     pub(crate) allocated: BTreeSet<String>,
     pub(crate) released: BTreeSet<String>,
+    /// The machines of a cluster, whose owner is the MAAS user of its back end.
+    pub(crate) held: BTreeSet<String>,
 }
 
 impl MachineMoves {
@@ -56,10 +58,10 @@ struct Effects {
     deleted_nodes: BTreeMap<String, usize>,
     /// The positions of the deletions that the current one relies on.
     relied_on: BTreeSet<usize>,
-    /// Whether the current document counts the machines that MAAS is releasing as free.
-    awaits_releases: bool,
-    /// The machines being released that the current document has read, by system ID.
-    releasing: BTreeMap<String, lifecycle_core::Machine>,
+    /// The machines of the clusters that have been planned.
+    held: BTreeSet<String>,
+    /// The machines being released that the current document counts as free.
+    awaited: BTreeSet<String>,
 }
 
 /// Which machines of a resource pool a document reads.
@@ -167,7 +169,7 @@ impl Forecast {
                     .is_some_and(|it| names.contains(&it.name))
         };
         let mut machines = Vec::from_iter(lists.machines.iter().filter(is_wanted).cloned());
-        if let Some(mut effects) = self.effects() {
+        if let Some(effects) = self.effects() {
             for machine in &mut machines {
                 effects.apply_to(machine);
             }
@@ -192,20 +194,51 @@ impl Forecast {
         Ok(found.map(to_engine_machine).collect())
     }
 
-    /// Returns the machines being released among those that the current document has read.
-    pub(crate) fn releasing_machines(&self) -> Vec<lifecycle_core::Machine> {
-        self.effects().map_or_else(Vec::new, |effects| {
-            effects.releasing.values().cloned().collect()
-        })
+    /// Returns the MAAS users that hold the machines of the set: the caller, and those of the clusters' back ends.
+    pub(crate) async fn owners(&self, maas: &Client) -> Result<BTreeSet<String>, Error> {
+        let mut owners = BTreeSet::from([maas.whoami().await?.username]);
+        if let Some(shared) = &self.0 {
+            let lists = shared.lists.lock().await;
+            let effects = shared
+                .effects
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner);
+            let proposed = effects.proposed.iter().flat_map(|moves| &moves.held);
+            let system_ids: BTreeSet<&String> = effects.held.iter().chain(proposed).collect();
+            let held = lists
+                .machines
+                .iter()
+                .filter(|machine| system_ids.contains(&machine.system_id));
+            owners.extend(held.filter_map(|machine| machine.owner.clone()));
+        }
+        Ok(owners)
     }
 
-    /// Lets the current document be planned again, with the machines that MAAS is releasing counted as free. Returns the
-    /// moves of its first plan.
-    pub(crate) fn await_releases(&self) -> MachineMoves {
+    /// Returns the machines that have been read, and that MAAS is releasing for one of the [`owners`](Self::owners).
+    pub(crate) async fn releasing_machines(
+        &self,
+        maas: &Client,
+    ) -> Result<Vec<lifecycle_core::Machine>, Error> {
+        let Some(shared) = &self.0 else {
+            return Ok(Vec::new());
+        };
+        let owners = self.owners(maas).await?;
+        let lists = shared.lists.lock().await;
+        let releasing = lists
+            .machines
+            .iter()
+            .filter(|machine| is_released_by(machine, &owners));
+        let unclaimed = releasing.filter(|machine| !self.is_allocated(&machine.system_id));
+        Ok(unclaimed.map(to_engine_machine).collect())
+    }
+
+    /// Lets the current document be planned again, with these machines counted as free. Returns the moves of its first
+    /// plan.
+    pub(crate) fn await_releases(&self, system_ids: BTreeSet<String>) -> MachineMoves {
         let Some(mut effects) = self.effects() else {
             return MachineMoves::default();
         };
-        effects.awaits_releases = true;
+        effects.awaited = system_ids;
         effects.proposed.take().unwrap_or_default()
     }
 
@@ -229,8 +262,8 @@ impl Forecast {
             return BTreeSet::new();
         };
         let moves = effects.proposed.take().unwrap_or_default();
-        effects.awaits_releases = false;
-        effects.releasing.clear();
+        effects.awaited.clear();
+        effects.held.extend(moves.held);
 
         for system_id in moves.allocated {
             effects.released.remove(&system_id);
@@ -377,7 +410,7 @@ impl Lists {
 }
 
 impl Effects {
-    fn apply_to(&mut self, machine: &mut Machine) {
+    fn apply_to(&self, machine: &mut Machine) {
         if self.allocated.contains_key(&machine.system_id) {
             machine.status = NodeStatus::Allocated;
             machine
@@ -394,17 +427,21 @@ impl Effects {
             machine
                 .tag_names
                 .retain(|tag| !tag.starts_with(RESERVING_TAG));
-        } else if matches!(
-            machine.status,
-            NodeStatus::Releasing | NodeStatus::DiskErasing
-        ) {
-            self.releasing
-                .insert(machine.system_id.clone(), to_engine_machine(machine));
-            if self.awaits_releases {
-                set_free(machine);
-            }
+        } else if self.awaited.contains(&machine.system_id) {
+            set_free(machine);
         }
     }
+}
+
+/// Another user's machine may be stuck, or may go straight back to that user.
+pub(crate) fn is_released_by(machine: &Machine, owners: &BTreeSet<String>) -> bool {
+    matches!(
+        machine.status,
+        NodeStatus::Releasing | NodeStatus::DiskErasing
+    ) && machine
+        .owner
+        .as_ref()
+        .is_none_or(|owner| owners.contains(owner))
 }
 
 fn set_free(machine: &mut Machine) {

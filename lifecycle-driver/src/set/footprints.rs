@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Erase, Machine, ManagedBy, PoolSpec};
+use lifecycle_core::{Erase, Machine, ManagedBy, PoolRole, PoolSpec};
 
 use super::planner::SetMember;
 use super::schedule::{Footprint, Lock, Need};
@@ -224,6 +224,7 @@ impl PlannedMember<'_> {
         }
 
         let allocates = need.growth + need.replacements > 0;
+        footprint.allocations += need.growth + need.replacements;
         let is_cluster = !matches!(self.member.driver, AnyDriver::Pools(_));
         // A cluster's back end can allocate a machine after any request.
         if allocates || is_cluster {
@@ -297,20 +298,23 @@ fn split_by_zone(need: &Need, departing: &[Machine]) -> Vec<Need> {
                 .filter(|machine| zones.contains(&machine.zone)),
         );
         let share = |machines: u32| machines.div_ceil(count(zones.iter()));
+        // A new control plane node goes to the zone with the fewest nodes, which need not be that of the old one.
+        let is_uneven_control_plane = need.required.role == PoolRole::ControlPlane
+            && !need.required.size.is_multiple_of(count(zones.iter()));
         let in_zone = |zone: &String| {
             let is_local = |machine: &&Machine| machine.zone == *zone;
             let restrict = |pool: &PoolSpec| PoolSpec {
                 azs: vec![zone.clone()],
                 ..pool.clone()
             };
+            let local = count(departing.iter().filter(is_local));
             let moved = share(need.replacements.saturating_sub(in_listed_zones));
+            let replacements = local + moved + u32::from(is_uneven_control_plane);
             Need {
                 required: restrict(&need.required),
                 sent: restrict(&need.sent),
                 growth: share(need.growth),
-                replacements: need
-                    .replacements
-                    .min(count(departing.iter().filter(is_local)) + moved),
+                replacements: replacements.min(need.replacements),
                 returning: need.returning.iter().filter(is_local).cloned().collect(),
             }
         };

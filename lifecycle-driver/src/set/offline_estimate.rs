@@ -39,7 +39,7 @@ pub fn estimate_offline(
 
     let peaks = footprints
         .iter()
-        .map(|footprint| footprint.count_allocations() + footprint.surge);
+        .map(|footprint| footprint.allocations + footprint.surge);
     let enough: u32 = peaks.sum();
     let capacity = Capacity {
         free: equal_machines(spare_machines.map_or(enough, |spares| spares.min(enough))),
@@ -73,6 +73,7 @@ fn to_footprint(pair: &Versions, preview: &OfflinePreview) -> Footprint {
 
     let mut footprint = Footprint {
         is_idle: !preview.has_work(),
+        allocations: growth + replacements,
         surge: plan
             .total_peak_machines
             .saturating_sub(in_use + growth)

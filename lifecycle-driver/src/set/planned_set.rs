@@ -1,5 +1,7 @@
 //! [`PlannedSet`]: the plans of all documents, from which the previews, the estimate and the verdict follow.
 
+use std::collections::BTreeSet;
+
 use maas_client::region_may_erase;
 use sdk_transport::Error;
 
@@ -37,6 +39,8 @@ pub(super) struct AdmittedMember {
     pub(super) replacements: Option<u32>,
     /// The shortage of machines that its plan has shown.
     pub(super) scarcity: Scarcity,
+    /// The MAAS users whose released machines it may wait for.
+    pub(super) owners: BTreeSet<String>,
 }
 
 impl PlannedSet {
@@ -103,9 +107,7 @@ impl PlannedSet {
         let footprints = self.footprints(&planned).await;
         let mut surveyor = Surveyor::new(&self.planner.members, &footprints)?;
         // As in a run, nothing counts as free if MAAS cannot be read.
-        let mut capacity = surveyor.survey(&[]).await.unwrap_or_default();
-        let mut releasing = std::mem::take(&mut capacity.releasing);
-        capacity.free.append(&mut releasing);
+        let capacity = surveyor.survey(&[]).await.unwrap_or_default();
         Some(RunEstimate::new(&footprints, options, &capacity))
     }
 
@@ -166,6 +168,19 @@ impl PlannedSet {
             Some(planned) => self.footprints(&planned).await,
             None => Vec::new(),
         };
+        let mut owners = BTreeSet::new();
+        if let Some(index) = footprints
+            .iter()
+            .position(|footprint| !footprint.needs.is_empty())
+        {
+            let driver = self.planner.driver(index);
+            owners = self
+                .planner
+                .forecast
+                .owners(driver.maas_and_watch().0)
+                .await
+                .unwrap_or_default();
+        }
         let Self {
             planner,
             assessments,
@@ -215,6 +230,7 @@ impl PlannedSet {
                 footprint,
                 replacements: preview.agreement().map(count_planned_replacements),
                 scarcity: Scarcity::of_preview(&preview),
+                owners: owners.clone(),
             }
         });
         Ok(admitted.collect())

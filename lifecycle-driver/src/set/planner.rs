@@ -148,15 +148,26 @@ impl SetPlanner {
             return Ok(first);
         }
         let pools = pools_of(&self.members[index].document);
-        let awaited = name_fitting(&self.forecast.releasing_machines(), &pools);
+        let driver = self.driver(index);
+        let releasing = self
+            .forecast
+            .releasing_machines(driver.maas_and_watch().0)
+            .await;
+        let mut awaited = releasing.unwrap_or_default();
+        awaited.retain(|machine| pools.iter().any(|pool| machine.fits(pool)));
         if awaited.is_empty() {
             return Ok(first);
         }
 
-        let moves = self.forecast.await_releases();
+        let moves = self.forecast.await_releases(
+            awaited
+                .iter()
+                .map(|machine| machine.system_id.clone())
+                .collect(),
+        );
         match plan().await {
             Ok(mut second) if second.scarcity() < first.scarcity() => {
-                second.warn(awaited_release_warning(&awaited));
+                second.warn(awaited_release_warning(&name_fitting(&awaited, &pools)));
                 Ok(second)
             }
             _ => {

@@ -1,5 +1,6 @@
 //! Applies a set: plans it, has it reviewed, gives the verdict and runs the documents.
 
+use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use async_trait::async_trait;
@@ -146,6 +147,7 @@ impl ApplyRun {
                 },
                 replacements: None,
                 scarcity: Scarcity::default(),
+                owners: BTreeSet::new(),
             }]);
         }
 

@@ -1,5 +1,6 @@
 //! Delays a document until MAAS has released the machines that it needs. A cluster's update does not wait for erasure.
 
+use std::collections::BTreeSet;
 use std::ops::ControlFlow;
 
 use lifecycle_core::PoolSpec;
@@ -10,6 +11,7 @@ use tokio::sync::Mutex;
 use crate::Operation;
 use crate::any::AnyOutcome;
 use crate::deletion::awaited_release;
+use crate::inventory::forecast::is_released_by;
 use crate::inventory::to_engine_machine;
 use crate::reconcile::{Reporter, Wait, is_transient, poll_until};
 use crate::set::planned_set::AdmittedMember;
@@ -33,6 +35,7 @@ pub(super) fn after_erasure(
             .iter()
             .map(|need| need.required.clone())
             .collect(),
+        owners: admitted.owners.clone(),
         planned: admitted.scarcity,
         awaited: Mutex::default(),
     };
@@ -46,6 +49,7 @@ pub(super) fn after_erasure(
 struct ErasureWait {
     member: SetMember,
     pools: Vec<PoolSpec>,
+    owners: BTreeSet<String>,
     /// The shortage that the verdict has accepted.
     planned: Scarcity,
     /// The system IDs of the machines that were being released when the document was last found short.
@@ -68,6 +72,7 @@ impl ErasureWait {
             .list(&filter)
             .await?
             .into_items();
+        machines.retain(|machine| is_released_by(machine, &self.owners));
         machines.retain(|machine| {
             let machine = to_engine_machine(machine);
             self.pools.iter().any(|pool| machine.fits(pool))

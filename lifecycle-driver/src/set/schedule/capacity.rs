@@ -72,17 +72,20 @@ impl Capacity {
     pub(super) fn settle(&mut self, document: &Footprint) {
         let mut released = document.leaving.clone();
         let replaced: u32 = document.needs.iter().map(|need| need.replacements).sum();
-        released.truncate((document.releases + replaced) as usize);
+        released.truncate((document.releases + replaced.min(document.allocations)) as usize);
         self.free.append(&mut released);
 
+        let mut remaining = document.allocations;
         for need in &document.needs {
-            for _ in 0..need.growth + need.replacements {
-                let fitting = self
+            for _ in 0..remaining.min(need.growth + need.replacements) {
+                // The most recently released machine stands for the one that a rolling update reuses.
+                if let Some(position) = self
                     .free
                     .iter()
-                    .position(|machine| machine.fits(&need.required));
-                if let Some(position) = fitting {
+                    .rposition(|machine| machine.fits(&need.required))
+                {
                     self.free.remove(position);
+                    remaining -= 1;
                 }
             }
         }
@@ -239,7 +242,11 @@ fn draw(document: &Footprint, pool: &PoolSpec, supply: &[&Machine]) -> Draw {
     let peak = all.min(lasting + document.surge);
     // A pool with these constraints needs its machines, however few there are.
     let is_needed = needs.iter().any(|need| need.required == *pool);
-    let limit = if is_needed { u32::MAX } else { reachable };
+    let limit = if is_needed {
+        document.allocations
+    } else {
+        reachable.min(document.allocations)
+    };
     Draw {
         peak: peak.min(limit),
         lasting: lasting.min(limit),

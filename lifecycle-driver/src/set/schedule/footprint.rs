@@ -55,6 +55,8 @@ pub(crate) struct Footprint {
     /// Whether the back end is still carrying out an earlier request.
     pub(crate) is_rolling_out: bool,
     pub(crate) needs: Vec<Need>,
+    /// The number of machines that it allocates. The needs add up to more if it is open which zone gets a node.
+    pub(crate) allocations: u32,
     /// The number of machines that the document holds in addition while it replaces others.
     pub(crate) surge: u32,
     /// The constraints with which the document or its back end could allocate a machine, planned or not.
@@ -83,11 +85,6 @@ impl Footprint {
     /// Returns whether the number of free machines matters to it, or depends on it.
     pub(super) fn moves_machines(&self) -> bool {
         !self.needs.is_empty() || !self.leaving.is_empty()
-    }
-
-    pub(crate) fn count_allocations(&self) -> u32 {
-        let needs = self.needs.iter();
-        needs.map(|need| need.growth + need.replacements).sum()
     }
 
     /// Returns a machine that one of the two documents must get back, and that the other could allocate.

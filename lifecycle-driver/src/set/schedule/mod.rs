@@ -76,7 +76,7 @@ impl fmt::Display for Reason {
         match self {
             Self::Dependency(name) => write!(
                 f,
-                "waiting until \"{name}\" has finished, because it depends on that document"
+                "waiting until \"{name}\", which it depends on, has finished"
             ),
             Self::Canary(name) => write!(f, "waiting until the canary \"{name}\" has succeeded"),
             Self::Lock(name, lock) => {

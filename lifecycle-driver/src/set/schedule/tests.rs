@@ -47,6 +47,7 @@ fn document(name: &str, need: Need) -> Footprint {
     Footprint {
         name: name.to_owned(),
         surge: 1,
+        allocations: need.growth + need.replacements,
         selectors: vec![need.sent.clone()],
         held: need
             .returning
