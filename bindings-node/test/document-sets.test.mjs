@@ -100,3 +100,23 @@ test('a saved preview is applied by its path', async (t) => {
   await assert.rejects((await driver.preview(pools('two', 500))).save(file), { message: /blocked/ });
   assert.equal(existsSync(file), false);
 });
+
+test('documents run concurrently, and each event names its document', async (t) => {
+  const [, client] = await start(t);
+  const driver = new PoolDriver(client);
+  const serial = await driver.preview(both(1));
+  const concurrent = await driver.preview(both(1), { concurrency: 2, failFast: true });
+  assert.ok(concurrent.duration_p50_s < serial.duration_p50_s);
+
+  const names = [];
+  for await (const event of driver.apply(both(1), { concurrency: 2, failFast: true })) names.push(event.document);
+  assert.ok(names.indexOf('two') < names.lastIndexOf('one'));
+
+  await assert.rejects(driver.delete(both(1), { concurrency: 0 }), /at least 1/);
+  assert.equal((await driver.delete(both(1), { concurrency: 2 })).documents.length, 2);
+});
+
+test('files are excluded by a pattern', async () => {
+  const documents = await DocumentSet.read(site, { exclude: ['pools.*', 'cluster.*'] });
+  assert.deepEqual([...documents].map((document) => document.name), ['base']);
+});

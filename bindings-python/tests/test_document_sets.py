@@ -137,3 +137,27 @@ def test_a_saved_preview_is_applied_by_its_path(client, tmp_path):
     with pytest.raises(InvalidInputError, match="blocked"):
         driver.preview(pools("two", size=500)).save(file)
     assert not file.exists()
+
+
+def test_documents_run_concurrently_and_each_event_names_its_document(client):
+    driver = PoolDriver(client)
+    documents = DocumentSet([pools("one"), pools("two")])
+    assert driver.preview(documents, concurrency=2).duration_p50_s < driver.preview(documents).duration_p50_s
+
+    names = [event.document for event in driver.apply(documents, concurrency=2, fail_fast=True)]
+    assert "one" in names[names.index("two") :]
+
+    with pytest.raises(InvalidInputError, match="at least 1"):
+        driver.delete(documents, concurrency=0).result()
+    driver.delete(documents, concurrency=2).result()
+    assert members(client) == []
+
+
+def test_files_are_excluded_and_a_linked_directory_gives_a_warning(tmp_path):
+    (tmp_path / "one.json").write_text(json.dumps(pools("one")))
+    (tmp_path / "draft.json").write_text(json.dumps(pools("draft", size=-1)))
+    (tmp_path / "linked").symlink_to(SITE)
+
+    with pytest.warns(UserWarning, match="linked"):
+        documents = DocumentSet.read(tmp_path, recursive=True, exclude="draft.*")
+    assert [document.name for document in documents] == ["one"]

@@ -1,1 +1,38 @@
-fn main() {}
+//! Prints the load and the simulated time of directories, each with its target.
+#![allow(clippy::unwrap_used, clippy::disallowed_methods, missing_docs)]
+
+#[path = "../tests/it/support/fleet.rs"]
+mod fleet;
+#[path = "../tests/it/support/virtual_network.rs"]
+#[expect(dead_code, reason = "the tests use the rest")]
+mod virtual_network;
+
+use lifecycle_core::duration_text;
+use lifecycle_driver::SetOptions;
+
+#[tokio::main(flavor = "current_thread", start_paused = true)]
+async fn main() {
+    let [plan, apply] = Box::pin(fleet::requests_per_further_cluster()).await;
+    println!(
+        "requests for each further unchanged cluster: plan {plan}, target 20; apply {apply}, target 60"
+    );
+
+    let serialized = Box::pin(fleet::other_peoples_machines_serialized()).await;
+    println!(
+        "other people's deployed machines serialized for up-to-date pools: {serialized}, target 0"
+    );
+
+    let staged = SetOptions::new().concurrency(5_u32).fail_fast(true);
+    let [_, serial] = Box::pin(fleet::upgrade(20, 4, 10, SetOptions::new())).await;
+    let [estimate, concurrent] = Box::pin(fleet::upgrade(20, 4, 10, staged)).await;
+    println!(
+        "upgrade of 20 clusters of five nodes with ten spares: {} one at a time, {} with `--concurrency 5 --fail-fast`",
+        duration_text(serial),
+        duration_text(concurrent)
+    );
+    println!(
+        "that is {}% of the serial time, target 30%, and {}% of the estimate, target 80% to 120%",
+        100 * concurrent / serial,
+        100 * concurrent / estimate
+    );
+}

@@ -51,6 +51,15 @@ impl PlannedMember<'_> {
         matches!(self.member.document.described, Described::Gateway(_))
     }
 
+    fn is_cluster(self) -> bool {
+        !matches!(self.member.driver, AnyDriver::Pools(_))
+    }
+
+    /// A `same_machine` pool has a reservation too.
+    fn composes(self, pool: &PoolSpec) -> bool {
+        self.is_cluster() && is_vm_pool(pool)
+    }
+
     fn is_idle(self) -> bool {
         let AnyPreview::ClusterPreview(preview) = &self.assessment.preview else {
             return !self.assessment.preview.has_work();
@@ -155,7 +164,7 @@ impl PlannedMember<'_> {
         footprint.locks = self.locks(&pools);
 
         let mut departures = self.departures();
-        for pool in pools.iter().filter(|pool| !is_vm_pool(pool)) {
+        for pool in pools.iter().filter(|pool| !self.composes(pool)) {
             let departures = departures.remove(&pool.id).unwrap_or_default();
             self.add_pool(&mut footprint, pool, &departures, machines, region_erases);
         }
@@ -172,7 +181,7 @@ impl PlannedMember<'_> {
         let has_vm_hosts = matches!(&self.member.document.described, Described::Cluster(cluster) if cluster.vm_hosts);
         let locks = [
             self.is_gateway().then_some(Lock::Gateways),
-            (has_vm_hosts || pools.iter().any(is_vm_pool)).then_some(Lock::VmHosts),
+            (has_vm_hosts || pools.iter().any(|pool| self.composes(pool))).then_some(Lock::VmHosts),
             self.assessment
                 .usage
                 .new_cloud_account
@@ -225,12 +234,11 @@ impl PlannedMember<'_> {
 
         let allocates = need.growth + need.replacements > 0;
         footprint.allocations += need.growth + need.replacements;
-        let is_cluster = !matches!(self.member.driver, AnyDriver::Pools(_));
         // A cluster's back end can allocate a machine after any request.
-        if allocates || is_cluster {
+        if allocates || self.is_cluster() {
             footprint.selectors.push(need.sent.clone());
         }
-        if is_cluster {
+        if self.is_cluster() {
             footprint.needs.extend(split_by_zone(&need, &departing));
         } else if allocates {
             footprint.needs.push(need);

@@ -49,7 +49,10 @@ pub fn estimate_offline(
 }
 
 fn any_machine_pool() -> PoolSpec {
-    PoolSpec::worker("", 0)
+    PoolSpec {
+        resource_pool: String::new(),
+        ..PoolSpec::worker("", 0)
+    }
 }
 
 fn equal_machines(count: u32) -> Vec<Machine> {

@@ -51,6 +51,7 @@ checks! {
     Approval:            3, Clusters | Sets,         "a replacement has an approval";
     Drained:             4, Pools | Clusters,        "a Ready node is drained first";
     BackOn:              4, Pools | Clusters,        "a machine that we powered off comes back";
+    Canary:              3, Sets,                    "a profile version waits for its canary";
     BlockedPlan:         5, Pools | Clusters | Sets, "a blocked plan changes nothing";
     OneVerdict:          5, Sets,                    "a refused document stops the whole set";
     FeasiblePlan:        5, Pools | Clusters | Sets, "a feasible plan succeeds";

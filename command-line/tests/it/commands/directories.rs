@@ -147,3 +147,52 @@ async fn saved_plans_of_a_directory_are_accepted_and_a_blocker_stops_every_delet
     shell.succeed("delete -f . --plan plan.json").await;
     assert_eq!(shell.count_members(), 0);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn concurrent_run_names_the_document_of_each_line() {
+    let shell = Shell::start().await;
+    shell.write_three_pools(1, "jammy");
+
+    let plan = shell.succeed("plan -f . --concurrency 2").await;
+    assert!(plan.contains("with up to 2 documents at once"), "{plan}");
+
+    let (code, _, log) = run(shell.command("apply -f . --yes --concurrency 2")).await;
+    assert_eq!(code, 0, "{log}");
+    let position = |text: &str| log.find(text).unwrap();
+    assert!(
+        position("[three] started") < position("] finished"),
+        "{log}"
+    );
+    assert!(position("] finished") < position("[two] started"), "{log}");
+
+    let mut lines = log.lines().skip_while(|line| !line.contains("] started"));
+    let is_named = |line: &str| {
+        POOLS
+            .iter()
+            .any(|name| line.contains(&format!("[{name}] ")))
+    };
+    assert!(lines.all(is_named), "{log}");
+}
+
+#[cfg(unix)]
+#[tokio::test(flavor = "multi_thread")]
+async fn interrupted_run_lists_its_documents_and_how_to_resume() {
+    let shell = Shell::start().await;
+    shell.write_three_pools(1, "jammy");
+    shell.succeed("apply one.yaml --yes").await;
+    shell.testbed.clock().pause();
+
+    let command = shell.command("apply -f . --yes --fail-fast");
+    let signal = rustix::process::Signal::INT;
+    let (code, log) =
+        crate::support::send_signal_after_log_line(command, "[three] started", signal).await;
+    assert_eq!(code, Some(130));
+    assert!(
+        log.contains("finished: one\nrunning: three\nnot started: two\n"),
+        "{log}"
+    );
+    assert!(
+        log.ends_with("To resume, run `palette-maas apply -f . --yes --fail-fast`"),
+        "{log}"
+    );
+}

@@ -32,6 +32,7 @@ fn free(machines: Vec<Machine>) -> Capacity {
 fn need(min_cpu: u32, growth: u32, returning: Vec<Machine>) -> Need {
     let pool = PoolSpec {
         min_cpu,
+        resource_pool: String::new(),
         ..PoolSpec::worker("workers", 0)
     };
     Need {

@@ -1,5 +1,6 @@
 //! Sets of documents: one plan, one verdict and one run.
 
+mod concurrency;
 mod deletion;
 mod fixture;
 mod inventory;

@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use lifecycle_driver::DocumentSet;
 use lifecycle_driver::any::AnyDocument;
+use lifecycle_driver::{DocumentSet, ReadOptions};
 
 use super::fixture::{blocker_codes, cluster, gateway, pools, profile, to_set};
 use crate::support::profiles_fixture::assert_contains;
@@ -92,4 +92,28 @@ fn offline_plan_warns_of_missing_spares_only_if_their_number_is_given() {
     };
 
     assert_eq!((warns(None), warns(Some(0))), (false, true));
+}
+
+#[test]
+fn files_of_other_tools_are_skipped_but_a_mistake_is_not() {
+    let folder = tempfile::tempdir().unwrap();
+    let write = |name: &str, text: &str| fs::write(folder.path().join(name), text).unwrap();
+    let read = |options: &ReadOptions| DocumentSet::read_with([folder.path()], options);
+
+    let mut web = pools("web", 1, "jammy");
+    web["pools"][0]["user_data"] = "first-boot.yaml".into();
+    write("web.json", &web.to_string());
+    write("first-boot.yaml", "name: not-a-document\n");
+    write("deletion.json", "");
+    write("kustomization.yaml", "resources: [app.yaml]\n");
+    write("values.yaml", "replicaCount: 2\n");
+    assert_eq!(read(&ReadOptions::new()).unwrap().documents().len(), 1);
+
+    write("typo.yaml", "name: db\npool: [{name: main, size: 1}]\n");
+    assert_contains(
+        read(&ReadOptions::new()).unwrap_err().report(),
+        &["typo.yaml"],
+    );
+    let without_typo = ReadOptions::new().exclude(["typo.*"]);
+    assert_eq!(read(&without_typo).unwrap().documents().len(), 1);
 }

@@ -9,6 +9,7 @@ pub(crate) mod fake_kubernetes;
 pub(crate) mod fake_management_cluster;
 pub(crate) mod fault_injection;
 pub(crate) mod field_edits;
+pub(crate) mod fleet;
 pub(crate) mod guarantees;
 pub(crate) mod member_origin;
 pub(crate) mod palette_fixture;

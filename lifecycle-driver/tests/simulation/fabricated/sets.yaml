@@ -21,6 +21,17 @@ saved_plan:
 approval:
   - start: {}
     steps: [{do: {forge: {command: *apply, sends: ["DELETE /v1/cloudconfigs/maas/<config>/machinePools/workers"]}}}]
+canary:
+  - start: {document: [{field: with/blog, to: true}, {field: run/fail_fast, to: true}]}
+    steps:
+      - do: publish_profile
+      - do:
+          forge:
+            command: *apply
+            sends:
+              - 'PUT /v1/spectroclusters/<shop-uid>/profiles {"profiles": [{"uid": "<9.0.0>", "replaceWithProfile": "<1.0.0>"}]}'
+              - 'PATCH /v1/spectroclusters/<shop-uid>/repave/approve'
+              - 'PUT /v1/spectroclusters/<blog-uid>/profiles {"profiles": [{"uid": "<9.0.0>", "replaceWithProfile": "<1.0.0>"}]}'
 blocked_plan:
   - start: {machines: 4}
     steps: [{do: {edit: {field: web/pools/0/size, to: 5}}}, {do: {forge: {command: *apply, sends: [*release], fails_with: E_CAPACITY}}}]

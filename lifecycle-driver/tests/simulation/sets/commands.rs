@@ -1,5 +1,6 @@
 //! The commands of our user. Each runs the real driver in its own process, for the whole directory.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
@@ -8,7 +9,7 @@ use sdk_transport::Error;
 use serde_json::Value;
 
 use super::checker::Run;
-use super::directory::to_set;
+use super::directory::{CLUSTER, SECOND_CLUSTER, to_set};
 use super::lab::Lab;
 use super::steps::{Apply, Command};
 use crate::history::{flow_style, name_of};
@@ -20,8 +21,8 @@ use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result};
 pub(super) struct StoredPlan {
     pub(super) preview: SetPreview,
     pub(super) is_deletion: bool,
-    /// The version of the profile that the cluster's document stood for at that time.
-    pub(super) profile_version: Option<String>,
+    /// The version of the profile that each cluster's document stood for at that time.
+    pub(super) profile_versions: BTreeMap<&'static str, Option<String>>,
 }
 
 pub(super) struct User {
@@ -89,11 +90,11 @@ impl Session {
         let maas = maas_client(testbed, testbed.maas_url(), connection.clone());
         let driver = Driver::new(maas, palette_client(testbed, connection.clone()))
             .account_credentials(testbed.maas_url(), testbed.maas_api_key())
-            // The timeout applies to each of the four documents.
+            // The timeout applies to each document.
             .watch(
                 WatchOptions::new()
                     .interval(2 * MINUTE)
-                    .timeout(COMMAND_TIMEOUT / 3),
+                    .timeout(COMMAND_TIMEOUT / 4),
             );
         Some(Self {
             lab,
@@ -149,7 +150,9 @@ impl Session {
     }
 
     fn options(&self) -> Result<SetOptions, Error> {
-        let mut options = SetOptions::new();
+        let run = &self.directory["run"];
+        let mut options = SetOptions::new().fail_fast(run["fail_fast"] == true);
+        options.concurrency = serde_json::from_value(run["concurrency"].clone()).unwrap();
         if let Command::Apply(Apply { approve, max_lost }) = self.command {
             (options.approve_repave, options.max_lost) = (approve, max_lost.map(Pct::Count));
         }
@@ -162,11 +165,19 @@ impl Session {
 
     fn save(&self, preview: SetPreview, is_deletion: bool) -> Result<(), Error> {
         preview.saved_plan()?;
-        let profile_version = self.lab.checker().resolve_profile_version(&self.directory);
+        let resolve = |cluster| {
+            (
+                cluster,
+                self.lab
+                    .checker()
+                    .resolve_profile_version(&self.directory, cluster),
+            )
+        };
+        let profile_versions = [CLUSTER, SECOND_CLUSTER].map(resolve).into();
         *self.lab.saved_plan.lock().unwrap() = Some(StoredPlan {
             preview,
             is_deletion,
-            profile_version,
+            profile_versions,
         });
         self.lab.checker().record_saved_plan();
         Ok(())

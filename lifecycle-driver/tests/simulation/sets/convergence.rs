@@ -18,13 +18,18 @@ const APPLY: Command = Command::Apply(Apply {
 pub(super) async fn check(lab: &Lab, user: &mut User) {
     lab.trace.log("END of faults");
     lab.network.heal();
-    for action in [OtherAction::Unlock(0), OtherAction::Release(0)] {
+    for action in [
+        OtherAction::Unlock(0),
+        OtherAction::Release(0),
+        OtherAction::PowerOn(0),
+    ] {
         while lab.act(action).await {}
     }
     user.processes.end_all().await;
     // In this time, Palette finishes what it has started.
     tokio::time::sleep(120 * MINUTE).await;
 
+    lab.stop_erasing().await;
     lab.edit(&Edit::new("omit", Value::Null));
     let result = user.run(APPLY).await.unwrap();
     let is_blocked = lab.checker().is_last_plan_blocked();

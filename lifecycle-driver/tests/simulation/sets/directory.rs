@@ -1,4 +1,6 @@
-//! The user's directory: a profile, a cluster that uses it, and two pools documents that want the same machines.
+//! The user's directory: a profile, up to two clusters that use it, and two pools documents that want the same machines.
+//!
+//! It also holds the options of the pipeline that applies it, under `run`.
 
 use lifecycle_driver::DocumentSet;
 use lifecycle_driver::any::AnyDocument;
@@ -7,13 +9,15 @@ use serde_json::{Value, json};
 use crate::edits::{Edit, Field, set};
 
 pub(super) const CLUSTER: &str = "shop";
+/// A cluster without workers. Its file is in the directory only if `with` has its key.
+pub(super) const SECOND_CLUSTER: &str = "blog";
 pub(super) const PROFILE: &str = "base";
 /// The pools document whose machines keep a disk.
 pub(super) const STORE: &str = "store";
 pub(super) const KEPT_DISK: &str = "sdb";
 
 /// The keys of the documents, in an order in which they cannot be applied.
-const FILES: [&str; 4] = ["web", "cluster", STORE, "profile"];
+const FILES: [&str; 5] = ["web", "cluster", SECOND_CLUSTER, STORE, "profile"];
 
 pub(super) fn profile(version: &str, kubernetes: &str) -> Value {
     let packs = [
@@ -44,6 +48,14 @@ pub(super) fn first_directory(gateway: &str) -> Value {
             "cloud_account": {"name": "shop-account", "gateway": gateway},
             "control_plane": {"size": 1, "machines": machines},
             "workers": [{"name": "workers", "size": 1, "machines": machines}],
+        },
+        SECOND_CLUSTER: {
+            "name": SECOND_CLUSTER,
+            "domain": "lab.test",
+            "cluster_profile": {"name": PROFILE},
+            "cloud_account": {"name": "shop-account", "gateway": gateway},
+            "control_plane": {"size": 1, "allow_workloads": true, "machines": machines},
+            "workers": [],
         },
         "web": {"name": "web", "pools": [pool]},
         STORE: {"name": STORE, "pools": [data_pool]},
@@ -79,6 +91,8 @@ pub(super) fn fields() -> Vec<Field> {
             3,
             json!(profiles.map(|(version, kubernetes)| profile(version, kubernetes))),
         ),
+        ("/run/concurrency", 2, json!([2, 5, null])),
+        ("/run/fail_fast", 1, json!([true, null])),
         (
             "/store/pools/0/image",
             4,
@@ -97,6 +111,7 @@ pub(super) fn fields() -> Vec<Field> {
             json!(["contract_first", null]),
         ),
         ("/web/pools/0/size", 4, json!([0, 1, 2, 3, 5])),
+        ("/with/blog", 1, json!([true])),
     ];
     fields
         .map(|(name, weight, values)| (name.to_owned(), weight, values))
@@ -108,7 +123,12 @@ pub(super) fn apply_edit(directory: &mut Value, edit: &Edit) {
 }
 
 pub(super) fn has_file(directory: &Value, key: &str) -> bool {
-    directory["omit"][key] != true
+    directory["omit"][key] != true && (key != SECOND_CLUSTER || directory["with"][key] == true)
+}
+
+/// Returns the key of the document with this name.
+pub(super) fn key_of(name: &str) -> &str {
+    if name == CLUSTER { "cluster" } else { name }
 }
 
 pub(super) fn to_set(directory: &Value) -> DocumentSet {

@@ -1,5 +1,6 @@
 //! The environment of one history: Palette, a MAAS region, the user's directory, other people and the checker.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -9,6 +10,7 @@ use lifecycle_driver::Driver;
 use lifecycle_driver::any::AnyDocument;
 use serde_json::Value;
 use testbed::maas::MachineSummary;
+use testbed::palette::Trouble;
 use testbed::{InProcessServer, Testbed, Timings};
 
 use super::checker::{Checker, OTHER_USER};
@@ -26,6 +28,9 @@ use crate::requests::Write;
 use crate::spare_machines::gather_spare_machines;
 use crate::trace::Trace;
 
+const ERASE_SETTING: &str = "enable_disk_erasing_on_release";
+const TROUBLE_SECONDS: u32 = 1800;
+
 pub(super) struct Lab {
     pub(super) testbed: Testbed,
     pub(super) trace: Arc<Trace>,
@@ -37,6 +42,8 @@ pub(super) struct Lab {
     maas: maas_client::Client,
     palette: palette_client::Client,
     checker: Mutex<Checker>,
+    /// The system IDs of the nodes whose power was cut.
+    powered_off: Mutex<BTreeSet<String>>,
     server: InProcessServer,
 }
 
@@ -45,6 +52,8 @@ impl Lab {
         let mut timings = Timings::default();
         timings.deploy = Duration::from_secs(150);
         timings.release = Duration::from_secs(30);
+        timings.erase = Duration::from_secs(900);
+        timings.quick_erase = timings.erase;
         let testbed = start_servers(seed, timings, START_TIME).await;
         let connection = Arc::new(DirectConnection(testbed.in_process_server()));
         let maas = maas_client(&testbed, testbed.maas_url(), connection.clone());
@@ -53,6 +62,13 @@ impl Lab {
         keep_alike_machines(&testbed, start.machines.unwrap_or(usize::MAX));
 
         let mut directory = first_directory(testbed.palette().gateway_name());
+        if start.erases {
+            maas.configuration()
+                .set(ERASE_SETTING, true.into())
+                .await
+                .unwrap();
+            apply_edit(&mut directory, &Edit::new("omit/store", true.into()));
+        }
         start
             .document
             .iter()
@@ -62,6 +78,7 @@ impl Lab {
             directory: Mutex::new(directory),
             saved_plan: Mutex::default(),
             forgery: Mutex::default(),
+            powered_off: Mutex::default(),
             checker: Mutex::new(Checker::new(
                 trace.clone(),
                 testbed.region(),
@@ -134,6 +151,26 @@ impl Lab {
                     .ok()
                     .map(drop)
             }
+            OtherAction::FailPack(index) => self.inject(index, Trouble::FailedPack),
+            OtherAction::FailDeployments(index) => self.inject(index, Trouble::FailedDeployments),
+            OtherAction::PowerOff(index) | OtherAction::PowerOn(index) => {
+                let turns_on = matches!(action, OtherAction::PowerOn(_));
+                let machine = self.pick(index, |machine| {
+                    self.checker().is_joined_node(machine)
+                        && self
+                            .powered_off
+                            .lock()
+                            .unwrap()
+                            .contains(&machine.system_id)
+                            == turns_on
+                })?;
+                let mut powered_off = self.powered_off.lock().unwrap();
+                if !powered_off.remove(&machine.system_id) {
+                    powered_off.insert(machine.system_id);
+                }
+                self.checker().record_trouble(TROUBLE_SECONDS);
+                region.press_power_button(&machine.hostname, turns_on).ok()
+            }
             OtherAction::PublishProfile => {
                 let document =
                     AnyDocument::parse(&profile("9.0.0", "1.33.4").to_string(), "profile").unwrap();
@@ -145,6 +182,25 @@ impl Lab {
                     .map(drop)
             }
         }
+    }
+
+    fn inject(&self, index: usize, trouble: Trouble) -> Option<()> {
+        let mut checker = self.checker();
+        let clusters = checker.clusters();
+        let cluster = &clusters[index.checked_rem(clusters.len())?];
+        self.testbed
+            .palette()
+            .inject(&cluster.uid, trouble, TROUBLE_SECONDS.into());
+        checker.record_trouble(TROUBLE_SECONDS);
+        Some(())
+    }
+
+    pub(super) async fn stop_erasing(&self) {
+        self.maas
+            .configuration()
+            .set(ERASE_SETTING, false.into())
+            .await
+            .unwrap();
     }
 
     /// Returns the machine with this index among those that match. The index wraps around.

@@ -1,8 +1,9 @@
 //! The start states and steps of histories with a set of documents.
 
 use proptest::prelude::*;
-use proptest::sample::select;
+use proptest::sample::{select, subsequence};
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 
 use super::directory::fields;
 use crate::edits::Edit;
@@ -19,6 +20,9 @@ pub(crate) struct Start {
     /// Whether the steps begin without a first `apply`.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) empty: bool,
+    /// Whether MAAS erases released machines. The directory then starts without the pool that keeps a disk.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) erases: bool,
     /// The edits of the directory.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) document: Vec<Edit>,
@@ -83,16 +87,34 @@ pub(crate) enum OtherAction {
     Unlock(usize),
     /// Publishes a version of the profile that is higher than every other.
     PublishProfile,
+    /// Gives a cluster a pack that fails, for half an hour.
+    FailPack(usize),
+    /// Makes the deployments of a cluster fail, for half an hour.
+    FailDeployments(usize),
+    /// Cuts the power of a cluster's node.
+    PowerOff(usize),
+    PowerOn(usize),
 }
 
 pub(super) fn starts() -> impl Strategy<Value = Start> {
-    let machines = select(&[None, Some(4), Some(5), Some(6), Some(7)]);
+    let machines = select(&[None, Some(4), Some(5), Some(6), Some(7), Some(8)]);
     let edits = proptest::collection::vec(Edit::of(fields()), 0..3);
-    (machines, proptest::bool::weighted(0.2), edits).prop_map(|(machines, empty, document)| Start {
-        machines,
-        empty,
-        document,
-    })
+    let options = [
+        Edit::new("run/concurrency", json!(5)),
+        Edit::new("run/fail_fast", json!(true)),
+        Edit::new("with/blog", json!(true)),
+    ];
+    let options = subsequence(options.to_vec(), 0..=3);
+    let sometimes = || proptest::bool::weighted(0.2);
+
+    (machines, sometimes(), sometimes(), options, edits).prop_map(
+        |(machines, empty, erases, options, edits)| Start {
+            machines,
+            empty,
+            erases,
+            document: [options, edits].concat(),
+        },
+    )
 }
 
 pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
@@ -131,6 +153,8 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
         on_machine(3, &[OtherAction::Allocate, OtherAction::Release]),
         on_machine(2, &[OtherAction::Lock, OtherAction::Unlock]),
         one_of(1, &[OtherAction::PublishProfile]),
+        on_machine(2, &[OtherAction::FailPack, OtherAction::FailDeployments]),
+        on_machine(2, &[OtherAction::PowerOff, OtherAction::PowerOn]),
     ];
     let optional = [
         vec![one_of(3, &[Action::User(UserAction::Interrupt)])],

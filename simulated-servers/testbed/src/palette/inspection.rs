@@ -29,6 +29,8 @@ pub struct ClusterSummary {
     pub node_count: usize,
     /// Whether a profile has a newer revision than the cluster's copy.
     pub has_profile_update: bool,
+    /// Whether a change that replaces nodes is waiting for approval.
+    pub is_repave_pending: bool,
 }
 
 /// A node of a [`ClusterSummary`].
@@ -177,6 +179,7 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
             let mut published = state.profiles.iter();
             published.any(|it| it.uid == copy.uid && it.revision > copy.revision)
         }),
+        is_repave_pending: cluster.repave.is_pending(),
         node_count: nodes.clone().filter(|it| it.gone_ms.is_none()).count(),
         nodes: nodes
             .filter(is_staying)

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use testbed::maas::MachineSummary;
 use testbed::palette::ClusterSummary;
 
-use super::{Checker, document_of};
+use super::{Checker, Run, document_of, is_settled};
 use crate::checks::Check;
 use crate::exemptions::Exemption;
 use crate::requests::{Kind, Write};
@@ -34,8 +34,14 @@ impl Checker {
         }
     }
 
-    /// Palette is another user, unless our own command has sent it to a machine that was already free.
-    pub(super) fn record_risk_to_disks(&mut self, write: &Write, cluster: Option<&ClusterSummary>) {
+    /// Palette is another user, unless our own command has sent it to a machine that was already free, or has started its
+    /// rollout and not waited for the end.
+    pub(super) fn record_risk_to_disks(
+        &mut self,
+        run: &Run,
+        write: &Write,
+        clusters: &[ClusterSummary],
+    ) {
         let machine = write
             .system_id
             .as_ref()
@@ -44,7 +50,7 @@ impl Checker {
             return;
         };
 
-        let is_palette_waiting = cluster.is_some_and(|it| !super::is_settled(it));
+        let is_palette_waiting = run.is_disturbed && !clusters.iter().all(is_settled);
         if write.kind == Kind::Release && is_palette_waiting {
             self.disks.released_to_palette.insert(hostname);
         } else if write.kind == Kind::Allocate {

@@ -9,7 +9,7 @@ use super::{Checker, Run, document_of, worker_count};
 use crate::checks::{Check, Verdict};
 use crate::requests::{APPROVAL_ANNOTATION, Kind, Write};
 use crate::sets::commands::StoredPlan;
-use crate::sets::directory::{CLUSTER, PROFILE};
+use crate::sets::directory::{CLUSTER, PROFILE, key_of};
 use crate::sets::steps::{Apply, Command};
 
 /// Counts the machines that a plan releases or redeploys, for one document or for all.
@@ -55,12 +55,10 @@ impl Run {
         {
             return Some((limit.into(), None));
         }
-        let key = if document == CLUSTER {
-            "cluster"
-        } else {
-            document
-        };
-        Some((self.directory[key]["max_lost"].as_u64()?, Some(document)))
+        Some((
+            self.directory[key_of(document)]["max_lost"].as_u64()?,
+            Some(document),
+        ))
     }
 }
 
@@ -71,37 +69,47 @@ impl StoredPlan {
     }
 }
 
-fn profile_version(cluster: &ClusterSummary) -> &Value {
+pub(super) fn profile_version(cluster: &ClusterSummary) -> &Value {
     &cluster.settings["profiles"][PROFILE]["version"]
 }
 
 impl Checker {
-    /// `machine` and `cluster` are the states before the write.
+    /// `machine` and `clusters` are the states before the write.
     pub(super) fn check_limits(
         &self,
         run: &mut Run,
         write: &Write,
         machine: Option<&MachineSummary>,
-        cluster: Option<&ClusterSummary>,
+        clusters: &[ClusterSummary],
     ) {
         let lost_before = run.count_lost(None);
-        let document = match (machine, self.cluster()) {
-            (Some(machine), _) if write.kind == Kind::Release => {
-                self.trace.record_all(record_release(run, write, machine));
-                document_of(machine).unwrap_or(CLUSTER)
-            }
-            (None, Some(after)) if write.kind == Kind::Palette => {
-                self.trace
-                    .record_all(check_profile_version(run, write, cluster, &after));
-                if let Some(before) = cluster {
-                    self.trace
-                        .record_all(record_cluster_change(run, write, before, &after));
-                }
-                CLUSTER
-            }
-            _ => return,
-        };
+        if let Some(machine) = machine.filter(|_| write.kind == Kind::Release) {
+            self.trace.record_all(record_release(run, write, machine));
+            self.check_max_lost(
+                run,
+                write,
+                document_of(machine).unwrap_or(CLUSTER),
+                lost_before,
+            );
+        }
+        if machine.is_some() || write.kind != Kind::Palette {
+            return;
+        }
 
+        for after in self.clusters() {
+            let lost_before = run.count_lost(None);
+            let before = clusters.iter().find(|before| before.name == after.name);
+            self.trace
+                .record_all(check_profile_version(run, write, before, &after));
+            if let Some(before) = before {
+                self.trace
+                    .record_all(record_cluster_change(run, write, before, &after));
+            }
+            self.check_max_lost(run, write, &after.name, lost_before);
+        }
+    }
+
+    fn check_max_lost(&self, run: &Run, write: &Write, document: &str, lost_before: usize) {
         let has_lost_more = run.count_lost(None) > lost_before && !run.is_deletion();
         if let Some((limit, counted)) = run.max_lost(document).filter(|_| has_lost_more) {
             let lost = run.count_lost(counted) as u64;
@@ -174,8 +182,8 @@ fn record_cluster_change(
         verdicts.push(Check::Approval.requires(is_approved, || &write.target));
     }
     if let Some(plan) = &run.plan {
-        let allowed = count_planned_losses(&plan.preview, Some(CLUSTER));
-        let lost = run.count_lost(Some(CLUSTER));
+        let allowed = count_planned_losses(&plan.preview, Some(&after.name));
+        let lost = run.count_lost(Some(&after.name));
         verdicts.push(Check::SavedPlan.requires(lost <= allowed, || {
             format!("{} lost {lost} of {allowed}", write.target)
         }));
@@ -192,7 +200,7 @@ fn check_profile_version(
 ) -> Option<Verdict> {
     let (plan, version) = (run.plan.as_ref()?, profile_version(after));
     let has_changed = before.is_none_or(|it| profile_version(it) != version);
-    let is_planned = version.as_str() == plan.profile_version.as_deref();
+    let is_planned = version.as_str() == plan.profile_versions[&*after.name].as_deref();
     has_changed.then(|| {
         Check::SavedPlan.requires(is_planned, || {
             format!("{} installed {version}", write.target)

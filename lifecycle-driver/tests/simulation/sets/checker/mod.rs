@@ -1,5 +1,6 @@
 //! Compares the writes and results of a set's commands with the promises. It reads only the simulated servers.
 
+mod canaries;
 mod disks;
 mod limits;
 mod outcomes;
@@ -16,7 +17,7 @@ use testbed::palette::{ClusterSummary, Palette};
 
 use self::disks::KeptDisks;
 use super::commands::StoredPlan;
-use super::directory::{CLUSTER, PROFILE, has_file};
+use super::directory::{CLUSTER, PROFILE, SECOND_CLUSTER, has_file, key_of};
 use super::steps::Command;
 use crate::checks::Check;
 use crate::differences::entries;
@@ -34,6 +35,10 @@ pub(super) struct Checker {
     neighbours: BTreeSet<String>,
     run: Option<Run>,
     disks: KeptDisks,
+    /// The profile version that each cluster has moved to, until its nodes have it.
+    rollouts: BTreeMap<String, Value>,
+    /// When the last injected failure ends.
+    trouble_ends_ms: i64,
     last_preview: Option<SetPreview>,
     /// The directory of the saved plan, until anything but that plan's own runs has changed the servers.
     planned_directory: Option<Value>,
@@ -115,6 +120,8 @@ impl Checker {
             neighbours: BTreeSet::new(),
             run: None,
             disks: KeptDisks::default(),
+            rollouts: BTreeMap::new(),
+            trouble_ends_ms: 0,
             last_preview: None,
             planned_directory: None,
         };
@@ -144,11 +151,18 @@ impl Checker {
             .collect()
     }
 
-    fn cluster(&self) -> Option<ClusterSummary> {
-        self.palette
+    pub(super) fn clusters(&self) -> Vec<ClusterSummary> {
+        let mut clusters = self.palette.clusters();
+        clusters.retain(|cluster| [CLUSTER, SECOND_CLUSTER].contains(&&*cluster.name));
+        clusters
+    }
+
+    pub(super) fn is_joined_node(&self, machine: &MachineSummary) -> bool {
+        let mut nodes = self
             .clusters()
             .into_iter()
-            .find(|it| it.name == CLUSTER)
+            .flat_map(|cluster| cluster.nodes);
+        nodes.any(|node| node.has_joined && node.system_id == machine.system_id)
     }
 
     /// Returns the system IDs of the set's machines that are in service, each with the name of its document.
@@ -158,11 +172,14 @@ impl Checker {
         let members =
             members.filter_map(|it| Some((it.system_id.clone(), document_of(it)?.to_owned())));
 
-        let nodes = self.cluster().into_iter().flat_map(|it| it.nodes);
-        let nodes = nodes.filter(|it| it.has_joined && !it.is_outdated);
-        members
-            .chain(nodes.map(|it| (it.system_id, CLUSTER.to_owned())))
-            .collect()
+        let nodes = self.clusters().into_iter().flat_map(|cluster| {
+            let nodes = cluster
+                .nodes
+                .into_iter()
+                .filter(|node| node.has_joined && !node.is_outdated);
+            nodes.map(move |node| (node.system_id, cluster.name.clone()))
+        });
+        members.chain(nodes).collect()
     }
 
     pub(super) fn is_in_use(&self, machine: &MachineSummary) -> bool {
@@ -173,13 +190,18 @@ impl Checker {
     fn is_busy(&self) -> bool {
         let is_changing =
             |it: &MachineSummary| ["Deploying", "Releasing", "Disk erasing"].contains(&&*it.status);
-        self.cluster().is_some_and(|it| !is_settled(&it))
+        !self.clusters().iter().all(is_settled)
+            || self.trace.now_ms() <= self.trouble_ends_ms
             || self.region.machines().iter().any(is_changing)
     }
 
-    /// Returns the version of the profile that the cluster's document stands for, once the directory is applied.
-    pub(super) fn resolve_profile_version(&self, directory: &Value) -> Option<String> {
-        if let Some(version) = directory["cluster"]["cluster_profile"]["version"].as_str() {
+    /// Returns the version of the profile that a cluster's document stands for, once the directory is applied.
+    pub(super) fn resolve_profile_version(
+        &self,
+        directory: &Value,
+        cluster: &str,
+    ) -> Option<String> {
+        if let Some(version) = directory[key_of(cluster)]["cluster_profile"]["version"].as_str() {
             return Some(version.to_owned());
         }
 
@@ -198,9 +220,19 @@ impl Checker {
     pub(super) fn placeholders(&self) -> Vec<(String, String)> {
         let machines = self.machines_in_use().into_iter();
         let mut names = Vec::from_iter(machines.map(|(system_id, document)| (document, system_id)));
+        for cluster in self.clusters() {
+            names.push((format!("{}-uid", cluster.name), cluster.uid));
+            names.extend(
+                (cluster.name == CLUSTER).then(|| ("config".to_owned(), cluster.config_uid)),
+            );
+        }
+        let stored = self.palette.stored_resources();
+        let profiles =
+            entries(&stored["profiles"]).filter(|(_, profile)| profile["name"] == PROFILE);
         names.extend(
-            self.cluster()
-                .map(|it| ("config".to_owned(), it.config_uid)),
+            profiles.map(|(uid, profile)| {
+                (profile["version"].as_str().unwrap().to_owned(), uid.clone())
+            }),
         );
 
         let theirs = self
@@ -229,6 +261,10 @@ impl Checker {
         self.planned_directory = (!run.is_disturbed).then(|| run.directory.clone());
     }
 
+    pub(super) fn record_trouble(&mut self, seconds: u32) {
+        self.trouble_ends_ms = self.trace.now_ms() + i64::from(seconds) * 1000;
+    }
+
     pub(super) fn record_interference(&mut self) {
         self.planned_directory = None;
         if let Some(run) = &mut self.run {
@@ -250,7 +286,7 @@ impl Checker {
             .system_id
             .as_ref()
             .and_then(|it| self.region.machine(it));
-        let cluster = self.cluster();
+        let clusters = self.clusters();
         if execute() {
             run.writes.push(write.target.clone());
             if let Some(machine) = &machine {
@@ -259,8 +295,9 @@ impl Checker {
                 self.trace
                     .record(Check::OtherMachines.requires(!is_theirs, || &write.target));
             }
-            self.check_limits(&mut run, write, machine.as_ref(), cluster.as_ref());
-            self.record_risk_to_disks(write, cluster.as_ref());
+            self.check_limits(&mut run, write, machine.as_ref(), &clusters);
+            self.check_canaries(&run, write, &clusters);
+            self.record_risk_to_disks(&run, write, &clusters);
         }
         self.run = Some(run);
     }

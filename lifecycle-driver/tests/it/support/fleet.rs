@@ -1,0 +1,178 @@
+//! Equal clusters in a region of equal machines, on Tokio's paused clock. The tests and the `sets` benchmark share this
+//! file.
+
+use std::time::Duration;
+
+use lifecycle_driver::any::AnyDocument;
+use lifecycle_driver::{DocumentSet, Driver, SetOptions, WatchOptions};
+use maas_client::{CreateResourcePool, MachineUpdate};
+use sdk_transport::Clock;
+use serde_json::{Value, json};
+use testbed::Testbed;
+
+use super::virtual_network::{maas_builder, palette_builder};
+
+pub(crate) struct Fleet {
+    pub(crate) testbed: Testbed,
+    pub(crate) driver: Driver,
+    pub(crate) maas: maas_client::Client,
+}
+
+impl Fleet {
+    /// Starts a region whose resource pool `fleet` has this many free machines.
+    pub(crate) async fn start(machines: usize) -> Self {
+        let builder = Testbed::builder().in_process().healthy(true).seed(5);
+        let testbed = builder.machines(40 + 4 * machines).start().await.unwrap();
+        let timer = testbed.clock();
+        let clock = Clock::new(move || timer.now(), tokio::time::sleep);
+
+        let maas = maas_builder(&testbed).api_key(testbed.maas_api_key().parse().unwrap());
+        let maas = maas.clock(clock.clone()).build().unwrap();
+        let palette = palette_builder(&testbed).api_key(testbed.palette_api_key());
+        let palette = palette
+            .project(testbed.palette().project_name())
+            .no_rate_limits();
+        let driver = Driver::new(maas.clone(), palette.clock(clock).build().unwrap())
+            .account_credentials(testbed.maas_url(), testbed.maas_api_key())
+            .watch(WatchOptions::new().interval(Duration::from_secs(60)));
+
+        let fleet = Self {
+            testbed,
+            driver,
+            maas,
+        };
+        fleet.set_aside(machines).await;
+        fleet
+    }
+
+    async fn set_aside(&self, count: usize) {
+        let resource_pools = self.maas.resource_pools();
+        resource_pools
+            .create("fleet", &CreateResourcePool::new())
+            .await
+            .unwrap();
+
+        let mut machines = self.testbed.region().machines();
+        machines.retain(|machine| {
+            machine.status == "Ready" && machine.architecture.starts_with("amd64")
+        });
+        machines.retain(|machine| machine.cpu_count >= 4 && machine.memory_mib >= 8192);
+        for machine in &machines[..count] {
+            let handle = self.maas.machine(&machine.system_id);
+            handle
+                .update(&MachineUpdate::new().pool("fleet"))
+                .await
+                .unwrap();
+        }
+    }
+
+    /// Applies documents as fast as possible.
+    pub(crate) async fn create(&self, documents: &[Value]) {
+        let options = SetOptions::new().concurrency(100_u32);
+        self.driver
+            .apply_set(&to_set(documents), &options)
+            .await
+            .unwrap();
+    }
+
+    pub(crate) async fn count_requests<T>(&self, work: impl Future<Output = T>) -> usize {
+        self.testbed.history().clear();
+        work.await;
+        self.testbed.history().requests().len()
+    }
+}
+
+pub(crate) fn to_set(documents: &[Value]) -> DocumentSet {
+    let parse = |document: &Value| {
+        let file = format!("{}.json", document["name"].as_str().unwrap());
+        AnyDocument::parse(&document.to_string(), &file).unwrap()
+    };
+    DocumentSet::new(documents.iter().map(parse)).unwrap()
+}
+
+/// Returns clusters that are named `c0`, `c1` and so on, with one control plane node and this version of `maas-infra`.
+pub(crate) fn clusters(count: usize, workers: u32, version: &str) -> Vec<Value> {
+    let machines = json!({"resource_pool": "fleet", "min_cpu": 4, "min_memory_mib": 8192});
+    let cluster = |number| {
+        json!({
+            "name": format!("c{number}"), "domain": "lab.test",
+            "cluster_profile": {"name": "maas-infra", "version": version},
+            "cloud_account": {"name": "maas-lab", "gateway": "maas-gateway"},
+            "control_plane": {"size": 1, "machines": machines},
+            "workers": [{"name": "workers", "size": workers, "machines": machines}],
+        })
+    };
+    (0..count).map(cluster).collect()
+}
+
+pub(crate) fn pools(name: &str, size: u32, series: &str) -> Value {
+    let pool = json!({"name": "main", "size": size, "image": format!("ubuntu/{series}"), "machines": {"resource_pool": "fleet"}});
+    json!({"name": name, "pools": [pool]})
+}
+
+/// Returns the requests of a plan and of a run for each further unchanged cluster.
+pub(crate) async fn requests_per_further_cluster() -> [usize; 2] {
+    let fleet = Fleet::start(8).await;
+    let documents = clusters(4, 1, "1.0.0");
+    fleet.create(&documents).await;
+
+    let options = SetOptions::new();
+    let mut counts = Vec::new();
+    for set in [to_set(&documents[..2]), to_set(&documents)] {
+        let plan = async { fleet.driver.preview_set(&set, &options).await.unwrap() };
+        let apply = async { fleet.driver.apply_set(&set, &options).await.unwrap() };
+        counts.push([
+            fleet.count_requests(plan).await,
+            fleet.count_requests(apply).await,
+        ]);
+    }
+    [0, 1].map(|command| (counts[1][command] - counts[0][command]).div_ceil(2))
+}
+
+/// Returns how many more machines MAAS serializes for two up-to-date pools documents once others have deployed ten.
+pub(crate) async fn other_peoples_machines_serialized() -> u64 {
+    let fleet = Fleet::start(12).await;
+    let documents = [pools("a", 1, "jammy"), pools("b", 1, "jammy")];
+    fleet.create(&documents).await;
+
+    let region = fleet.testbed.region();
+    let measure = async || {
+        let before = region.serialized_machines();
+        fleet
+            .driver
+            .apply_set(&to_set(&documents), &SetOptions::new())
+            .await
+            .unwrap();
+        region.serialized_machines() - before
+    };
+
+    fleet.create(&[pools("other", 10, "jammy")]).await;
+    let beside_others = measure().await;
+    for machine in region.machines() {
+        if machine
+            .annotations
+            .values()
+            .any(|value| value.starts_with("other/"))
+        {
+            region.remove(&machine.system_id).unwrap();
+        }
+    }
+    beside_others.saturating_sub(measure().await)
+}
+
+/// Upgrades equal clusters. Returns the estimated and the simulated time, in seconds.
+pub(crate) async fn upgrade(
+    count: usize,
+    workers: u32,
+    spares: usize,
+    options: SetOptions,
+) -> [u32; 2] {
+    let fleet = Fleet::start(count * (workers as usize + 1) + spares).await;
+    fleet.create(&clusters(count, workers, "1.0.0")).await;
+
+    let set = to_set(&clusters(count, workers, "1.1.0"));
+    let options = options.approve_repave(true);
+    let preview = fleet.driver.preview_set(&set, &options).await.unwrap();
+    let outcome = fleet.driver.apply_set(&set, &options).await.unwrap();
+    [preview.duration_p50_s, outcome.duration_s]
+}
