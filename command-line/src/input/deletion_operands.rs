@@ -7,7 +7,9 @@ use sdk_transport::{Error, Suggestion};
 
 use crate::api::aliases::api_of_resource;
 use crate::args::DocumentKind;
-use crate::input::documents::{FilenameArgs, is_resource_name_not_file_path, read_documents};
+use crate::input::documents::{
+    FilenameArgs, is_resource_name_not_file_path, read_documents_to_delete,
+};
 
 /// A resource that the command line asks to delete.
 #[derive(Clone)]
@@ -167,7 +169,7 @@ pub(crate) fn read_requested_deletions(
     }
 
     paths.extend(files.filename.iter().cloned());
-    let documents = read_documents(&paths, files.read_options())?
+    let documents = read_documents_to_delete(&paths, files.read_options())?
         .into_iter()
         .rev();
     requested.extend(documents.map(|document| RequestedDeletion {

@@ -55,7 +55,7 @@ impl DocumentArgs {
         let is_empty = |path: &Path| SetReader::new(options.clone()).is_empty_directory(path);
         let earlier = match is_empty(from) {
             true => Vec::new(),
-            false => read_sorted_documents(&[from.to_owned()], options.clone())?,
+            false => read_with_unused_patterns(&[from.to_owned()], options.clone())?.0,
         };
         let documents = match !earlier.is_empty() && paths.iter().all(|it| is_empty(it)) {
             true => Vec::new(),
@@ -77,10 +77,7 @@ impl DocumentArgs {
 }
 
 /// Reads the documents in files and folders, and logs their warnings.
-pub(crate) fn read_documents(
-    paths: &[PathBuf],
-    options: ReadOptions,
-) -> Result<Vec<AnyDocument>, Error> {
+fn read_documents(paths: &[PathBuf], options: ReadOptions) -> Result<Vec<AnyDocument>, Error> {
     let documents = read_sorted_documents(paths, options)?;
     for document in &documents {
         log_document_warnings(document, &[]);
@@ -95,15 +92,48 @@ pub(crate) fn log_document_warnings(document: &AnyDocument, shown: &[Problem]) {
     log_validation_problems(&document.file, others.cloned());
 }
 
+/// Like [`read_documents`], but a pattern that excludes nothing is an error, so that a typing error deletes nothing.
+pub(crate) fn read_documents_to_delete(
+    paths: &[PathBuf],
+    options: ReadOptions,
+) -> Result<Vec<AnyDocument>, Error> {
+    let (documents, unused_patterns) = read_with_unused_patterns(paths, options)?;
+    if let Some(pattern) = unused_patterns.first() {
+        let error = Error::invalid_input(describe_unused_pattern(pattern));
+        return Err(error.with_hint("correct or remove the pattern; nothing was deleted"));
+    }
+
+    for document in &documents {
+        log_document_warnings(document, &[]);
+    }
+    Ok(documents)
+}
+
+fn describe_unused_pattern(pattern: &str) -> String {
+    format!("`--exclude {pattern}` matches no file")
+}
+
 /// Reads the documents in files and folders, in the order in which they are applied.
 fn read_sorted_documents(
     paths: &[PathBuf],
     options: ReadOptions,
 ) -> Result<Vec<AnyDocument>, Error> {
+    let (documents, unused_patterns) = read_with_unused_patterns(paths, options)?;
+    for pattern in unused_patterns {
+        log_lines!("{}", Report::warning("", describe_unused_pattern(&pattern)));
+    }
+    Ok(documents)
+}
+
+fn read_with_unused_patterns(
+    paths: &[PathBuf],
+    options: ReadOptions,
+) -> Result<(Vec<AnyDocument>, Vec<String>), Error> {
     let mut reader = SetReader::new(options);
     reader.read_file = Some(read_file_or_stdin);
     let documents = reader.read(paths);
 
+    let mut unused_patterns = Vec::new();
     for note in reader.notes {
         match note {
             ReadNote::Skipped { file, description } => log!("Skipping {file}: it is {description}"),
@@ -111,9 +141,13 @@ fn read_sorted_documents(
                 log!("Skipping directory {name}: it has documents, which `-R` would read");
             }
             ReadNote::Link(warning) => log_lines!("{}", Report::warning("", warning)),
+            ReadNote::UnusedPattern(pattern) => unused_patterns.push(pattern),
         }
     }
-    Ok(DocumentSet::new(documents?)?.into_iter().collect())
+    Ok((
+        DocumentSet::new(documents?)?.into_iter().collect(),
+        unused_patterns,
+    ))
 }
 
 /// Like [`read_name_or_document`], but rejects a profile document, whose name could be that of a cluster too.

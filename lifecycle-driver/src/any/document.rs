@@ -133,7 +133,10 @@ impl DocumentKind {
             && !["control_plane", "master", "cluster_profile", "domain"]
                 .into_iter()
                 .any(&has);
-        if has("pools") {
+        // The parser then suggests the right key.
+        let has_mistyped_pools =
+            ["pool", "Pools", "machine_pools"].into_iter().any(&has) && !has("control_plane");
+        if has("pools") || has_mistyped_pools {
             Self::Pools
         } else if !has("control_plane") && GATEWAY_FIELDS.into_iter().any(has) {
             Self::Gateway

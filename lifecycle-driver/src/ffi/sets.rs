@@ -95,7 +95,8 @@ pub(super) fn to_set(documents: &[DocumentArg]) -> Result<DocumentSet, Error> {
     DocumentSet::new(parse_documents(documents)?)
 }
 
-/// Returns the kind, fields, source and warnings of each document in files and directories, and the warnings about links.
+/// Returns the kind, fields, source and warnings of each document in files and directories, and the warnings about
+/// links and patterns.
 pub(super) fn read_documents(paths: &[PathBuf], options: ReadOptions) -> Result<String, Error> {
     let mut reader = SetReader::new(options);
     let mut documents = Vec::new();
@@ -110,7 +111,10 @@ pub(super) fn read_documents(paths: &[PathBuf], options: ReadOptions) -> Result<
     }
 
     let warnings = reader.notes.iter().filter_map(|note| match note {
-        ReadNote::Link(warning) => Some(warning),
+        ReadNote::Link(warning) => Some(warning.clone()),
+        ReadNote::UnusedPattern(pattern) => Some(format!(
+            "the pattern to exclude \"{pattern}\" matches no file"
+        )),
         _ => None,
     });
     to_json(&json!({"documents": documents, "warnings": warnings.collect::<Vec<_>>()}))

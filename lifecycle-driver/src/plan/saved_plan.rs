@@ -294,6 +294,22 @@ impl SavedPlan {
         named.any(|then| then.is_same_resource(now))
     }
 
+    /// Describes the members that a deletion would release before they are in service, and that this plan does not list.
+    pub(crate) fn describe_unlisted_unfinished_machines(&self, needed: &Self) -> Vec<String> {
+        if needed.purpose != Purpose::Delete {
+            return Vec::new();
+        }
+
+        // A machine that is being released no longer shows its installation.
+        let is_listed = |now: &AffectedResource| {
+            let mut named = self.lost.iter().chain(&self.unfinished);
+            named.any(|then| then.uid == now.uid && then.taken_ms == now.taken_ms)
+        };
+        let members = needed.unfinished.iter();
+        let unlisted = members.filter(|machine| machine.pool.is_some() && !is_listed(machine));
+        unlisted.map(AffectedResource::describe_removal).collect()
+    }
+
     pub(crate) fn allows_releasing(&self, now: &AffectedResource) -> bool {
         self.lists_affected_resource(now) && !self.staying.contains(&now.uid)
     }

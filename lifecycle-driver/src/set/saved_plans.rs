@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::deletion::DeletionTarget;
 use crate::Purpose;
+use crate::Unfinished;
 use crate::any::DocumentKind;
 use crate::any::{AnyDocument, AnyPreview};
 use crate::document::{read_file, read_tree};
@@ -192,7 +193,12 @@ impl ReviewedPlan {
                 None => PlanView::of_saved_plan(plan, shows_all),
             },
             plan,
-            is_in_progress: matches!(current, AnyPreview::ClusterPreview(cluster) if cluster.unfinished.is_some()),
+            is_in_progress: match current {
+                AnyPreview::ClusterPreview(cluster) => cluster
+                    .unfinished
+                    .is_some_and(|work| work != Unfinished::Recovery),
+                _ => !plan.unfinished.is_empty(),
+            },
         };
         view.mark_progress(&self.saved, &rest);
     }

@@ -86,6 +86,9 @@ pub(crate) async fn run(
         }
         attempt = Attempt::AfterPlanChange;
     }
+    if requested.len() > 1 {
+        log!("Nothing to delete.");
+    }
     Ok(())
 }
 

@@ -42,6 +42,9 @@ pub(super) async fn reject_unresolved_targets(
         .zip(&errors)
         .find_map(|(it, error)| Some((it, error.as_ref()?)))?;
     let hint = match is_gone(cause) {
+        true if culprit.document.is_some() => {
+            "add `--ignore-not-found` to skip the documents that have nothing to delete"
+        }
         true => "correct that name, or add `--ignore-not-found` to skip it",
         false => "fix that error, or remove that target from the command",
     };

@@ -196,3 +196,26 @@ async fn interrupted_run_lists_its_documents_and_how_to_resume() {
         "{log}"
     );
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn excluded_document_is_not_deleted_however_its_path_is_spelled() {
+    let shell = Shell::start().await;
+    shell.write_three_pools(1, "jammy");
+    shell.succeed("apply -f . --yes --concurrency 3").await;
+
+    let error = shell.fail("delete -f . --exclude one.yml --yes").await;
+    assert!(
+        error.contains("`--exclude one.yml` matches no file"),
+        "{error}"
+    );
+    assert_eq!(shell.count_members(), 3);
+
+    let absolute = shell.folder.path().join("one.yaml");
+    shell
+        .succeed(&format!(
+            "delete -f . --exclude {} --yes",
+            absolute.display()
+        ))
+        .await;
+    assert_eq!(shell.count_members(), 1);
+}

@@ -87,7 +87,7 @@ pub(crate) fn hinted_command(output: &str) -> String {
 /// A testbed in virtual time, and a folder in which command lines run against it. Arguments are separated by single spaces.
 pub(crate) struct Shell {
     pub(crate) testbed: Testbed,
-    folder: TempDir,
+    pub(crate) folder: TempDir,
 }
 
 impl Shell {

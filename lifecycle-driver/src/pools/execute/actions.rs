@@ -2,7 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use lifecycle_core::{Action, Erase, Millis, RecordField, Verb, arg};
+use lifecycle_core::repair::LEASE_MS;
+use lifecycle_core::{Action, Erase, Millis, RecordField, Verb, arg, duration_text};
 use maas_client::{AllocateOptions, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -10,7 +11,7 @@ use super::auto_ips::reserve_unassigned_ips;
 use super::guarded_requests::Guard;
 use super::hardware_tests::{ensure_tests_passed, has_failed_predeploy_tests};
 use super::hooks::run_hook_if_due;
-use super::lease::must_wait_for_lease;
+use super::lease::find_awaited_lease_holder;
 use super::nodes::requests::delete_node;
 use super::protection::checks::prepare_deployment;
 use super::protection::hiding::{hide_before_allocation, restore_after_failed_allocation};
@@ -31,6 +32,7 @@ use crate::pools::store::annotations::{
     COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, NOTHING_KEPT,
     RENEWED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
 };
+use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::node_name;
 use crate::pools::store::{
@@ -142,7 +144,8 @@ impl<'a> Executor<'a> {
             }
 
             let own = self.state.lease.controller_id(report);
-            if must_wait_for_lease(snapshot, action, actions, own) {
+            if let Some(holder) = find_awaited_lease_holder(snapshot, action, actions, own) {
+                self.report_lease_wait(target, &holder);
                 acted = true;
                 continue;
             }
@@ -190,6 +193,19 @@ impl<'a> Executor<'a> {
         }
 
         Ok(acted)
+    }
+
+    fn report_lease_wait(&mut self, machine: Option<&Member>, holder: &ControllerId) {
+        let Some(machine) = machine else { return };
+        let message = format!(
+            "{}: waiting for process {}; if it has stopped, its lease expires within {}",
+            self.tick.snapshot.label(machine),
+            holder.instance,
+            duration_text(u32::try_from(LEASE_MS / 1000).unwrap_or(u32::MAX))
+        );
+        if self.state.reported.insert_if_new(message.clone()) {
+            self.tick.report.report_step(message);
+        }
     }
 
     /// Returns whether the data behind an action is current, although some of it may have come from the cache.

@@ -24,30 +24,29 @@ use crate::reconcile::Reporter;
 /// How long a controller may take to annotate a machine that it has allocated.
 const ANNOTATION_GRACE_MS: Millis = 120_000;
 
-/// Whether a release or the cancellation of a drain must wait, because another controller holds a lease.
+/// Returns the other controller for whose lease a release or the cancellation of a drain must wait.
 ///
 /// The abandoned drains of a pool are cancelled together. If one were cancelled first, the engine would continue the
 /// other, and release a machine that the plan keeps.
-pub(crate) fn must_wait_for_lease(
+pub(crate) fn find_awaited_lease_holder(
     snapshot: &Snapshot,
     action: &Action,
     actions: &[Action],
     own: &ControllerId,
-) -> bool {
-    let Some(machine) = snapshot.machine_for_action(action) else {
-        return false;
-    };
-    let is_leased = |it: &Member| other_lease_holder(it, own, snapshot.at_ms).is_some();
+) -> Option<ControllerId> {
+    let machine = snapshot.machine_for_action(action)?;
+    let holder_of = |member: &Member| other_lease_holder(member, own, snapshot.at_ms);
     match action.verb {
-        Verb::Release { .. } => is_leased(machine),
+        Verb::Release { .. } => holder_of(machine),
         Verb::CancelDrain { .. } if machine.controller.as_ref() != Some(&own.to_string()) => {
             actions
                 .iter()
-                .filter(|it| matches!(it.verb, Verb::CancelDrain { .. }))
-                .filter_map(|it| snapshot.machine_for_action(it))
-                .any(|it| is_leased(it) && it.pool_name() == machine.pool_name())
+                .filter(|other| matches!(other.verb, Verb::CancelDrain { .. }))
+                .filter_map(|other| snapshot.machine_for_action(other))
+                .filter(|member| member.pool_name() == machine.pool_name())
+                .find_map(holder_of)
         }
-        _ => false,
+        _ => None,
     }
 }
 

@@ -1,5 +1,6 @@
 //! Lists the files of a directory that may be documents.
 
+use std::cell::Cell;
 use std::path::{Path, PathBuf};
 
 use glob::{MatchOptions, Pattern};
@@ -14,7 +15,7 @@ pub struct ReadOptions {
     /// Read subdirectories too. Links to directories are not followed.
     pub recursive: bool,
     /// Patterns of the files and directories to skip, such as `values*.yaml` or `charts/**`. A pattern without `/`
-    /// matches a name at any depth.
+    /// matches a name at any depth. Any other is relative to the directory that is read, or to the current one.
     pub exclude: Vec<String>,
 }
 
@@ -41,41 +42,97 @@ impl ReadOptions {
 }
 
 /// The parsed patterns of [`ReadOptions::exclude`].
-pub(super) struct Exclusions(Vec<Pattern>);
+pub(super) struct Exclusions(Vec<Exclusion>);
+
+struct Exclusion {
+    text: String,
+    pattern: Pattern,
+    /// The same pattern for canonical paths, if it starts with a directory that exists.
+    resolved: Option<Pattern>,
+    has_matched: Cell<bool>,
+}
+
+impl Exclusion {
+    fn parse(text: &str) -> Result<Self, Error> {
+        let trimmed = text.trim_start_matches("./").trim_end_matches('/');
+        let pattern = Pattern::new(trimmed).map_err(|error| {
+            Error::invalid_input(format!(
+                "invalid pattern to exclude \"{text}\": {}",
+                error.msg
+            ))
+            .with_hint("use a pattern such as `values*.yaml` or `charts/**`")
+        })?;
+        Ok(Self {
+            text: text.to_owned(),
+            pattern,
+            resolved: resolve_pattern(trimmed),
+            has_matched: Cell::new(false),
+        })
+    }
+}
+
+/// Replaces the directories before the first wildcard with their canonical path.
+fn resolve_pattern(pattern: &str) -> Option<Pattern> {
+    let literal = pattern.split(['*', '?', '[']).next()?;
+    let (directory, rest) = pattern.split_at(literal.rfind('/')? + 1);
+    let directory = Path::new(directory).canonicalize().ok()?;
+    let resolved = Path::new(&Pattern::escape(directory.to_str()?)).join(rest);
+    Pattern::new(resolved.to_str()?).ok()
+}
+
+/// The entry itself may be a link, so only its directory is resolved.
+fn resolve_path(path: &Path) -> Option<PathBuf> {
+    let directory = Path::new(".").join(path.parent()?).canonicalize().ok()?;
+    Some(directory.join(path.file_name()?))
+}
 
 impl Exclusions {
     pub(super) fn parse(patterns: &[String]) -> Result<Self, Error> {
-        let parsed = patterns.iter().map(|text| {
-            let pattern = text.trim_start_matches("./").trim_end_matches('/');
-            Pattern::new(pattern).map_err(|error| {
-                Error::invalid_input(format!(
-                    "invalid pattern to exclude \"{text}\": {}",
-                    error.msg
-                ))
-                .with_hint("use a pattern such as `values*.yaml` or `charts/**`")
-            })
-        });
+        let parsed = patterns.iter().map(|text| Exclusion::parse(text));
         Ok(Self(parsed.collect::<Result<_, _>>()?))
     }
 
-    /// A pattern can match the name, the path below `root`, or the path as the user would type it.
+    /// A pattern can match the name, the path below `root`, or any spelling of the whole path.
     pub(super) fn matches(&self, root: &Path, path: &Path) -> bool {
+        if self.0.is_empty() {
+            return false;
+        }
         let options = MatchOptions {
             require_literal_separator: true,
             ..MatchOptions::new()
         };
+        let resolved = resolve_path(path);
         let forms = [
             path.file_name().map(Path::new),
             path.strip_prefix(root).ok(),
             path.strip_prefix(".").ok(),
             Some(path),
+            resolved.as_deref(),
         ];
 
-        let mut forms = forms.into_iter().flatten();
-        forms.any(|form| {
-            let mut patterns = self.0.iter();
-            patterns.any(|pattern| pattern.matches_path_with(form, options))
-        })
+        let mut is_excluded = false;
+        for exclusion in &self.0 {
+            let mut patterns = [&exclusion.pattern].into_iter().chain(&exclusion.resolved);
+            if patterns.any(|pattern| {
+                forms
+                    .iter()
+                    .flatten()
+                    .any(|form| pattern.matches_path_with(form, options))
+            }) {
+                exclusion.has_matched.set(true);
+                is_excluded = true;
+            }
+        }
+        is_excluded
+    }
+
+    /// Returns the patterns that no entry has matched so far.
+    pub(super) fn unused(&self) -> impl Iterator<Item = String> {
+        let unused = self
+            .0
+            .iter()
+            .filter(|exclusion| !exclusion.has_matched.get());
+        unused.map(|exclusion| exclusion.text.clone())
     }
 }
 

@@ -38,6 +38,8 @@ pub enum ReadNote {
     Subdirectory(String),
     /// A warning about a link that a recursive search does not follow.
     Link(String),
+    /// A pattern to exclude that matches nothing.
+    UnusedPattern(String),
 }
 
 /// The settings for reading documents.
@@ -96,6 +98,8 @@ impl SetReader {
         let exclusions = Exclusions::parse(&self.options.exclude)?;
         let mut errors = Vec::new();
         let candidates = self.read_candidates(paths, &exclusions, &mut errors);
+        self.notes
+            .extend(exclusions.unused().map(ReadNote::UnusedPattern));
         let named = named_files(&candidates);
 
         let mut documents = Vec::new();

@@ -12,7 +12,9 @@ use sdk_transport::{Clock, Error};
 use super::RunObserver;
 use super::state::{Phase, RunState};
 use crate::any::AnyOutcome;
+use crate::problem::problems_from_error;
 use crate::set::schedule::{Capacity, Footprint, Reason, Round, Schedule, ScheduleOptions};
+use crate::set::shortages::is_shortage;
 use crate::set::survey::Surveyor;
 use crate::set::verdict::stopped_error;
 use crate::{Created, Event, EventKind, Operation};
@@ -263,6 +265,7 @@ impl Documents<'_> {
         if let Some(file) = self.work.file(index) {
             result = result.map_err(|error| error.in_file(file));
         }
+        result = result.map_err(|error| self.name_earlier_failures(index, error));
         let has_succeeded = self.work.has_succeeded(&result);
         self.schedule.record_end(index, has_succeeded);
         self.state.set(
@@ -276,6 +279,18 @@ impl Documents<'_> {
 
         self.observer.end_document(index, &result).await;
         self.results[index] = Some(result);
+    }
+
+    fn name_earlier_failures(&self, index: usize, error: Error) -> Error {
+        let is_short = problems_from_error(&error).iter().any(is_shortage);
+        let failures: Vec<&str> = self.schedule.failures_behind(index, is_short).collect();
+        if failures.is_empty() {
+            return error;
+        }
+        let names = failures.join("\", \"");
+        error.with_hint(format!(
+            "this document depends on \"{names}\", which failed; fix that error first"
+        ))
     }
 
     async fn report_failed_survey(&mut self, error: &Error) {

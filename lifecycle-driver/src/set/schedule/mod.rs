@@ -13,6 +13,7 @@ use std::num::NonZero;
 pub(crate) use self::capacity::{Capacity, Shortage, SubnetCapacity};
 use self::capacity::{Entry, Rivals};
 pub use self::estimate::RunEstimate;
+use self::footprint::count_fitting;
 pub(crate) use self::footprint::{Footprint, Lock, Need};
 
 /// How the documents of a set share a run.
@@ -123,7 +124,8 @@ pub(crate) struct Schedule {
     order: Vec<usize>,
     canaries: Vec<Vec<usize>>,
     options: ScheduleOptions,
-    first_failure: Option<usize>,
+    /// In the order in which they have ended.
+    failures: Vec<usize>,
 }
 
 impl Schedule {
@@ -134,7 +136,7 @@ impl Schedule {
             canaries: vec![Vec::new(); footprints.len()],
             footprints,
             options,
-            first_failure: None,
+            failures: Vec::new(),
         };
         if options.fail_fast {
             schedule.choose_canaries();
@@ -188,7 +190,29 @@ impl Schedule {
 
     /// Returns the document whose failure has stopped the run.
     pub(crate) fn stopped_by(&self) -> Option<usize> {
-        self.first_failure.filter(|_| self.options.fail_fast)
+        self.failures
+            .first()
+            .copied()
+            .filter(|_| self.options.fail_fast)
+    }
+
+    /// Returns the failed documents that the one at `index` depends on or, if it `is_short`, that were to free a machine
+    /// for it.
+    pub(crate) fn failures_behind(
+        &self,
+        index: usize,
+        is_short: bool,
+    ) -> impl Iterator<Item = &str> {
+        let own = &self.footprints[index];
+        let was_to_free_machine = |other: &Footprint| {
+            let mut needs = own.needs.iter();
+            needs.any(|need| count_fitting(&other.leaving, &need.required) > 0)
+        };
+        let failures = self.failures.iter().filter(move |other| {
+            own.dependencies.contains(other)
+                || is_short && was_to_free_machine(&self.footprints[**other])
+        });
+        failures.map(|other| self.footprints[*other].name.as_str())
     }
 
     /// Starts every document that may start now.
@@ -257,7 +281,7 @@ impl Schedule {
     pub(crate) fn record_end(&mut self, index: usize, has_succeeded: bool) {
         self.states[index] = State::Finished;
         if !has_succeeded {
-            self.first_failure.get_or_insert(index);
+            self.failures.push(index);
             return;
         }
 

@@ -9,7 +9,7 @@ pub(crate) mod view;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{
-    Constraint, Plan, PreviewOptions, Verb, World, arg, preview, preview_cancellable,
+    Action, Constraint, Plan, PreviewOptions, Verb, World, arg, preview, preview_cancellable,
 };
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
@@ -111,12 +111,16 @@ pub(crate) fn assess_with_options<'a>(
         }
 
         let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
-        ctx.forecast
-            .propose(|| match opens_ms.is_some() || snapshot.is_paused() {
-                // The run fails at once, so the later documents cannot rely on it.
-                true => MachineMoves::default(),
-                false => machine_moves(&plan),
-            });
+        ctx.forecast.propose(|| {
+            // A run fails at a pause and at a closed window, so the later documents cannot rely on its releases.
+            let actions = plan.steps.iter().flat_map(|step| &step.actions);
+            let is_disruptive =
+                |action: &Action| matches!(action.verb, Verb::Drain { .. } | Verb::Release { .. });
+            let must_wait = |action: &Action| {
+                snapshot.is_paused() || opens_ms.is_some() && is_disruptive(action)
+            };
+            machine_moves(actions.take_while(|action| !must_wait(action)))
+        });
 
         let report = PreviewReport {
             ctx,
@@ -149,9 +153,9 @@ async fn observe_for_preview(
     Ok((snapshot, blockers))
 }
 
-fn machine_moves(plan: &Plan) -> MachineMoves {
+fn machine_moves<'a>(actions: impl Iterator<Item = &'a Action>) -> MachineMoves {
     let mut moves = MachineMoves::default();
-    for action in plan.steps.iter().flat_map(|step| &step.actions) {
+    for action in actions {
         match &action.verb {
             Verb::Allocate { system_id, .. } => moves.allocate(system_id),
             Verb::Release { system_id, .. } => moves.release(system_id),
