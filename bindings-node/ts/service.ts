@@ -12,6 +12,8 @@ export interface ServiceOptions {
   parameters?: Record<string, Record<string, string>> | undefined;
   /** Names of the pools to service. Default: all pools. */
   pools?: string[] | undefined;
+  /** Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. */
+  machines?: string[] | undefined;
   /**
    * Maximum number of unavailable machines, including machines that are locked, in maintenance, or being serviced by
    * another call. Default: 1.

@@ -39,6 +39,8 @@ pub(crate) struct ManagedWorkers {
     /// The drain deadline of each pool, in seconds.
     pub(crate) pools: BTreeMap<String, u32>,
     pub(crate) workers: Vec<ManagedWorker>,
+    /// The hostnames of the control plane's machines.
+    pub(crate) control_plane: Vec<String>,
     pub(crate) busy_reason: Option<String>,
     /// Describes how the cluster remediates an unavailable machine, if remediation cannot be suspended.
     pub(crate) remediation_warning: Option<String>,

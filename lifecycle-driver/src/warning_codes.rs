@@ -1,9 +1,15 @@
-//! The codes of the warnings that the drivers give about clusters, gateways and sets. The engine has its own.
+//! The codes of the warnings that the drivers give about clusters, gateways, sets and annotations. The engine has its own.
 
+pub(crate) const ANNOTATION_AT_RISK: &str = "W_ANNOTATION_AT_RISK";
 pub(crate) const AWAITS_RELEASE: &str = "W_AWAITS_RELEASE";
 pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
 pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 3] = [AWAITS_RELEASE, NODE_NOT_READY, SINGLE_ROUTE];
+pub const WARNING_CODES: [&str; 4] = [
+    ANNOTATION_AT_RISK,
+    AWAITS_RELEASE,
+    NODE_NOT_READY,
+    SINGLE_ROUTE,
+];

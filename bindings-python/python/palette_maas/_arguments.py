@@ -46,12 +46,13 @@ def _service(
     tests: Sequence[str],
     parameters: Mapping[str, Mapping[str, str]] | None,
     pools: Sequence[str],
+    machines: Sequence[str],
     max_parallel: int,
     between: float | timedelta,
     older_than: float | timedelta | None,
     allow_power_cut: bool,
 ) -> dict[str, Any]:
-    names = {"tests": tests, "pools": pools}
+    names = {"tests": tests, "pools": pools, "machines": machines}
     for name, value in names.items():
         if isinstance(value, str):
             raise errors.InvalidInputError(f"`{name}`: expected a list of names, such as [{value!r}]")

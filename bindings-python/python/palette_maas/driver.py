@@ -569,6 +569,7 @@ class _Driver:
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
         pools: Sequence[str] = (),
+        machines: Sequence[str] = (),
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -592,6 +593,7 @@ class _Driver:
             tests: Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead.
             parameters: Parameters for each script, such as `{"firmware-r740": {"version": "2.19"}}`.
             pools: Names of the worker pools to service. Default: all worker pools.
+            machines: Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools.
             max_parallel: Maximum number of unavailable machines, including machines that are locked, in maintenance, or
                 being serviced by another call.
             between: Delay after each machine, in seconds or as a timedelta.
@@ -607,7 +609,7 @@ class _Driver:
                 it lists are powered off.
             timeout: See `apply()`.
         """
-        options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
+        options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
         return self._begin("service", [_name_of(cluster), options], ServicedPools, _limits(timeout, plan, agreed), hooks)
@@ -800,6 +802,7 @@ class Driver(_Driver):
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
         pools: Sequence[str] = (),
+        machines: Sequence[str] = (),
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -810,7 +813,7 @@ class Driver(_Driver):
 
         `blockers` lists the problems that would prevent the operation.
         """
-        options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
+        options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
 
     def preview_repair(
@@ -995,6 +998,7 @@ class AsyncDriver(_Driver):
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
         pools: Sequence[str] = (),
+        machines: Sequence[str] = (),
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -1005,7 +1009,7 @@ class AsyncDriver(_Driver):
 
         `blockers` lists the problems that would prevent the operation.
         """
-        options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
+        options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, await self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
 
     async def preview_repair(

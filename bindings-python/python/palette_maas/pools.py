@@ -365,6 +365,7 @@ class _PoolDriver:
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
         pools: Sequence[str] = (),
+        machines: Sequence[str] = (),
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -384,6 +385,7 @@ class _PoolDriver:
             tests: Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead.
             parameters: Parameters for each script, such as `{"firmware-r740": {"version": "2.19"}}`.
             pools: Names of the machine pools to service. Default: all pools.
+            machines: Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools.
             max_parallel: Maximum number of unavailable machines, including machines that are locked, in maintenance, or
                 being serviced by another call.
             between: Delay after each machine, in seconds or as a timedelta.
@@ -395,7 +397,7 @@ class _PoolDriver:
                 it lists are powered off.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
         """
-        options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
+        options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         return self._begin("service", [_written(document), options], ServicedPools, _limits(timeout, plan, agreed, ignore_windows=ignore_windows))
 
     @checked
@@ -523,6 +525,7 @@ class PoolDriver(_PoolDriver):
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
         pools: Sequence[str] = (),
+        machines: Sequence[str] = (),
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -532,7 +535,7 @@ class PoolDriver(_PoolDriver):
 
         `blockers` lists the problems that would prevent the operation.
         """
-        options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
+        options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
 
     def list(self) -> dict[str, Status]:
@@ -737,6 +740,7 @@ class AsyncPoolDriver(_PoolDriver):
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
         pools: Sequence[str] = (),
+        machines: Sequence[str] = (),
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -746,7 +750,7 @@ class AsyncPoolDriver(_PoolDriver):
 
         `blockers` lists the problems that would prevent the operation.
         """
-        options = _service(tests, parameters, pools, max_parallel, between, older_than, allow_power_cut)
+        options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         return given(ServicePreview, await self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
 
     async def list(self) -> dict[str, Status]:

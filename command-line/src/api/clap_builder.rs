@@ -12,6 +12,7 @@ use super::help_summary::{
 use super::{hardware_filter, help_arguments, help_examples};
 use crate::api::argument_values;
 use crate::api::partial_failure::is_delete_call;
+use crate::api::power_cut;
 use crate::args::GlobalArgs;
 use crate::output::{api_response, hints};
 
@@ -137,7 +138,12 @@ fn build_api_call_subcommand<A: Api>(client: &str, resource: &str, known: &ApiCo
     };
 
     let doc = help(&first_paragraph(known.call.doc), "");
-    let (summary, description) = summarize_api_call(known, resource, &doc);
+    let (summary, mut description) = summarize_api_call(known, resource, &doc);
+    if power_cut::cuts_power(known.class, known.call.function) {
+        description = format!("{description} {}", power_cut::HELP)
+            .trim_start()
+            .to_owned();
+    }
     let mut command = Command::new(known.call.function.replace('_', "-"))
         .about(summary)
         .hide(is_former_name(known.call.function))

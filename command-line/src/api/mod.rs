@@ -17,8 +17,10 @@ mod help_summary;
 mod maas_cli_syntax;
 pub(crate) mod machine_display_names;
 mod normalize_args;
+mod object_events;
 mod partial_failure;
 mod pending_change;
+mod power_cut;
 
 use std::ffi::OsString;
 
@@ -34,6 +36,7 @@ use crate::output::api_response;
 use crate::output::format::OutputArgs;
 use crate::output::watch::run_until_stdout_closes;
 use machine_display_names::MachineNames;
+use object_events::{events_call, object_arguments, show_events};
 use partial_failure::{CallRequest, is_delete_call};
 use pending_change::PendingChange;
 
@@ -68,6 +71,8 @@ pub(crate) struct ApiCall {
     deletion_prompt: Option<DeletionPrompt>,
     /// Whether the user omitted `maas` or `palette`, as in `cluster delete NAME`.
     pub(crate) is_shortcut: bool,
+    /// The call that `events NAME` tries if no machine has the name.
+    cluster_events: Option<Box<Self>>,
 }
 
 impl ApiCall {
@@ -75,7 +80,18 @@ impl ApiCall {
     pub(crate) fn from_command(command: &args::Command) -> Result<Option<Self>, clap::Error> {
         match command {
             args::Command::Maas { words } => {
-                Self::parse::<maas_client::Client>("maas", words.clone()).map(Some)
+                let Some(arguments) = object_arguments(words) else {
+                    return Self::parse::<maas_client::Client>("maas", words.clone()).map(Some);
+                };
+                let mut call =
+                    Self::parse::<maas_client::Client>("maas", events_call("machine", arguments))?;
+                // An option that only a machine's events have rules out a cluster.
+                let cluster = Self::parse::<palette_client::Client>(
+                    "palette",
+                    events_call("cluster", arguments),
+                );
+                call.cluster_events = cluster.ok().map(Box::new);
+                Ok(Some(call))
             }
             args::Command::Palette { words } => {
                 Self::parse::<palette_client::Client>("palette", words.clone()).map(Some)
@@ -85,6 +101,13 @@ impl ApiCall {
     }
 
     pub(crate) async fn run(mut self, invocation: &Invocation) -> Result<(), ExitReason> {
+        match self.cluster_events.take().filter(|_| self.is_shortcut) {
+            Some(cluster) => Box::pin(show_events(invocation, self, *cluster)).await,
+            None => self.send(invocation).await,
+        }
+    }
+
+    async fn send(mut self, invocation: &Invocation) -> Result<(), ExitReason> {
         if self.is_shortcut
             && let Some(prompt) = &self.deletion_prompt
         {
@@ -174,6 +197,10 @@ async fn execute_api_call<A: Api>(
             return request.report_error(error);
         }
         Ok(_) => {}
+    }
+
+    if let Some(notice) = power_cut::notice(&call.name, &values) {
+        log_lines!("{notice}");
     }
 
     let machine_names = MachineNames::new(&values, given.values());
@@ -408,6 +435,7 @@ impl ApiCall {
             is_streaming: api_response::is_streaming_call(known.call),
             deletion_prompt: DeletionPrompt::from_matches(known, matches),
             is_shortcut: false,
+            cluster_events: None,
         })
     }
 }

@@ -64,6 +64,20 @@ const RESOURCE_ALIASES: [(&str, &str); 21] = [
     ("setting", "configuration"),
 ];
 
+/// The resources whose objects are nodes.
+const NODE_RESOURCES: [&str; 10] = [
+    "device",
+    "devices",
+    "machine",
+    "machines",
+    "node",
+    "nodes",
+    "rack_controller",
+    "rack_controllers",
+    "region_controller",
+    "region_controllers",
+];
+
 /// An error in the arguments of an API command.
 pub(crate) struct UsageError {
     /// The words that name the command.
@@ -220,6 +234,8 @@ impl CallName {
                     && !similar.is_empty()
                     // `events delete node02` must not delete the machine.
                     && call != "delete"
+                    // `node-results node02` must not show the machine.
+                    && (call != "get" || similar.iter().any(|name| NODE_RESOURCES.contains(name)))
                 {
                     return named(name, call, 2);
                 }

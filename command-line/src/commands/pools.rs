@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Stdio;
+use std::sync::Arc;
 
 use clap::Args;
 use lifecycle_core::MachineSet;
@@ -20,6 +21,7 @@ use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::apply_report::RunReport;
 use crate::output::document_results::is_human_readable_format;
+use crate::output::progress::describe_leftover_resources;
 use crate::output::progress::run_with_progress_and_event_callback;
 use crate::output::shell_exports_and_hooks;
 use crate::output::watch::{WatchLine, watch_list_until_stdout_closes};
@@ -106,15 +108,22 @@ pub(crate) async fn reconcile_continuously(
     if let Some(metrics) = invocation.metrics() {
         metrics.select_machines_to_count(driver, &name, Some(document));
     }
+    let operation = driver.pools("`--watch`")?.reconcile(source);
+    let remainder = Arc::new(operation.remainder_handle());
     let on_event = move |event| {
         report.record_event(0, event);
         let hint = format!(
             "The machines of \"{name}\" stay as they are. To resume, run `{}` again.",
             command!("apply")
         );
-        invocation.set_interrupt_message_callback(move || Some(hint.clone()));
+        let remainder = Arc::clone(&remainder);
+        invocation.set_interrupt_message_callback(move || {
+            Some(match describe_leftover_resources(&remainder()) {
+                Some(cordons) => format!("{cordons}\n{hint}"),
+                None => hint.clone(),
+            })
+        });
     };
-    let operation = driver.pools("`--watch`")?.reconcile(source);
     Ok(run_with_progress_and_event_callback(invocation, operation, on_event).await?)
 }
 

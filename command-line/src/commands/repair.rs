@@ -11,8 +11,9 @@ use lifecycle_driver::pools::{
 };
 use sdk_transport::{Error, ErrorKind};
 
-use crate::commands::service_machines::parse_seconds;
+use crate::commands::service_machines::{parse_seconds, with_shutdown_hook};
 use crate::context::driver_selection::BackendArgs;
+use crate::help::HOOK_OPTIONS;
 use crate::input::documents::{may_be_hostname, parse_name_or_document_file_argument};
 use crate::invocation::{ExitReason, Invocation};
 use crate::metrics;
@@ -56,6 +57,9 @@ pub(crate) struct RepairArguments {
     /// Restart or replace a machine when a label on its node requests it
     #[arg(long, help_heading = POLICY)]
     on_request: bool,
+    /// Run CMD to shut down a machine that MAAS cannot shut down gracefully, such as `ssh "$MACHINE_NAME" sudo poweroff`
+    #[arg(long, value_name = "CMD", help_heading = HOOK_OPTIONS)]
+    shut_down: Option<String>,
     #[command(flatten)]
     pub(crate) log_args: LogArgs,
     #[command(flatten)]
@@ -106,6 +110,7 @@ pub(crate) async fn run(
         None => find_pools_that_own_hostname(invocation, &name).await?,
     };
     let (servers, preview) = if let Some(servers) = found {
+        let servers = with_shutdown_hook(servers, arguments.shut_down.as_ref());
         options.machines.push(name);
         let preview = servers.preview_repair(&options).await?;
         if let Some(metrics) = invocation.metrics() {
@@ -118,11 +123,13 @@ pub(crate) async fn run(
         }
         (servers, preview)
     } else {
+        let servers_of = |driver: &AnyDriver| {
+            let driver = driver.clone().ignore_windows(arguments.ignore_windows);
+            let servers = driver.servers(&name, document)?;
+            Ok::<_, Error>(with_shutdown_hook(servers, arguments.shut_down.as_ref()))
+        };
         let preview_repair = async |driver: &AnyDriver| {
-            let servers = driver
-                .clone()
-                .ignore_windows(arguments.ignore_windows)
-                .servers(&name, document)?;
+            let servers = servers_of(driver)?;
             match servers.preview_repair(&options).await {
                 Err(error) if !arguments.dry_run => {
                     let work = InterruptedWork::Repair(options.clone());
@@ -152,13 +159,7 @@ pub(crate) async fn run(
         if let Some(metrics) = invocation.metrics() {
             metrics.select_machines_to_count(&driver, &name, document);
         }
-        (
-            driver
-                .clone()
-                .ignore_windows(arguments.ignore_windows)
-                .servers(&name, document)?,
-            preview,
-        )
+        (servers_of(&driver)?, preview)
     };
 
     let view = preview.view(shows_all(invocation));

@@ -46,6 +46,9 @@ pub(crate) struct ServiceArguments {
     /// Service only this pool (repeatable)
     #[arg(long, value_name = "NAME", help_heading = ROLLOUT)]
     pool: Vec<String>,
+    /// Service only this machine (repeatable)
+    #[arg(long, value_name = "HOSTNAME", help_heading = ROLLOUT)]
+    machine: Vec<String>,
     /// Maximum number of unavailable machines, including machines that are locked or in maintenance
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..), help_heading = ROLLOUT)]
     max_parallel: u32,
@@ -108,17 +111,15 @@ pub(crate) fn parse_timeout(text: &str) -> Result<std::time::Duration, String> {
     }
 }
 
-impl ServiceArguments {
-    /// Adds the `--shut-down` hook, if it was given.
-    fn with_shutdown_hook(&self, servers: Servers) -> Servers {
-        match self.shut_down.clone() {
-            Some(command) => {
-                servers.shut_down(move |machine| run_shell_hook(command.clone(), machine))
-            }
-            None => servers,
-        }
+/// Adds the `--shut-down` hook, if it was given.
+pub(crate) fn with_shutdown_hook(servers: Servers, command: Option<&String>) -> Servers {
+    match command.cloned() {
+        Some(command) => servers.shut_down(move |machine| run_shell_hook(command.clone(), machine)),
+        None => servers,
     }
+}
 
+impl ServiceArguments {
     fn to_service_options(&self) -> ServiceOptions {
         let mut options = ServiceOptions::new().tests(self.test.clone());
         for (script, name, value) in &self.parameter {
@@ -126,6 +127,7 @@ impl ServiceArguments {
             values.insert(name.clone(), value.clone());
         }
         options.pools.clone_from(&self.pool);
+        options.machines.clone_from(&self.machine);
         options.max_parallel = Some(self.max_parallel);
         options.between_s = self.between;
         options.older_than_s = self.older_than;
@@ -162,11 +164,12 @@ pub(crate) async fn run(
     let document = document.as_ref();
 
     let preview = async |driver: &AnyDriver| {
-        let servers = arguments.with_shutdown_hook(
+        let servers = with_shutdown_hook(
             driver
                 .clone()
                 .ignore_windows(arguments.ignore_windows)
                 .servers(&name, document)?,
+            arguments.shut_down.as_ref(),
         );
         match servers.preview_service(&options).await {
             Err(error) if !is_dry_run => {
@@ -184,11 +187,12 @@ pub(crate) async fn run(
         .await?;
     let targets = resolve_target_endpoints(invocation, backend, &driver, &name).await?;
 
-    let mut servers = arguments.with_shutdown_hook(
+    let mut servers = with_shutdown_hook(
         driver
             .clone()
             .ignore_windows(arguments.ignore_windows)
             .servers(&name, document)?,
+        arguments.shut_down.as_ref(),
     );
     if let Some(command) = arguments.before.clone() {
         servers = servers.before_service(move |machine| run_shell_hook(command.clone(), machine));

@@ -44,8 +44,19 @@ impl RuleContext<'_, '_> {
         self.add_cluster_condition(ConditionCode::CapacityShort, &facts, out);
         out.waiting.insert(pool.number);
 
-        let text = "replacing {node} would shrink the pool: no matching machine is free, and {machine} {why}";
         let about = self.node_subject_and_rule(node.id);
+        // No free machine can stand in for one that is reserved for its pool.
+        if lack.is_some_and(|(machine, _)| {
+            machine.reservation.is_some() && machine.reservation == pool.spec.reservation
+        }) {
+            facts.extend(facts! {"reserved": true});
+            let text = "cannot redeploy {node}: the pool keeps its machines, and {machine} {why}";
+            let todo = "change the machine or the pool's requirements so that they match, or remove the machine from the pool";
+            out.explain_needs_operator(about, text, facts, todo);
+            return;
+        }
+
+        let text = "replacing {node} would shrink the pool: no matching machine is free, and {machine} {why}";
         if let Some(at) = [coming.first_ms, quarantine].into_iter().flatten().min() {
             out.schedule_wakeup(at);
             let until = (UnblockKind::Machine, facts! {ETA_MS: at});

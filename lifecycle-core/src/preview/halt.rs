@@ -152,6 +152,7 @@ fn blocker_hint(code: Code, e: &Explain) -> String {
     let known = match code {
         Code::Capacity => SHORTAGE_HINT,
         Code::NoSpareSingleNode => "add a matching machine",
+        Code::ContractWouldLoseCapacity if e.facts.contains_key("reserved") => "",
         Code::ContractWouldLoseCapacity if e.facts.has(arg::UNUSABLE_REASON) => {
             "add a machine that the pool can use"
         }

@@ -79,8 +79,15 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         });
     }
 
+    let control_plane = observed
+        .machines
+        .iter()
+        .filter(|machine| machine.label("cluster.x-k8s.io/control-plane").is_some());
     ManagedWorkers {
         pools,
+        control_plane: control_plane
+            .map(|machine| observed.to_node(machine).name)
+            .collect(),
         workers,
         busy_reason: describe_active_rollout(observed),
         ..ManagedWorkers::default()

@@ -19,9 +19,13 @@ fn consequence(parent: &str, key: &str) -> Option<&'static str> {
         (_, "same_machine") => "an update may move to other machines",
         (_, "ready") | ("ready", "port") => "an update continues without a port check",
         (_, "max_unhealthy") => "up to 40% of the pool may be repaired or replaced",
-        ("pools", "machines") | ("machines", _) => {
-            "this constraint does not limit the machines that may be deployed"
+        ("pools", "user_data") => {
+            "machines are deployed without user data, and those that have some are replaced"
         }
+        ("pools", "erase") => "the disks of released machines are not erased",
+        ("pools", "machines") => "any machine in the resource pool \"default\" may be deployed",
+        ("machines", "resource_pool") => "machines come from the resource pool \"default\"",
+        ("machines", _) => "this constraint does not limit the machines that may be deployed",
         ("", "workers") => "every worker pool is removed",
         ("", "addon_profiles") => {
             "the add-on profiles that earlier documents attached are detached"

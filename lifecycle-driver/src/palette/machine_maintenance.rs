@@ -159,7 +159,17 @@ impl ClusterManager for Context {
             managed.busy_reason = Some(format!("the cluster is {state}"));
         }
 
+        let is_control_plane = |name: &str| {
+            stored
+                .pools
+                .iter()
+                .any(|pool| pool.is_control_plane && pool.name == name)
+        };
         for machine in status.machines {
+            if is_control_plane(&machine.pool) && !machine.back {
+                managed.control_plane.push(machine.hostname.clone());
+            }
+
             let nodes = || {
                 status
                     .nodes

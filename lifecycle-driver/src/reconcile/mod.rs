@@ -2,6 +2,8 @@
 //!
 //! The loop owns the poll interval, the timeout, retries and progress events.
 
+pub(crate) mod decision_log;
+pub(crate) mod denials;
 pub(crate) mod event;
 pub(crate) mod operation;
 pub(crate) mod options;
@@ -17,6 +19,8 @@ use std::future::ready;
 
 use sdk_transport::{Clock, Error, ErrorKind};
 
+use self::decision_log::log_decision;
+use self::denials::Denials;
 use self::options::WatchOptions;
 
 /// Maximum number of consecutive steps that may fail with a transient error or a conflict.
@@ -111,6 +115,13 @@ pub(crate) trait Reconciler: Send {
         None
     }
 
+    /// Describes a decision for the debug log.
+    fn describe_decision(&self, _: &Next<Self::Step>) -> String {
+        self.awaited()
+            .map(|awaited| awaited.to_warning().message)
+            .unwrap_or_default()
+    }
+
     /// Called after [`Next::Wait`], to report what the operation is waiting for, once for each reason.
     fn report_waiting(&mut self, _: &Reporter) {}
 
@@ -139,7 +150,8 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut reported = (0, 0, 0);
     let mut failures = 0;
     let mut has_started = false;
-    let mut denials_to_retry = 0;
+    let mut denials = Denials::default();
+    let mut is_first_poll = true;
 
     loop {
         let planned = match run_observation_phases(reconciler, report).await {
@@ -150,14 +162,14 @@ pub(crate) async fn reconcile<R: Reconciler>(
             Err(error) => Err(error),
         };
 
-        let is_denied = planned.as_ref().is_err_and(is_denied_kubernetes_read);
-        let may_be_restarting = is_denied && denials_to_retry > 0;
-        denials_to_retry = match is_denied {
-            true => u32::saturating_sub(denials_to_retry, 1),
-            false => MAX_DENIED_POLLS,
-        };
+        // A denial at the start means that the user lacks a permission.
+        let has_polled = !std::mem::take(&mut is_first_poll);
+        let may_be_restarting = !matches!(planned, Ok(Next::Execute(_)))
+            && denials.tolerates(planned.as_ref().err())
+            && has_polled;
 
         if let Ok(next) = &planned {
+            log_decision(next, || reconciler.describe_decision(next));
             report.mark_first_poll_done();
             // The state before the first step does not count as progress.
             has_started |= !matches!(next, Next::Execute(_));
@@ -176,27 +188,33 @@ pub(crate) async fn reconcile<R: Reconciler>(
                 reconciler.report_waiting(report);
                 report.warn_if_stalled(|| reconciler.awaited());
             }
-            Ok(Next::Execute(step)) => match reconciler.execute(step, report).await {
-                Ok(requeue) => {
-                    has_started = true;
-                    failures = 0;
-                    if matches!(requeue, Requeue::Now) {
-                        continue;
+            Ok(Next::Execute(step)) => {
+                let result = reconciler.execute(step, report).await;
+                let may_be_restarting = denials.tolerates(result.as_ref().err());
+                match result {
+                    Ok(requeue) => {
+                        has_started = true;
+                        failures = 0;
+                        if matches!(requeue, Requeue::Now) {
+                            continue;
+                        }
+                    }
+                    Err(error) if may_be_restarting => report.report_poll_failure(&error),
+                    Err(error) => {
+                        failures += 1;
+                        // A step that waited until the deadline has the more specific timeout error.
+                        let timed_out =
+                            error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
+                        if timed_out
+                            || failures
+                                > retry_limit_for_error(&error, reconciler.is_transient(&error))
+                        {
+                            return Err(error);
+                        }
+                        report.report_poll_failure(&error);
                     }
                 }
-                Err(error) => {
-                    failures += 1;
-                    // A step that waited until the deadline has the more specific timeout error.
-                    let timed_out =
-                        error.kind() == ErrorKind::Timeout && report.is_timed_out(options);
-                    if timed_out
-                        || failures > retry_limit_for_error(&error, reconciler.is_transient(&error))
-                    {
-                        return Err(error);
-                    }
-                    report.report_poll_failure(&error);
-                }
-            },
+            }
             Err(error) if may_be_restarting || reconciler.is_transient(&error) => {
                 report.report_poll_failure(&error);
             }
@@ -209,17 +227,6 @@ pub(crate) async fn reconcile<R: Reconciler>(
         report.mark_waiting();
         reconciler.sleep(clock, options, report).await;
     }
-}
-
-/// A restarted API server responds with 403 until it has loaded its roles, so a run that could read tries this often again.
-const MAX_DENIED_POLLS: u32 = 12;
-
-fn is_denied_kubernetes_read(error: &Error) -> bool {
-    let is_read = matches!(
-        error.operation(),
-        Some("kubernetes.nodes" | "kubernetes.list" | "kubernetes.get")
-    );
-    is_read && error.kind() == ErrorKind::Forbidden
 }
 
 async fn run_observation_phases<R: Reconciler>(

@@ -1,5 +1,6 @@
 //! [`Operation`], a stream of events that ends in a result, and the reporter through which its work emits them.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::future::{Future, IntoFuture};
 use std::io::Write;
@@ -23,7 +24,7 @@ use crate::progress::{Detail, ProgressLog};
 use crate::{Created, Event, EventKind, Problem, Resource, WatchOptions};
 
 /// The `tracing` target of operations. The loggers of Python and Node.js, which report requests, do not receive it.
-const TRACE_TARGET: &str = "palette_maas::operation";
+pub(super) const TRACE_TARGET: &str = "palette_maas::operation";
 
 type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 
@@ -130,6 +131,7 @@ impl<T> Operation<T> {
             // The event stream ends with the last reporter, so one must outlive work that reports nothing.
             drop(starter);
             lock_remainder(&shared).own.goes_on = None;
+            lock_remainder(&shared).cordoned.clear();
             outcome.map_err(|error| {
                 add_created_resources_to_error(error, &lock_remainder(&shared).own.created)
             })
@@ -219,18 +221,36 @@ impl<T> Operation<T> {
 #[derive(Default)]
 struct SharedRemainder {
     own: Remainder,
+    /// The names of the Kubernetes nodes that palette-maas has cordoned.
+    cordoned: BTreeSet<String>,
     nested: Option<Box<dyn Fn() -> Remainder + Send>>,
 }
 
 impl SharedRemainder {
     fn total(&self) -> Remainder {
         let mut total = self.own.clone();
+        if let Some(cordons) = self.describe_cordons() {
+            total.goes_on = Some(match total.goes_on {
+                Some(work) => format!("{cordons}; {work}"),
+                None => cordons,
+            });
+        }
+
         if let Some(nested) = &self.nested {
             let nested = nested();
             total.created.put_all(nested.created.resources().to_vec());
             total.goes_on = nested.goes_on;
         }
         total
+    }
+
+    fn describe_cordons(&self) -> Option<String> {
+        let names: Vec<&str> = self.cordoned.iter().map(String::as_str).collect();
+        match names[..] {
+            [] => None,
+            [name] => Some(format!("node {name} stays cordoned")),
+            _ => Some(format!("nodes {} stay cordoned", names.join(", "))),
+        }
     }
 }
 
@@ -551,6 +571,11 @@ impl Reporter {
 
     pub(crate) fn clear_nested_remainder(&self) {
         lock_remainder(&self.remainder).nested = None;
+    }
+
+    /// Records which nodes stay cordoned if the operation is stopped.
+    pub(crate) fn update_cordoned_nodes(&self, update: impl FnOnce(&mut BTreeSet<String>)) {
+        update(&mut lock_remainder(&self.remainder).cordoned);
     }
 
     /// Records the work that continues if the operation is stopped, and how to resume.

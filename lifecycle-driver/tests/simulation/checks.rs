@@ -72,7 +72,7 @@ checks! {
     ReadOnly:            7, Pools | Clusters | Sets, "a command that only reads sends no write";
     NamedChanges:        7, Pools | Clusters,        "a write changes only what its command named";
     UsersCordons:        7, Pools,                   "people's cordons stay";
-    LabelsReturn:        7, Pools,                   "labels and taints survive a redeployment";
+    LabelsReturn:        7, Pools,                   "people's settings survive a redeployment";
     ScaledSize:          7, Pools,                   "a pool keeps the size that scale set";
     ProfileInUse:        7, Clusters,                "a profile version in use stays";
     Overrides:           7, Clusters,                "a profile update keeps the overrides";

@@ -73,7 +73,7 @@ const PROGRESS: &[&str] = &[
     "status_action",
     "power_state",
 ];
-const OWNERSHIP: &[&str] = &["owner", "agent_name", "owner_data", "workload_annotations"];
+const OWNERSHIP: &[&str] = &["owner", "agent_name"];
 const INSTALLATION: &[&str] = &[
     "osystem",
     "distro_series",
@@ -138,8 +138,15 @@ pub(crate) fn is_named(write: &Write, difference: &Difference, maintained: Optio
 
     match (write.kind, difference.segments().as_slice()) {
         (Kind::Annotate, ["machines", id, "workload_annotations" | "owner_data", key]) => {
-            is_target(id) && is_our_name(key)
+            let is_restored =
+                *key == OWN_KEY && difference.before.is_null() && difference.after == OWN_TEXT;
+            is_target(id) && (is_our_name(key) || is_restored)
         }
+        // MAAS clears them. The checker of machine pools requires that a redeployed machine gets them back.
+        (
+            Kind::Release | Kind::MarkBroken,
+            ["machines", id, "workload_annotations" | "owner_data", _],
+        ) => is_target(id) && difference.after.is_null(),
         (Kind::UpdateMachine, ["machines", id, "description"]) => {
             is_target(id) && keeps_own_text(difference)
         }

@@ -13,10 +13,10 @@ use crate::pools::execute::guarded_requests::Guard;
 use crate::pools::observe::machine_names::{find_machine, find_machines};
 use crate::pools::observe::members::{read_members_and_log_other_owners, read_snapshot};
 use crate::pools::plan::exclusions::EXCLUSION_MS;
-use crate::pools::store::annotations::{BROKEN, PAUSED, READMITTED, REMOVED, REPAIR, RESUMED};
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::check_unlocked;
 use crate::pools::store::settings_tags::Setting;
+use crate::pools::store::transitions;
 use crate::pools::store::{annotate_machines, list_members, remove_from_tag, update_tag};
 use crate::problem::ignore_error_kinds;
 
@@ -44,11 +44,7 @@ pub(crate) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
             .with_hint("pass the hostname of one of these machines"));
     };
     check_unlocked([found], &failure)?;
-    let mut updates = vec![(REMOVED, ctx.now_ms().to_string())];
-    // A repair would cancel its own replacement, and with it this removal, if the machine recovered.
-    if found.repair.leaving_step().is_some() {
-        updates.push((REPAIR, String::new()));
-    }
+    let updates = transitions::remove(found, ctx.now_ms());
     ctx.annotate_machine(&found.system_id, updates).await
 }
 
@@ -67,11 +63,10 @@ pub(crate) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     let mut readmitted = snapshot.readmission_times();
     readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(EXCLUSION_MS));
     readmitted.extend(found.iter().map(|it| (it.system_id.clone(), now)));
-    let entries = readmitted.iter().map(|(id, at_ms)| format!("{id}={at_ms}"));
-    let updates = [(READMITTED, entries.collect::<Vec<_>>().join(" "))];
-    annotate_machines(ctx, &targets, &updates).await?;
-    let cleared = [REMOVED, BROKEN, REPAIR].map(|key| (key, String::new()));
-    annotate_machines(ctx, &leaving, &cleared).await.map(drop)
+    annotate_machines(ctx, &targets, &transitions::readmit(&readmitted)).await?;
+    annotate_machines(ctx, &leaving, &transitions::cancel_removal())
+        .await
+        .map(drop)
 }
 
 /// Beginning and ending maintenance allocates and releases only free machines.
@@ -209,7 +204,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     let paused_ms = snapshot
         .stored_times(|it| it.resumed)
         .fold(ctx.now_ms(), Millis::max);
-    let updates = [(PAUSED, paused_ms.to_string())];
+    let updates = transitions::pause(paused_ms);
     let is_annotated = annotate_machines(ctx, &targets, &updates).await?;
     let is_tagged = Setting::Pause
         .write(ctx, name, &paused_ms.to_string())
@@ -240,7 +235,6 @@ pub(crate) async fn resume_pools(ctx: &Context, name: &str) -> Result<(), Error>
     check_unlocked(paused, failure)?;
     let targets = snapshot.annotatable_members(failure)?;
     Setting::Pause.delete(ctx, name).await?;
-    let now = ctx.now_ms();
-    let updates = [(PAUSED, String::new()), (RESUMED, now.to_string())];
+    let updates = transitions::resume(ctx.now_ms());
     annotate_machines(ctx, &targets, &updates).await.map(drop)
 }

@@ -26,6 +26,7 @@ use crate::pools::observe::pause::{check_may_start, observe_pause_tag};
 use crate::pools::observe::size_overrides::load_size_overrides;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
+use crate::problem::problems_to_error;
 
 /// The settings that `erase: secure` requires if the region erases every released machine.
 const SECURE_ERASE_SETTINGS: [(&str, bool); 2] = [
@@ -97,6 +98,43 @@ pub(crate) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Ve
         problem.with_position(&file.positions)
     });
     Ok(problems.collect())
+}
+
+/// Returns an error at each resource pool that does not exist, if that is why MAAS has rejected a list of machines.
+/// Otherwise returns `error`.
+pub(crate) async fn blame_unknown_resource_pools(
+    ctx: &Context,
+    file: &PoolsFile,
+    error: Error,
+) -> Error {
+    if error.kind() != ErrorKind::BadRequest {
+        return error;
+    }
+    let Ok(existing) = ctx.maas.resource_pools().list().await else {
+        return error;
+    };
+    let names: Vec<&str> = existing.iter().map(|pool| pool.name.as_str()).collect();
+
+    let mut problems = Vec::new();
+    for (index, pool) in file.document.pools.iter().enumerate() {
+        let wanted = pool.machines.resource_pool.as_str();
+        if wanted.is_empty() || names.contains(&wanted) {
+            continue;
+        }
+
+        let path = format!("/pools/{index}/machines/resource_pool");
+        let message = format!("resource pool \"{wanted}\" does not exist in MAAS");
+        let problem = Problem::new(lifecycle_core::Code::NotFound, path, message)
+            .with_evidence("available", names.join(", "))
+            .hint("set `resource_pool` to one of these, or create the resource pool in MAAS");
+        problems.push(problem.with_position(&file.positions));
+    }
+
+    if problems.is_empty() {
+        error
+    } else {
+        problems_to_error(&problems).in_file(file.file_name())
+    }
 }
 
 /// Checks that MAAS supports a document's settings.

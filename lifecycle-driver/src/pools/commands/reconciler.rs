@@ -16,6 +16,7 @@ use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::execute::sync::observe_and_sync;
 use crate::pools::execute::{cancel_vetoed_drains, execute_plan, persist_state};
+use crate::pools::observe::pause::suspension_hint;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::TickPlan;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
@@ -94,8 +95,9 @@ impl<'a> PoolsReconciler<'a> {
     pub(crate) async fn run(&mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
         let (ctx, desired) = (self.ctx, self.desired);
         let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
-        let outcome =
-            outcome.map_err(|it| self.state.repairs.latest.add_machines_out_of_service(it));
+        let outcome = outcome
+            .map_err(|error| self.state.progress.add_failures(error))
+            .map_err(|error| self.state.repairs.latest.add_machines_out_of_service(error));
 
         if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
             let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
@@ -222,6 +224,10 @@ impl Reconciler for PoolsReconciler<'_> {
             || self.state.repairs.latest.must_outlast(error)
     }
 
+    fn describe_decision(&self, next: &Next<Self::Step>) -> String {
+        self.state.describe_decision(next)
+    }
+
     async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
         let (plan, state) = (self.last_plan.as_deref(), &mut self.state);
         let is_waiting = plan.is_some_and(TickPlan::is_waiting_for_maas);
@@ -263,6 +269,9 @@ fn with_causes(error: Error, plan: &TickPlan, state: &ReconcileState) -> Error {
 fn stuck_error(name: &str, plan: &TickPlan, state: &ReconcileState) -> Error {
     let message = format!("machine pools \"{name}\" are blocked and need intervention");
     let error = with_causes(Error::refused(STUCK, message), plan, state);
+    if plan.is_update_suspended() {
+        return error.with_hint(suspension_hint(name));
+    }
     if state.drains.has_unreachable_node() {
         let hint = "set `on_drain_deadline: force` for the pool to delete the pods, then repeat ";
         return error

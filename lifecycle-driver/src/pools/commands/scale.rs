@@ -11,9 +11,9 @@ use crate::pools::observe::members::read_members_and_log_other_owners;
 use crate::pools::observe::size_overrides::{observe_sizes_tag, size_overrides};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::annotate_machines;
-use crate::pools::store::annotations::SIZES;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::sizes::{SizeOverride, SizeOverrides, serialize_size_overrides};
+use crate::pools::store::transitions;
 use crate::problem::ignore_error_kinds;
 
 const ADD_BOUNDS_HINT: &str =
@@ -60,8 +60,9 @@ pub(crate) async fn write_size_override(
     }
 
     let targets = snapshot.annotatable_members(&failure)?;
-    let updates = [(SIZES, serialize_size_overrides(&sizes))];
-    let is_tagged = Setting::Sizes.write(ctx, name, &updates[0].1).await;
+    let json = serialize_size_overrides(&sizes);
+    let updates = transitions::set_sizes(&json);
+    let is_tagged = Setting::Sizes.write(ctx, name, &json).await;
     let is_tagged = ignore_error_kinds(&[ErrorKind::Forbidden], is_tagged)? == Some(true);
     if annotate_machines(ctx, &targets, &updates).await? || is_tagged {
         return Ok(pool);

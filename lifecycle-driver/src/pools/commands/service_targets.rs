@@ -124,7 +124,8 @@ impl ServiceTargets {
         Box::pin(async move {
             let targets = self.for_command();
             let desired = targets.desired_state(Purpose::Service).await?;
-            let (plan, _) = plan_restarts_or_tests(&targets.ctx, &desired, options).await?;
+            let options = targets.resolve_machines(options).await?;
+            let (plan, _) = plan_restarts_or_tests(&targets.ctx, &desired, &options).await?;
             Ok(plan.preview)
         })
     }
@@ -146,8 +147,17 @@ impl ServiceTargets {
         let (targets, options) = (self.for_command(), options.clone());
         Operation::start("service", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state(Purpose::Service).await?;
+            let options = targets.resolve_machines(&options).await?;
             run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
         })
+    }
+
+    /// Saved plans and annotations identify the named machines by their sorted hostnames.
+    async fn resolve_machines(&self, options: &ServiceOptions) -> Result<ServiceOptions, Error> {
+        let mut hostnames = to_hostnames(&self.ctx, &options.machines).await?;
+        hostnames.sort();
+        hostnames.dedup();
+        Ok(options.clone().machines(hostnames))
     }
 
     async fn desired_state(&self, purpose: Purpose) -> Result<DesiredState, Error> {
@@ -276,6 +286,7 @@ pub fn restore_after_failed_plan(
                     give_up_after_recovery(error, ctx, &desired, &[], &report).await
                 }
                 InterruptedWork::Service(options) => {
+                    let options = targets.resolve_machines(&options).await.unwrap_or(options);
                     Box::pin(give_up_after_resuming(
                         error, ctx, &desired, &options, &report,
                     ))

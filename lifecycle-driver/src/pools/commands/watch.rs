@@ -10,8 +10,8 @@ use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::outage::restore_service_after;
 use super::preflight::{
-    check_cluster_access, check_preconditions, missing_images, resolve_images_and_sizes,
-    undeclared_pools_error,
+    blame_unknown_resource_pools, check_cluster_access, check_preconditions, missing_images,
+    resolve_images_and_sizes, undeclared_pools_error,
 };
 use super::preview::{assess_apply, preview_apply};
 use super::reconciler::sleep_until_next_poll;
@@ -28,7 +28,7 @@ use crate::pools::execute::state::ReconcileState;
 use crate::pools::execute::sync::observe_and_sync;
 use crate::pools::execute::{cancel_vetoed_drains, execute_plan, persist_state};
 use crate::pools::observe::nodes::is_kubernetes_error;
-use crate::pools::observe::pause::paused_error;
+use crate::pools::observe::pause::{paused_error, suspension_hint};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::TickPlan;
@@ -330,6 +330,14 @@ impl ContinuousReconciler<'_> {
                     report.report_step(format!("waiting: {reason}"));
                 }
             }
+
+            let hint = format!(
+                "the update is suspended: {}",
+                suspension_hint(&plan.snapshot.name)
+            );
+            if plan.is_update_suspended() && self.reported.insert(hint.clone()) {
+                report.report_step(hint);
+            }
         } else if self.reported.insert("done".to_owned()) {
             let machines = format_count(plan.status.nodes.len(), "machine");
             let unhealthy = plan.status.repairs.iter().map(|it| it.name.clone());
@@ -373,6 +381,10 @@ impl Reconciler for ContinuousReconciler<'_> {
             report,
         ))
         .await;
+        let result = match result {
+            Err(error) => Err(blame_unknown_resource_pools(&self.ctx, &self.loaded.0, error).await),
+            observed => observed,
+        };
         Ok(self.report_if_error(result, report))
     }
 
@@ -441,6 +453,10 @@ impl Reconciler for ContinuousReconciler<'_> {
 
         self.last = Some(plan);
         Ok(Requeue::AfterInterval)
+    }
+
+    fn describe_decision(&self, next: &Next<Self::Step>) -> String {
+        self.state.describe_decision(next)
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, report: &Reporter) {

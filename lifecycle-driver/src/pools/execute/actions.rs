@@ -27,18 +27,17 @@ use crate::pools::observe::hardware_tests::describe_test_failure;
 use crate::pools::plan::candidate_machines::is_deploy_rejected;
 use crate::pools::plan::drains::continues_drain;
 use crate::pools::plan::holds::Holds;
-use crate::pools::store::addresses::{auto_addresses_annotation, unassigned_ips_to_reserve};
-use crate::pools::store::annotations::{
-    COMPLETE, CREATED, DeployComment, ERASE, JOINED, LEAVING, NEW, NODE_ANNOTATION, NOTHING_KEPT,
-    RENEWED, REVISION, SAVED_PLAN_ID, STARTED, TESTED, WORKER, agent_name, erase_annotation,
-};
+use crate::pools::store::addresses::unassigned_ips_to_reserve;
+use crate::pools::store::annotations::{DeployComment, agent_name, pool_tag};
 use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
-use crate::pools::store::ownership::node_name;
+use crate::pools::store::transitions;
+use crate::pools::store::user_annotations::UserAnnotations;
 use crate::pools::store::{
     annotate_if_owned, is_lost_race, list_members, reload_if_owned, remove_annotations,
 };
 use crate::problem::ignore_error_kinds;
+use crate::reconcile::decision_log::log_withheld;
 use crate::status::machine_label;
 
 pub(crate) struct Executor<'a> {
@@ -139,12 +138,14 @@ impl<'a> Executor<'a> {
             let target = snapshot.machine_for_action(action);
             if !Box::pin(self.confirm_target(action, target)).await? {
                 // The next tick plans again with current data.
+                log_withheld(action, "the cached state of the machines is outdated");
                 acted = true;
                 continue;
             }
 
             let own = self.state.lease.controller_id(report);
             if let Some(holder) = find_awaited_lease_holder(snapshot, action, actions, own) {
+                log_withheld(action, "another process holds the lease");
                 self.report_lease_wait(target, &holder);
                 acted = true;
                 continue;
@@ -157,10 +158,12 @@ impl<'a> Executor<'a> {
                 let is_due =
                     is_replaced || self.state.releases.is_attempt_due(system_id, purpose, now);
                 if !is_due {
+                    log_withheld(action, "the next attempt is not due yet");
                     continue;
                 }
 
                 if let Some(machine) = target.filter(|it| self.needs_lease_for_hook(it)) {
+                    log_withheld(action, "`before_release` needs the lease first");
                     let result =
                         acquire_drain_lease(self.tick, &mut self.state.lease, machine).await;
                     ignore_error_kinds(&[ErrorKind::StateConflict], result)?;
@@ -170,6 +173,7 @@ impl<'a> Executor<'a> {
                 }
 
                 if !self.run_before_release_hook(system_id).await {
+                    log_withheld(action, "`before_release` has not succeeded yet");
                     self.state.memory.undo_release_retry(system_id);
                     acted = true;
                     continue;
@@ -352,6 +356,11 @@ impl<'a> Executor<'a> {
         self.tick.report.announce_step(step).await;
         self.state.drift.mark_action_executed();
         self.state.powered_on_ms = Some(ctx.now_ms());
+        self.state
+            .repairs
+            .progress
+            .started
+            .insert(now.hostname.clone());
         Guard::new(ctx).power_on_if_off(&now).await.map(drop)
     }
 
@@ -365,15 +374,9 @@ impl<'a> Executor<'a> {
         match field {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
-                    let mut updates = vec![(JOINED, at_ms.to_string())];
-                    updates.extend(auto_addresses_annotation(machine));
-                    // The engine knows only the drains of members that have joined. It would take this one for its own,
-                    // outside `max_parallel` and the plan.
-                    if machine.leaving.is_set() {
-                        updates.extend([LEAVING, RENEWED].map(|key| (key, String::new())));
-                    }
+                    let mut updates = transitions::join(machine, at_ms);
                     if self.tick.desired.kubernetes.is_some() {
-                        updates.push((WORKER, "yes".to_owned()));
+                        updates.extend(transitions::become_worker());
                     }
                     annotate_if_owned(ctx, &snapshot.name, machine, updates).await?;
                 }
@@ -381,7 +384,7 @@ impl<'a> Executor<'a> {
             RecordField::ProvisionedMs => {
                 self.state.memory.set_provisioned_time(at_ms);
                 for machine in snapshot.member_machines() {
-                    let updates = vec![(COMPLETE, at_ms.to_string())];
+                    let updates = transitions::complete_pools(at_ms);
                     annotate_if_owned(ctx, &snapshot.name, machine, updates).await?;
                 }
             }
@@ -414,18 +417,17 @@ impl<'a> Executor<'a> {
             return Ok(());
         }
 
-        let node = node_name(pool, system_id);
-        let mut updates = vec![
-            (NODE_ANNOTATION, format!("{cluster}/{pool}/{node}")),
-            (CREATED, report.now_ms().to_string()),
-            // Clear the value from an earlier allocation.
-            (TESTED, String::new()),
-        ];
-        updates.extend(self.state.lease.holder_annotations(report));
         let approved = ctx.limits.agreement.as_ref();
-        updates.extend(approved.map(|approved| (SAVED_PLAN_ID, approved.id.clone())));
-        let erase = template.map(|it| it.erase).filter(|it| *it != Erase::None);
-        updates.extend(erase.map(|it| (ERASE, erase_annotation(it).to_owned())));
+        let allocation = transitions::Allocation {
+            node_path: transitions::node_path(cluster, pool, system_id),
+            at_ms: report.now_ms(),
+            holder: self.state.lease.holder(report),
+            saved_plan_id: approved.map(|approved| approved.id.clone()),
+            erase: template.map_or(Erase::None, |template| template.erase),
+            complete_ms: self.state.memory.provisioned_time_ms(),
+        };
+
+        let restored = Box::pin(self.read_annotations_to_restore(machine, pool)).await?;
 
         // MAAS can delete disks only while the machine is Ready. The controller that then allocates it also deploys it.
         let settings = &self.tick.desired.protection;
@@ -447,19 +449,27 @@ impl<'a> Executor<'a> {
             });
         }
 
-        if let Some(list) = hidden.map(|it| it.selection.list) {
-            if !machine.has_pool_tag(&list.pool) {
-                updates.push((NEW, "yes".to_owned()));
-            }
-            if list.keeps.is_empty() {
-                updates.push((NOTHING_KEPT, "yes".to_owned()));
-            }
-            updates.push(list.to_annotation());
+        let disks = hidden.as_ref().map(|hidden| &hidden.selection.list);
+        let mut updates: Vec<_> = restored.to_updates().collect();
+        updates.extend(transitions::allocate(machine, allocation, disks));
+        ctx.annotate_machine(system_id, updates).await?;
+        self.state.releases.user_annotations.remove(system_id);
+        Ok(())
+    }
+
+    /// Returns the user's annotations that MAAS has cleared, if the machine returns to its pool.
+    async fn read_annotations_to_restore(
+        &mut self,
+        machine: &Member,
+        pool: &str,
+    ) -> Result<UserAnnotations, Error> {
+        if !machine.has_pool_tag(&pool_tag(&self.tick.snapshot.name, pool)) {
+            return Ok(UserAnnotations::default());
         }
 
-        let complete = self.state.memory.provisioned_time_ms();
-        updates.extend(complete.map(|at| (COMPLETE, at.to_string())));
-        ctx.annotate_machine(system_id, updates).await
+        let stored = UserAnnotations::read(self.tick.ctx, &machine.system_id).await?;
+        let remembered = self.state.releases.user_annotations.get(&machine.system_id);
+        Ok(stored.or(remembered.cloned().unwrap_or_default()))
     }
 
     /// Deploys an allocated machine. Writes its revision only afterwards, because another controller may deploy it
@@ -498,9 +508,13 @@ impl<'a> Executor<'a> {
             .agent_name(agent_name(&snapshot.name))
             .comment(record.to_comment());
         Guard::new(ctx).deploy(&now, &options).await?;
+        self.state
+            .repairs
+            .progress
+            .started
+            .insert(now.hostname.clone());
 
-        let started = ctx.now_ms().to_string();
-        let updates = vec![(REVISION, record.revision), (STARTED, started)];
+        let updates = transitions::start_deployment(record.revision, ctx.now_ms());
         ctx.annotate_machine(&machine.system_id, updates).await
     }
 }

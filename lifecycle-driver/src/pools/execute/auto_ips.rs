@@ -11,8 +11,8 @@ use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::ADDRESS_RESERVED;
 use crate::pools::store::addresses::unassigned_ips_to_reserve;
-use crate::pools::store::annotations::RESERVED_ADDRESSES;
 use crate::pools::store::member::Member;
+use crate::pools::store::transitions;
 use crate::reconcile::{Reporter, is_transient};
 
 /// Reserves each tracked address that MAAS has released, and reports it.
@@ -29,10 +29,7 @@ pub(crate) async fn reserve_unassigned_ips(
     for address in unassigned_ips_to_reserve(machine) {
         reserve_ip(ctx, machine, address).await?;
         reserved.insert(address.to_owned());
-        let updates = vec![(
-            RESERVED_ADDRESSES,
-            Vec::from_iter(reserved.clone()).join(" "),
-        )];
+        let updates = transitions::reserve_addresses(&reserved);
         ctx.annotate_machine(&machine.system_id, updates).await?;
 
         let message = format!("IP address {address} is now reserved, because {name} still uses it");

@@ -8,10 +8,11 @@ use super::guarded_requests::Guard;
 use super::tick::Tick;
 use crate::pools::context::desired_state::Template;
 use crate::pools::observe::hardware_tests::has_passed_tests_since;
-use crate::pools::store::annotations::{TESTED, pool_tag};
+use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::read_member;
+use crate::pools::store::transitions;
 
 /// How long another controller may take to start tests after writing the annotation.
 const TEST_START_TIMEOUT_MS: Millis = 120_000;
@@ -60,7 +61,7 @@ pub(crate) async fn ensure_tests_passed(
         return Ok(false);
     }
 
-    ctx.annotate_machine(id, vec![(TESTED, now_ms.to_string())])
+    ctx.annotate_machine(id, transitions::start_tests(now_ms))
         .await?;
     let options = TestOptions::new().testing_scripts(tests.clone());
     Guard::new(ctx).run_tests(&now, &options).await?;

@@ -9,8 +9,8 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hook_runs::HookRuns;
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::read_snapshot_with_nodes;
-use crate::pools::store::annotations::REJOINING;
 use crate::pools::store::ownership::is_rejoining;
+use crate::pools::store::transitions;
 use crate::pools::store::{annotate_if_owned, reload_if_owned};
 
 /// Runs `after_deploy` again for a member whose release was cancelled, which undoes `before_release`.
@@ -23,7 +23,7 @@ pub(crate) async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id
         return;
     };
     if run_hook_if_due(tick, runs, Hook::AfterDeploy, system_id).await {
-        let updates = vec![(REJOINING, String::new())];
+        let updates = transitions::finish_rejoining();
         if let Err(error) = annotate_if_owned(tick.ctx, &tick.snapshot.name, machine, updates).await
         {
             tick.report.report_poll_failure(&error);

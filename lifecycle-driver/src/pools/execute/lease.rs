@@ -13,9 +13,8 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{OTHER_DOCUMENT, OTHER_PROGRAM};
 use crate::pools::observe::revision::effective_revision;
 use crate::pools::observe::snapshot::Snapshot;
-use crate::pools::store::annotations::{BY, DOCUMENT, parse_event_comment};
 use crate::pools::store::lease::{
-    ActiveController, ControllerId, DELETION_FINGERPRINT, other_lease_holder,
+    ActiveController, ControllerId, DELETION_FINGERPRINT, LeaseHolder, other_lease_holder,
 };
 use crate::pools::store::member::Member;
 use crate::pools::store::{RELEASE_EVENTS, last_event_by_current_user};
@@ -91,18 +90,17 @@ pub(crate) async fn find_releases_by_other_controllers(
         let Some(event) = last_event_by_current_user(ctx, &id, &RELEASE_EVENTS).await? else {
             continue;
         };
-        let by = parse_event_comment(&event.description, BY);
-        let Some(controller) = by.and_then(|by| ControllerId::parse(&by)) else {
+        let Some(holder) = LeaseHolder::from_event(&event.description) else {
             continue;
         };
 
         writes.push(ForeignWrite {
-            controller,
+            controller: holder.controller,
             hostname,
             at_ms: event
                 .created
                 .map_or(snapshot.at_ms, Timestamp::as_millisecond),
-            fingerprint: parse_event_comment(&event.description, DOCUMENT),
+            fingerprint: holder.fingerprint,
             differs: false,
         });
     }
@@ -152,9 +150,11 @@ impl Lease {
         &self.controller.get_or_insert_with(register).id
     }
 
-    pub(crate) fn holder_annotations(&mut self, report: &Reporter) -> [(&'static str, String); 2] {
-        let by = self.controller_id(report).to_string();
-        [(BY, by), (DOCUMENT, self.fingerprint.clone())]
+    pub(crate) fn holder(&mut self, report: &Reporter) -> LeaseHolder {
+        LeaseHolder {
+            controller: self.controller_id(report).clone(),
+            fingerprint: Some(self.fingerprint.clone()),
+        }
     }
 
     /// Whether the machine names this controller and its document.

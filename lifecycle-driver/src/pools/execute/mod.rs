@@ -91,9 +91,8 @@ pub(crate) async fn persist_state(
         report.update_created_resources(|created| created.put_all(machines.collect()));
     }
 
-    state
-        .progress
-        .report_changes(&plan.status, &plan.decision, report);
+    let progress = &mut state.progress;
+    Box::pin(progress.report_changes(&ctx.maas, &plan.status, &plan.decision, report)).await;
     Ok(())
 }
 
@@ -132,6 +131,7 @@ pub(crate) async fn execute_plan(
             .drain_workers(tick, &plan.nodes, &mut state.reported),
     )
     .await?;
+    state.drains.clock.complete_tick(snapshot.at_ms);
     plan.is_progressing |= plan.is_draining;
     state.has_changed_members |= !plan.actions.is_empty();
 

@@ -1,10 +1,13 @@
 //! What earlier ticks have shown, used to report changes and to decide when to poll again.
 
 use lifecycle_core::{ClusterSpec, Decision, Verb};
+use maas_client::Client;
+use sdk_transport::Error;
 
 use crate::pools::observe::snapshot::Snapshot;
 use crate::reconcile::Reporter;
 use crate::status::count;
+use crate::status::machine_tracking::MachineFailures;
 use crate::{EventKind, NodeEventState, Status};
 
 /// The number of event polls after which the machines are read anyway, because some changes produce no event.
@@ -30,6 +33,7 @@ pub(crate) struct RolloutProgress {
     awaits_redeploy: bool,
     /// Whether the caller has owned a member at any tick. Other users' machines cannot block the operation after that.
     has_had_members: bool,
+    failures: Option<MachineFailures>,
 }
 
 impl RolloutProgress {
@@ -67,8 +71,18 @@ impl RolloutProgress {
         &self.last_status
     }
 
-    pub(crate) fn report_changes(
+    /// Adds the machines that have failed during the operation, with their causes.
+    pub(crate) fn add_failures(&self, error: Error) -> Error {
+        match &self.failures {
+            Some(failures) => failures.add_evidence(error),
+            None => error,
+        }
+    }
+
+    /// Reads the causes of new failures too, so it must precede the release of a failed machine.
+    pub(crate) async fn report_changes(
         &mut self,
+        maas: &Client,
         status: &Status,
         decision: &Decision,
         report: &Reporter,
@@ -80,7 +94,13 @@ impl RolloutProgress {
             }
             _ => true,
         };
-        let changes = status.changes(&self.last_status).into_iter();
+        let failures = self
+            .failures
+            .get_or_insert_with(|| MachineFailures::new(maas, ""));
+        let changes = failures
+            .explain_failures(&self.last_status, status)
+            .await
+            .into_iter();
 
         // A machine that is redeployed leaves its pool only until it is allocated again.
         let is_redeployed = |hostname: &str| {

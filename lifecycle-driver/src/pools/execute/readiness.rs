@@ -26,6 +26,8 @@ pub(crate) struct Readiness {
     clocks: BTreeMap<String, Incident>,
     /// Whether a machine will be replaced if it stays unready.
     is_counting: bool,
+    last_check_ms: Millis,
+    has_missed_check: bool,
 }
 
 impl Readiness {
@@ -60,6 +62,7 @@ impl Readiness {
     /// Stops the clocks until the next check, because one has been missed.
     pub(crate) fn pause_clocks(&mut self) {
         self.clocks.values_mut().for_each(Incident::pause_clock);
+        self.has_missed_check = true;
     }
 
     /// Shortens a poll interval that would restart the clocks at every check.
@@ -77,6 +80,8 @@ impl Readiness {
         hooks: &mut HookRuns,
     ) -> BTreeMap<String, Unready> {
         let snapshot = tick.snapshot;
+        self.skip_missed_time(snapshot.at_ms);
+
         let mut unready = BTreeMap::new();
         for (machine, owner) in snapshot.members().filter(|(it, _)| is_running(it)) {
             let (id, Some(template)) = (&machine.system_id, tick.desired.pool_template(owner))
@@ -106,6 +111,16 @@ impl Readiness {
 
         self.unready.clone_from(&unready);
         unready
+    }
+
+    /// Extends the deadlines by the time in which no check was possible. No node can join during an outage.
+    fn skip_missed_time(&mut self, now_ms: Millis) {
+        let elapsed_ms = now_ms - std::mem::replace(&mut self.last_check_ms, now_ms);
+        if std::mem::take(&mut self.has_missed_check) {
+            for state in self.unready.values_mut() {
+                state.since_ms += elapsed_ms;
+            }
+        }
     }
 
     fn with_deadline(

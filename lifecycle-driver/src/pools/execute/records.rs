@@ -11,14 +11,12 @@ use crate::pools::observe::size_overrides::changed_bounds;
 use crate::pools::observe::size_overrides::size_overrides;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::memory::EngineMemory;
-use crate::pools::store::annotations::{
-    ADOPTION_COMMENT, ERASE, MEMBERS, RESUMED, SIZES, WORKER, adoption_tag, erase_annotation,
-    memory_annotation,
-};
+use crate::pools::store::annotations::{ADOPTION_COMMENT, adoption_tag};
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_modifiable_and_staying_in_pool;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::sizes::{SizeOverride, SizeOverrides, serialize_size_overrides};
+use crate::pools::store::transitions;
 use crate::pools::store::{annotate_if_owned, update_tag};
 use crate::problem::ignore_error_kinds;
 
@@ -52,19 +50,17 @@ pub(crate) async fn restore_member_records(
 
             let mut updates = Vec::new();
             if machine.erase != pool.erase {
-                updates.push((ERASE, erase_annotation(pool.erase).to_owned()));
+                updates.extend(transitions::set_erasure(pool.erase));
             }
             if document.kubernetes.is_some() && machine.joined.is_set() && !machine.is_worker {
-                updates.push((WORKER, "yes".to_owned()));
+                updates.extend(transitions::become_worker());
             }
             // Otherwise its old pause would apply again once the members that record the resumption have left.
             let is_outdated =
                 |at_ms: &Millis| machine.paused.is_set() && machine.resumed.at_ms() < Some(*at_ms);
-            updates.extend(
-                resumed_ms
-                    .filter(is_outdated)
-                    .map(|at_ms| (RESUMED, at_ms.to_string())),
-            );
+            if let Some(at_ms) = resumed_ms.filter(is_outdated) {
+                updates.extend(transitions::copy_resumption(at_ms));
+            }
 
             changed.extend((needs_tag || !updates.is_empty()).then(|| machine.system_id.clone()));
             if needs_tag {
@@ -95,7 +91,7 @@ pub(crate) async fn save_memory(
         return Ok(());
     };
 
-    let updates = vec![memory_annotation(snapshot.at_ms, &text)];
+    let updates = transitions::set_memory(snapshot.at_ms, &text);
     match annotate_if_owned(ctx, &snapshot.name, machine, updates).await {
         Err(error) if !is_worth_retrying(&error) => return Err(error),
         Err(_) => {}
@@ -125,8 +121,8 @@ pub(crate) async fn save_member_list(
         return Ok(());
     };
 
-    let list = Vec::from_iter(snapshot.claimed_ids.iter().cloned()).join(" ");
-    match annotate_if_owned(ctx, &snapshot.name, machine, vec![(MEMBERS, list)]).await {
+    let updates = transitions::set_member_list(&snapshot.claimed_ids);
+    match annotate_if_owned(ctx, &snapshot.name, machine, updates).await {
         Err(error) if !is_worth_retrying(&error) => Err(error),
         // The list only spares later commands a search.
         _ => Ok(()),
@@ -185,7 +181,7 @@ pub(crate) async fn save_size_overrides(
 
     for machine in snapshot.modifiable_member_machines() {
         if machine.sizes != sizes {
-            let updates = vec![(SIZES, wanted.clone())];
+            let updates = transitions::set_sizes(&wanted);
             match annotate_if_owned(ctx, &snapshot.name, machine, updates).await {
                 Err(error) if !is_worth_retrying(&error) => return Err(error),
                 _ => {}

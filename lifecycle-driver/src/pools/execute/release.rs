@@ -21,10 +21,7 @@ use crate::pools::context::hooks::Hook;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::read_snapshot_with_nodes;
-use crate::pools::observe::repair::replaced_machines::Intent;
-use crate::pools::store::annotations::{
-    LEAVING, NODE_ANNOTATION, REJOINING, RENEWED, RETIRING, adoption_tag, encode_event_comment,
-};
+use crate::pools::store::annotations::{adoption_tag, encode_event_comment, pool_tag};
 use crate::pools::store::lease::{RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::member::Member;
 use crate::pools::store::node::cordon::Cordon;
@@ -32,6 +29,9 @@ use crate::pools::store::node::user_settings::UserSettings;
 use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::protection::erasure::erase_conflict_error;
 use crate::pools::store::repair_history::encode_repair_history_comment;
+use crate::pools::store::retirement::Intent;
+use crate::pools::store::transitions;
+use crate::pools::store::user_annotations::UserAnnotations;
 use crate::pools::store::{read_member, reload_if_owned, remove_from_tag};
 use crate::reconcile::Reporter;
 
@@ -48,6 +48,8 @@ pub(crate) struct Releases {
     released: BTreeSet<String>,
     /// Machines that are still members after a release request, by system ID.
     pending: BTreeMap<String, PendingRelease>,
+    /// The annotations that released machines get back, by system ID. Unlike the event log, it has the secret ones.
+    pub(crate) user_annotations: BTreeMap<String, UserAnnotations>,
 }
 
 impl Releases {
@@ -172,21 +174,18 @@ pub(crate) async fn acquire_drain_lease(
         reject_machines_in_maintenance(vec![&now.hostname], "cannot release it")?;
     }
 
-    let since = now.leaving.at_ms().unwrap_or(now_ms);
-    let renewed_ms = now.renewed.at_ms().unwrap_or(since);
+    let renewed_ms = now
+        .renewed
+        .at_ms()
+        .or(now.leaving.at_ms())
+        .unwrap_or(now_ms);
     let is_renewed = renewed_ms.saturating_add(RENEW_INTERVAL_MS) > now_ms;
-    let identity = lease.holder_annotations(report);
-    let is_holder = lease.is_recorded_on(&now, report);
-    if is_holder && is_renewed && now.leaving.is_set() {
+    if lease.is_recorded_on(&now, report) && is_renewed && now.leaving.is_set() {
         return Ok(true);
     }
 
-    let mut updates = vec![(LEAVING, since.to_string()), (RENEWED, now_ms.to_string())];
-    updates.extend(identity);
-    // A failed release clears the agent name, which is the only mark of a machine whose allocation was interrupted.
-    if now.node_path.is_none() {
-        updates.push((NODE_ANNOTATION, tick.snapshot.name.clone()));
-    }
+    let updates =
+        transitions::lease_drain(&now, &tick.snapshot.name, &lease.holder(report), now_ms);
     ctx.annotate_machine(&machine.system_id, updates).await?;
     Ok(true)
 }
@@ -215,11 +214,11 @@ pub(crate) async fn cancel_drain(
     if now.is_none_or(|now| other_lease_holder(&now, &own, tick.report.now_ms()).is_some()) {
         return Ok(());
     }
-    let mut updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
+    let mut updates = transitions::cancel_drain(machine);
     // `before_release` may have run already, so hooks treat the machine as newly deployed.
     hooks.clear_machine_results(&machine.system_id);
     if tick.ctx.hooks.is_registered(Hook::AfterDeploy) {
-        updates.push((REJOINING, "yes".to_owned()));
+        updates.extend(transitions::begin_rejoining());
     }
     tick.ctx.annotate_machine(&machine.system_id, updates).await
 }
@@ -297,13 +296,25 @@ pub(crate) async fn release_machine(
         Err(error) => return Err(error),
     }
 
-    let mut comment = lease.holder_annotations(report).to_vec();
+    let mut comment = lease.holder(report).to_annotations().to_vec();
     comment.extend(node_settings_to_keep(tick, machine, departure).map(|it| it.to_comment_entry()));
+    if let Some(annotations) = annotations_to_keep(tick.desired, machine) {
+        releases
+            .user_annotations
+            .insert(machine.system_id.clone(), annotations);
+    }
     if send_release_request(ctx, tick.desired, machine, departure, comment, report).await? {
         releases.mark_released(&machine.system_id);
         releases.record_attempt(machine, None, report.now_ms());
     }
     Ok(())
+}
+
+/// Returns the user's annotations, if the machine is reserved for its pool.
+fn annotations_to_keep(desired: &DesiredState, machine: &Member) -> Option<UserAnnotations> {
+    let is_reserved = machine.has_pool_tag(&pool_tag(&desired.spec.id, machine.pool_name()));
+    let may_return = is_reserved && !machine.removed.is_set() && !desired.purpose.is_deletion();
+    may_return.then(|| UserAnnotations::of(machine))
 }
 
 /// Returns the labels and taints for the next installation of a worker. `None` keeps those of an earlier release.
@@ -383,11 +394,12 @@ async fn send_release_request(
     if machine.broken_reason.is_some() || machine.retiring_from.is_some() {
         comment.extend(Intent::from_annotations(machine, name).to_annotations());
         if machine.retiring_from.is_none() {
-            ctx.annotate_machine(&machine.system_id, vec![(RETIRING, pool.clone())])
+            ctx.annotate_machine(&machine.system_id, transitions::retire(&pool))
                 .await?;
         }
     } else {
         comment.extend(encode_repair_history_comment(machine, report.now_ms()));
+        comment.extend(annotations_to_keep(desired, &now).and_then(|kept| kept.to_comment_entry()));
     }
 
     let options = options.comment(encode_event_comment(&comment));
@@ -427,8 +439,8 @@ pub(crate) async fn cancel_vetoed_drain(
             uncordon(workers, &now, Cordon::ForRelease, snapshot.at_ms).await?;
         }
     }
-    let updates = vec![(LEAVING, String::new()), (RENEWED, String::new())];
-    ctx.annotate_machine(system_id, updates).await
+    ctx.annotate_machine(system_id, transitions::cancel_drain(&now))
+        .await
 }
 
 /// Whether MAAS is releasing the machine. A failed release needs a new request.

@@ -10,6 +10,7 @@ use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{NOT_SERVICED, POWER_CUT};
 use crate::pools::context::hooks::Hook;
+use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::power::needs_hard_power_off;
 use crate::pools::store::member::Member;
 use crate::reconcile::Reporter;
@@ -38,19 +39,23 @@ pub(crate) async fn request_shutdown(
         return Err(hard_power_off_error(&machine.hostname));
     }
 
-    report
-        .announce_step(format!("{label}: shutting down"))
-        .await;
+    let is_cut = needs_hard_power_off(&machine) && !has_hook;
+    // The plan of a rolling restart has named the machine, and a repair may choose this step long after its plan.
+    if is_cut && desired.purpose != Purpose::Service {
+        report.warn(hard_power_off_warning(&machine.hostname));
+    }
+    let step = if is_cut {
+        "cutting the power"
+    } else {
+        "shutting down"
+    };
+    report.announce_step(format!("{label}: {step}")).await;
 
     if needs_hard_power_off(&machine) && has_hook {
         return call_hook_if_machine_owned(ctx, desired, system_id, Hook::ShutDown).await;
     }
 
-    let mode = if needs_hard_power_off(&machine) {
-        "hard"
-    } else {
-        "soft"
-    };
+    let mode = if is_cut { "hard" } else { "soft" };
     let options = PowerOffOptions::new().stop_mode(mode);
     // The response is unreliable: only the power state shows whether the shutdown worked.
     match Guard::new(ctx).power_off(&machine, &options).await {
@@ -96,4 +101,12 @@ pub(crate) fn hard_power_off_warning(names: &str) -> Problem {
     Problem::warning(POWER_CUT, message)
         .with_evidence("cause", POWER_CUT_REASON)
         .hint(shutdown_hook_hint())
+}
+
+pub(crate) fn power_cycle_warning(hostname: &str) -> Problem {
+    let message = format!("{hostname} will be powered off without a graceful shutdown");
+    Problem::warning(POWER_CUT, message).with_evidence(
+        "cause",
+        "the machine is unhealthy, and this repair step cuts its power",
+    )
 }

@@ -26,6 +26,8 @@ use crate::pools::plan::release_limit::ReleaseLimiter;
 use crate::pools::plan::saved_plan::SavedPlanDrift;
 use crate::pools::plan::{TickPlan, plan_tick};
 use crate::problem::problems_to_error;
+use crate::reconcile::Next;
+use crate::reconcile::decision_log::log_withheld;
 
 /// The state of one operation. It may be lost at any time, because MAAS stores all that is needed to resume.
 #[derive(Default)]
@@ -92,7 +94,15 @@ impl ReconcileState {
         self.progress
             .set_plan_summary(changes.up_to_date, changes.awaits_redeploy);
         self.memory.update(&plan.decision, &plan.snapshot);
+        log_withheld_actions(&plan);
         plan
+    }
+
+    pub(crate) fn describe_decision(&self, next: &Next<Box<TickPlan>>) -> String {
+        match next {
+            Next::Execute(plan) => format!("{}; {}", plan.summary(), self.repairs.latest.summary()),
+            Next::Wait | Next::Done => String::new(),
+        }
     }
 
     pub(crate) fn set_restrictions(&mut self, restrictions: Restrictions) {
@@ -142,5 +152,18 @@ impl ReconcileState {
         // Two rules can wait for the same reason.
         reasons.dedup();
         reasons
+    }
+}
+
+/// Logs the actions that the driver has dropped, and those that the engine has not proposed.
+fn log_withheld_actions(plan: &TickPlan) {
+    for (action, reason) in &plan.withheld {
+        log_withheld(action, reason);
+    }
+    for entry in &plan.decision.explain {
+        if entry.verdict != Verdict::Did {
+            let pool = entry.path().pool().unwrap_or_default();
+            log_withheld(format_args!("next step of pool \"{pool}\""), &entry.message);
+        }
     }
 }

@@ -28,6 +28,7 @@ pub(crate) async fn observe_and_sync(
     state: &mut ReconcileState,
     report: &Reporter,
 ) -> Result<Box<Snapshot>, Error> {
+    state.drains.clock.begin_tick();
     let mut sync = Sync {
         ctx,
         desired,
@@ -58,6 +59,14 @@ impl Sync<'_> {
             Box::new(Box::pin(self.state.observer.read_machines(ctx, desired)).await?);
         Box::pin(save_recovered_annotations(ctx, &mut snapshot)).await?;
         Box::pin(self.renew_leases(&snapshot)).await?;
+        let own = self.state.lease.controller_id(report);
+        Box::pin(
+            self.state
+                .drains
+                .clock
+                .record_pauses(ctx, desired, &mut snapshot, own),
+        )
+        .await?;
 
         Box::pin(self.state.observer.read_health(ctx, desired, &mut snapshot)).await?;
         // Slow checks cause a second read of the machines.

@@ -62,7 +62,7 @@ impl DeployRequirements {
     }
 }
 
-/// Returns the free machines, and the outdated members with the pool that they are about to leave.
+/// Returns the free machines, and the members that may be released, each with the pool that it would leave.
 pub(crate) fn candidate_machines<'a>(
     desired: &DesiredState,
     snapshot: &'a Snapshot,
@@ -70,13 +70,23 @@ pub(crate) fn candidate_machines<'a>(
     let free = snapshot.machines().iter().filter(|machine| {
         machine.status == NodeStatus::Ready && !snapshot.owners.contains_key(&machine.system_id)
     });
-    let outdated = snapshot.members().filter_map(|(machine, owner)| {
+
+    let shrinking: BTreeSet<&str> = desired
+        .spec
+        .pools()
+        .filter(|pool| snapshot.pool_members(&pool.id).count() > pool.size as usize)
+        .map(|pool| pool.id.as_str())
+        .collect();
+    let leaving = snapshot.members().filter_map(|(machine, owner)| {
         let pool = owner.pool.as_deref()?;
-        let is_outdated = !has_desired_revision(machine, desired);
-        (machine.status == NodeStatus::Deployed && is_outdated).then_some((machine, Some(pool)))
+        let may_leave = !has_desired_revision(machine, desired)
+            || machine.removed.is_set()
+            || shrinking.contains(pool);
+        (machine.status == NodeStatus::Deployed && may_leave).then_some((machine, Some(pool)))
     });
+
     let free = free.map(|machine| (machine, None));
-    free.chain(outdated).collect()
+    free.chain(leaving).collect()
 }
 
 fn pool_needs_machine(pool: &MachinePool, snapshot: &Snapshot, desired: &DesiredState) -> bool {

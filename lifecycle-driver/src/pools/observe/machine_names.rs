@@ -2,6 +2,8 @@
 
 use sdk_transport::{Error, ErrorKind};
 
+use super::snapshot::Snapshot;
+use crate::plan::text::format_names;
 use crate::pools::context::Context;
 use crate::pools::store::member::Member;
 
@@ -42,4 +44,41 @@ pub(crate) async fn to_hostnames(ctx: &Context, names: &[String]) -> Result<Vec<
     Ok(found
         .map(|(name, machine)| machine.map_or_else(|| name.clone(), |it| it.hostname.clone()))
         .collect())
+}
+
+/// Returns the member that a user has named for a restart, a test or a repair.
+pub(crate) fn find_requested_member<'a>(
+    snapshot: &'a Snapshot,
+    hostname: &str,
+) -> Result<&'a Member, Error> {
+    let name = &snapshot.name;
+    if let Some(member) = snapshot
+        .member_machines()
+        .find(|member| member.hostname == hostname)
+    {
+        return Ok(member);
+    }
+
+    if snapshot
+        .cluster
+        .control_plane
+        .iter()
+        .any(|node| node == hostname)
+    {
+        let message = format!(
+            "{hostname} is a control plane node of \"{name}\", and only workers can be restarted or repaired"
+        );
+        return Err(Error::refused("E_UNSUPPORTED", message)
+            .with_evidence(
+                "cause",
+                "palette-maas cannot check that etcd would keep its quorum",
+            )
+            .with_hint("check the health of etcd, then drain and restart the node yourself"));
+    }
+
+    let known = snapshot.member_hostnames_or_error()?;
+    let message = format!("machine {hostname} is not in \"{name}\"");
+    Err(Error::new(ErrorKind::NotFound, message)
+        .with_evidence("machines", format_names(&known))
+        .with_hint("pass the hostname of one of these machines"))
 }

@@ -4,7 +4,7 @@
 //! an operation finishes that work before it fails.
 
 use lifecycle_core::{Code, moment_text};
-use sdk_transport::{Error, Suggestion, message};
+use sdk_transport::{Error, Message, Suggestion, message};
 
 use super::snapshot::Snapshot;
 use crate::Problem;
@@ -71,4 +71,13 @@ pub(crate) fn paused_error(snapshot: &Snapshot) -> Error {
         Some(since_ms) => error.with_evidence("since", moment_text(since_ms)),
         None => error,
     }
+}
+
+/// Says how to continue a rolling update that the engine has suspended.
+pub(crate) fn suspension_hint(name: &str) -> Message {
+    let resume = Suggestion::ResumePools(name.to_owned());
+    message![
+        "apply a corrected document, or fix the cause and retry the update with ",
+        resume
+    ]
 }

@@ -9,10 +9,11 @@ use sdk_transport::Error;
 use super::snapshot::Snapshot;
 use crate::inventory::events::DEPLOYMENT_EVENT;
 use crate::pools::context::Context;
-use crate::pools::store::annotations::{DeployComment, NODE_ANNOTATION, REVISION};
+use crate::pools::store::annotations::DeployComment;
 use crate::pools::store::last_event_by_current_user;
 use crate::pools::store::member::Member;
-use crate::pools::store::ownership::{is_in_use, node_name};
+use crate::pools::store::ownership::is_in_use;
+use crate::pools::store::transitions;
 
 /// A cache of the deployment events from which lost annotations are restored.
 #[derive(Default)]
@@ -73,30 +74,27 @@ fn missing_annotations(
     deployment: Option<&DeployComment>,
     name: &str,
     spec: &ClusterSpec,
-) -> Vec<(&'static str, String)> {
+) -> transitions::Updates {
     let own = format!("{name}/");
     let deployment = deployment.filter(|it| it.node.starts_with(&own));
 
-    let mut found = Vec::new();
-    if machine.node_path.is_none() {
-        // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
-        let pools = &spec.workers;
-        let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
-        let node = if let Some(deployment) = deployment {
-            Some(deployment.node.clone())
-        } else if is_clear && let Some(pool) = pools.first() {
-            let node = node_name(&pool.id, &machine.system_id);
-            Some(format!("{name}/{}/{node}", pool.id))
-        } else {
-            None
-        };
-        found.extend(node.map(|node| (NODE_ANNOTATION, node)));
-    }
+    // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
+    let pools = &spec.workers;
+    let is_clear = pools.len() == 1 || pools.iter().all(|pool| pool.size == 0);
+    let node_path = match (deployment, pools.first()) {
+        _ if machine.node_path.is_some() => None,
+        (Some(deployment), _) => Some(deployment.node.clone()),
+        (None, Some(pool)) if is_clear => {
+            Some(transitions::node_path(name, &pool.id, &machine.system_id))
+        }
+        (None, _) => None,
+    };
 
-    if machine.revision.is_none() {
-        found.extend(deployment.map(|it| (REVISION, it.revision.clone())));
-    }
-    found
+    let revision = deployment.filter(|_| machine.revision.is_none());
+    transitions::recover(
+        node_path,
+        revision.map(|deployment| deployment.revision.clone()),
+    )
 }
 
 async fn read_deploy_comment(

@@ -15,7 +15,7 @@ use crate::pools::context::Context;
 use crate::pools::context::error_codes::UNCLEAR_MACHINE;
 use crate::pools::context::identity::Caller;
 use crate::pools::store::addresses::unassigned_ips_to_reserve;
-use crate::pools::store::annotations::{CREATED, NODE_ANNOTATION};
+use crate::pools::store::annotations::assignment_argument;
 use crate::pools::store::machine_queries::addresses_of;
 use crate::pools::store::member::{Mark, Member};
 use crate::pools::store::ownership::{
@@ -23,6 +23,7 @@ use crate::pools::store::ownership::{
     has_left_pool, is_in_use, is_modifiable_and_staying_in_pool, is_rejoining, is_retiring,
     is_running,
 };
+use crate::pools::store::transitions;
 use crate::status::machine_label;
 use crate::status::repairs::repair_status;
 use crate::{ObservedMachine, ObservedNode, Problem, Status};
@@ -52,7 +53,7 @@ pub(crate) struct Snapshot {
     /// Why the Nodes could not be read. The ready checks have not run then.
     pub(crate) outage: Option<Error>,
     /// Members as MAAS returned them, each with the lost annotations that a run has yet to write again.
-    pub(crate) recovered: Vec<(Member, Vec<(&'static str, String)>)>,
+    pub(crate) recovered: Vec<(Member, transitions::Updates)>,
     /// In-use machines whose pool is unknown, by system ID. They are never changed.
     pub(crate) unassigned: BTreeMap<String, Member>,
     /// The owner annotations that the Kubernetes Nodes of disowned machines still have.
@@ -485,9 +486,11 @@ impl Snapshot {
     pub(crate) fn add_recovered_annotations(
         &mut self,
         machine: &Member,
-        mut found: Vec<(&str, String)>,
+        mut found: transitions::Updates,
     ) {
-        found.extend((!machine.created.is_set()).then(|| (CREATED, self.at_ms.to_string())));
+        if !machine.created.is_set() {
+            found.extend(transitions::set_allocation_time(self.at_ms));
+        }
         let recovered = machine.with_annotations(found);
         self.owners.extend(
             recovered
@@ -504,7 +507,7 @@ impl Snapshot {
             let message = format!(
                 "skipping {hostname}: it was allocated for \"{name}\", but no annotation names its pool"
             );
-            let annotation = format!("{NODE_ANNOTATION}={name}/POOL/{hostname}");
+            let annotation = assignment_argument(name, hostname);
             let hint = message![
                 "assign it to a pool with `",
                 Suggestion::maas("machine", format!("set-workload-annotations {id} {annotation}")),

@@ -1,7 +1,7 @@
 //! Determines which machines each pool can use.
 //!
 //! A pool cannot use a machine that is reserved for another pool, that MAAS would refuse to deploy, or that lacks a
-//! disk in `keep_disks`. Outdated members are checked too, so that none is released that must return and cannot.
+//! disk in `keep_disks`. Members that may leave are checked too, so that none is released for a pool that cannot use it.
 //! A pool that erases disks cannot use a machine on which another pool keeps a disk.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,6 +17,7 @@ use crate::plan::settings::pool_of_preferred_machines;
 use crate::pools::context::desired_state::{DesiredState, deploy_options};
 use crate::pools::observe::deploy_requirements::{DeployRequirements, candidate_machines};
 use crate::pools::observe::protections::Protections;
+use crate::pools::observe::revision::has_desired_revision;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::annotations::pool_tag;
 use crate::pools::store::member::Member;
@@ -162,6 +163,7 @@ pub(crate) fn hide_unusable_machines(
         let candidate = Candidate {
             machine,
             leaving_pool,
+            is_outdated: !has_desired_revision(machine, desired),
             facts: observed.facts.as_ref().map(|(_, facts)| facts),
             cache: BTreeMap::new(),
         };
@@ -206,6 +208,7 @@ impl PoolRequirements<'_> {
     fn unusable_reason(&self, candidate: &mut Candidate<'_>) -> Option<String> {
         let machine = candidate.machine;
         match candidate.leaving_pool {
+            Some(pool) if pool == self.pool.name && !candidate.is_outdated => return None,
             Some(_) if has_unreported_hardware(machine) => {
                 return Some("MAAS has not commissioned it, and releases it to New".to_owned());
             }
@@ -217,11 +220,15 @@ impl PoolRequirements<'_> {
             }
             // A member whose kept disks cannot be identified is not released.
             Some(pool) if pool == self.pool.name => return candidate.unusable_reason(self),
-            Some(_) => return None,
-            None => {}
+            Some(_) | None => {}
         }
 
-        if let Some(other) = machine.reservation_other_than(&self.tag) {
+        // A member loses the reservation of the pool that it leaves.
+        let former_tag = candidate
+            .leaving_pool
+            .map(|pool| pool_tag(&self.protections.settings.name, pool));
+        let reservation = machine.reservation_other_than(&self.tag);
+        if let Some(other) = reservation.filter(|tag| Some(*tag) != former_tag.as_deref()) {
             return Some(format!("reserved for another pool by tag \"{other}\""));
         }
         if let Some(reason) = candidate.unusable_reason(self) {
@@ -247,6 +254,7 @@ struct Candidate<'a> {
     machine: &'a Member,
     /// The pool that is about to release the machine. Absent for a free machine.
     leaving_pool: Option<&'a str>,
+    is_outdated: bool,
     facts: Option<&'a DeployFacts>,
     cache: BTreeMap<usize, Option<String>>,
 }

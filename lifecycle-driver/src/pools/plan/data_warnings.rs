@@ -18,6 +18,8 @@ use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disks::{DiskSelection, format_disk_names};
 use crate::pools::store::protection::obstacles::Obstacle;
+use crate::pools::store::user_annotations::UserAnnotations;
+use crate::warning_codes::ANNOTATION_AT_RISK;
 
 /// The types of the filesystems with which MAAS marks the parts of a RAID, volume group, bcache or datastore.
 const COMPONENT_TYPES: [&str; 4] = ["raid", "lvm-pv", "bcache", "vmfs"];
@@ -224,4 +226,25 @@ pub(crate) fn removal_warnings(
     let members = snapshot.member_machines();
     let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
     warnings_by_pool(members.map(|it| (it, protections.of(it, it.pool_name()))))
+}
+
+/// Warns about the user's annotations that only this process could restore after a redeployment.
+pub(crate) fn secret_annotation_warning(machine: &Member) -> Option<Problem> {
+    let annotations = UserAnnotations::of(machine);
+    let keys = annotations.possibly_secret_keys();
+    if keys.is_empty() {
+        return None;
+    }
+
+    let hostname = &*machine.hostname;
+    let message =
+        format!("annotations of {hostname} cannot be restored if its redeployment is interrupted");
+    let warning = Problem::warning(ANNOTATION_AT_RISK, message)
+        .with_evidence("annotations", keys.join(", "))
+        .with_evidence(
+            "cause",
+            "their values may be secret, so they are not written to the MAAS event log",
+        )
+        .hint("keep a copy of the values, and set them again if the run is interrupted");
+    Some(warning.with_arg(arg::MACHINE, hostname))
 }

@@ -79,7 +79,7 @@ impl Deadline {
         owner: &Owner,
         now_ms: Millis,
     ) -> Self {
-        let since_ms = machine.leaving.at_ms();
+        let since_ms = machine.drain_started_ms();
         let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
         let duration_ms = drain_deadline_ms(pool.map(|it| it.drain_deadline_s));
         let at_ms = since_ms.unwrap_or(now_ms).saturating_add(duration_ms);

@@ -16,11 +16,13 @@ pub(crate) mod release_limit;
 pub(crate) mod repairs;
 pub(crate) mod saved_plan;
 pub(crate) mod skipped_machines;
+#[cfg(test)]
+mod tests;
 pub(crate) mod user_data;
 pub(crate) mod windows;
 
 use lifecycle_core::repair::Membership;
-use lifecycle_core::{Action, Decision, State, World, decide, guard_holds};
+use lifecycle_core::{Action, ConditionCode, Decision, State, World, decide, guard_holds};
 use maas_client::NodeStatus;
 use sdk_transport::Error;
 
@@ -47,6 +49,8 @@ pub(crate) struct TickPlan {
     pub(crate) decision: Decision,
     /// The actions of that decision which this tick executes.
     pub(crate) actions: Vec<Action>,
+    /// The other actions of that decision, each with the reason.
+    pub(crate) withheld: Vec<(Action, String)>,
     pub(crate) nodes: NodePlan,
     pub(crate) status: Status,
     pub(crate) is_done: bool,
@@ -63,6 +67,20 @@ pub(crate) struct TickPlan {
 impl TickPlan {
     pub(crate) fn is_waiting_for_maas(&self) -> bool {
         self.is_progressing && !self.is_draining && self.actions.is_empty()
+    }
+
+    /// Returns the state of the pools and the actions of this tick, in one line.
+    pub(crate) fn summary(&self) -> String {
+        let state = self.status.state.as_deref().unwrap_or("unknown");
+        let actions: Vec<String> = self.actions.iter().map(Action::to_string).collect();
+        format!("state: {state}; actions: [{}]", actions.join("; "))
+    }
+
+    /// Whether a rolling update has stopped because its machines have failed, or because it made no progress.
+    pub(crate) fn is_update_suspended(&self) -> bool {
+        let clusters = self.decision.status.clusters.values();
+        let mut conditions = clusters.flat_map(|cluster| &cluster.conditions);
+        conditions.any(|condition| condition.code == ConditionCode::Frozen)
     }
 
     pub(crate) fn has_pool_size_changed(&self, desired: &DesiredState) -> bool {
@@ -142,12 +160,28 @@ pub(crate) fn plan_tick(
         &snapshot,
         &desired.spec,
     );
+    let approved = actions.clone();
     let user_data_error = desired
         .purpose
         .is_repair()
         .then(|| skip_bad_user_data_actions(desired, &mut actions))
         .flatten();
     actions.retain(|action| !is_done && guard_holds(&world, action).is_ok());
+
+    let withheld = decision
+        .actions
+        .iter()
+        .filter(|action| !actions.contains(action));
+    let withheld = withheld.map(|action| {
+        let reason = match guard_holds(&world, action) {
+            _ if !approved.contains(action) => "the saved plan does not allow it".to_owned(),
+            _ if is_done => "the operation has reached its goal".to_owned(),
+            Err(guard) => format!("its guard does not hold: {guard}"),
+            Ok(()) => "the pool's user data is invalid".to_owned(),
+        };
+        (action.clone(), reason)
+    });
+    let withheld = withheld.collect();
 
     let changes = StateChanges {
         awaits_redeploy: is_protected_member_being_released(&snapshot, &decision, history),
@@ -161,6 +195,7 @@ pub(crate) fn plan_tick(
         snapshot,
         decision,
         actions,
+        withheld,
         nodes,
         status,
         is_done,

@@ -220,7 +220,7 @@ impl NodeInput<'_> {
         let (machine, id) = (self.machine, &self.machine.system_id);
         let can_be_drained = !self.is_new() && !machine.locked;
         node.cordoned = node.facts.cordoned_by_operator;
-        if can_be_drained && let Some(since_ms) = machine.leaving.at_ms() {
+        if can_be_drained && let Some(since_ms) = machine.drain_started_ms() {
             node.cordoned = true;
             node.drain = match &self.snapshot.workers {
                 Some(workers) => {

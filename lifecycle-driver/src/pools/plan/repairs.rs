@@ -94,6 +94,16 @@ impl RepairPlan {
         found
     }
 
+    /// Returns the actions of this tick, in one line.
+    pub(crate) fn summary(&self) -> String {
+        let actions: Vec<String> = self
+            .machines
+            .iter()
+            .filter_map(|plan| Some(format!("{}: {:?}", plan.hostname, plan.decision.action?)))
+            .collect();
+        format!("repair actions: [{}]", actions.join("; "))
+    }
+
     /// Whether Kubernetes cannot be read, and a machine is still to be powered on.
     pub(crate) fn is_restoring_service(&self) -> bool {
         self.outage.is_some() && self.is_pending()

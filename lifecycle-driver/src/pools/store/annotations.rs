@@ -7,69 +7,71 @@ use lifecycle_core::{Erase, Millis, Owner};
 use super::service_annotation::masked_job_annotation;
 use crate::status::created_resources::Holder;
 
-pub(crate) use crate::status::created_resources::NODE_ANNOTATION;
-pub(crate) use crate::status::repairs::{BROKEN, REPAIR, RETIRING};
+pub(super) use crate::status::created_resources::NODE_ANNOTATION;
+pub(super) use crate::status::repairs::{BROKEN, REPAIR, RETIRING};
 
 pub(super) const PREFIX: &str = "palette-maas.";
 /// The revision of the pool's template that was deployed.
-pub(crate) const REVISION: &str = "palette-maas.revision";
+pub(super) const REVISION: &str = "palette-maas.revision";
 /// The revision of a machine that does not match its pool. No pool has it, so the machine is outdated.
 pub(crate) const UNMATCHED_REVISION: &str = "adopted";
 /// When the machine was allocated.
-pub(crate) const CREATED: &str = "palette-maas.created";
+pub(super) const CREATED: &str = "palette-maas.created";
 /// When it was adopted. Absent if its pool deployed it.
-pub(crate) const ADOPTED: &str = "palette-maas.adopted";
+pub(super) const ADOPTED: &str = "palette-maas.adopted";
 /// The former value of [`NODE_ANNOTATION`] on a machine that has left its pool, but may still have its agent name.
-pub(crate) const DISOWNED: &str = "palette-maas.disowned";
+pub(super) const DISOWNED: &str = "palette-maas.disowned";
 /// When its tests before deployment started.
-pub(crate) const TESTED: &str = "palette-maas.tested";
+pub(super) const TESTED: &str = "palette-maas.tested";
 /// When its deployment started.
-pub(crate) const STARTED: &str = "palette-maas.started";
+pub(super) const STARTED: &str = "palette-maas.started";
 /// When it first became ready.
-pub(crate) const JOINED: &str = "palette-maas.joined";
+pub(super) const JOINED: &str = "palette-maas.joined";
 /// Present from the cancellation of its release until the `after_deploy` hook has run again.
-pub(crate) const REJOINING: &str = "palette-maas.rejoining";
+pub(super) const REJOINING: &str = "palette-maas.rejoining";
 /// Present if it joined a Kubernetes cluster.
-pub(crate) const WORKER: &str = "palette-maas.worker";
+pub(super) const WORKER: &str = "palette-maas.worker";
 /// Present if it has not belonged to its `same_machine` pool before, so it has no data to preserve until it is ready.
-pub(crate) const NEW: &str = "palette-maas.new";
+pub(super) const NEW: &str = "palette-maas.new";
 /// Present if its pool preserved no disks at its allocation, so MAAS lists all of its disks.
-pub(crate) const NOTHING_KEPT: &str = "palette-maas.nothing-kept";
+pub(super) const NOTHING_KEPT: &str = "palette-maas.nothing-kept";
 /// A copy of its list of kept disks, as JSON. Present if its pool has `same_machine`.
-pub(crate) const PROTECTION: &str = "palette-maas.protection";
+pub(super) const PROTECTION: &str = "palette-maas.protection";
 /// How to erase its disks if no document describes its pool at its release.
-pub(crate) const ERASE: &str = "palette-maas.erase";
+pub(super) const ERASE: &str = "palette-maas.erase";
 /// When its drain started.
-pub(crate) const LEAVING: &str = "palette-maas.leaving";
+pub(super) const LEAVING: &str = "palette-maas.leaving";
+/// The part of that drain in which Kubernetes could not be reached.
+pub(super) const DRAIN_PAUSE: &str = "palette-maas.drain-pause";
 /// When all pools were first complete.
-pub(crate) const COMPLETE: &str = "palette-maas.complete";
+pub(super) const COMPLETE: &str = "palette-maas.complete";
 /// When an operator or a repair marked it for replacement.
-pub(crate) const REMOVED: &str = "palette-maas.removed";
+pub(super) const REMOVED: &str = "palette-maas.removed";
 /// The machines that an operator has readmitted, as `system_id=timestamp` separated by spaces.
-pub(crate) const READMITTED: &str = "palette-maas.readmitted";
+pub(super) const READMITTED: &str = "palette-maas.readmitted";
 /// When its pools were paused.
-pub(crate) const PAUSED: &str = "palette-maas.paused";
+pub(super) const PAUSED: &str = "palette-maas.paused";
 /// When its pools were resumed.
-pub(crate) const RESUMED: &str = "palette-maas.resumed";
+pub(super) const RESUMED: &str = "palette-maas.resumed";
 /// The controller that allocated it or is draining it.
-pub(crate) const BY: &str = "palette-maas.by";
+pub(super) const BY: &str = "palette-maas.by";
 /// When that controller last renewed its lease.
-pub(crate) const RENEWED: &str = "palette-maas.renewed";
+pub(super) const RENEWED: &str = "palette-maas.renewed";
 /// The fingerprint of that controller's document.
-pub(crate) const DOCUMENT: &str = "palette-maas.document";
+pub(super) const DOCUMENT: &str = "palette-maas.document";
 /// The ID of the saved plan under which it was allocated.
-pub(crate) const SAVED_PLAN_ID: &str = "palette-maas.agreed";
+pub(super) const SAVED_PLAN_ID: &str = "palette-maas.agreed";
 /// The bounds and size overrides of the pools, as JSON.
-pub(crate) const SIZES: &str = "palette-maas.sizes";
+pub(super) const SIZES: &str = "palette-maas.sizes";
 /// The automatic IP addresses that the installed system uses, separated by spaces.
-pub(crate) const ADDRESSES: &str = "palette-maas.addresses";
+pub(super) const ADDRESSES: &str = "palette-maas.addresses";
 /// IP addresses that are reserved in MAAS because the installed system still uses them, separated by spaces.
-pub(crate) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
+pub(super) const RESERVED_ADDRESSES: &str = "palette-maas.reserved-addresses";
 /// The system IDs of all machines of the document, separated by spaces. It finds a member that has lost its agent name and
 /// its tags.
-pub(crate) const MEMBERS: &str = "palette-maas.members";
+pub(super) const MEMBERS: &str = "palette-maas.members";
 /// A timestamp and the engine's memory as JSON.
-pub(crate) const MEMORY: &str = "palette-maas.memory";
+pub(super) const MEMORY: &str = "palette-maas.memory";
 /// The initial comment of a pool's tag. It is never compared.
 pub(crate) const POOL_COMMENT: &str =
     "Reserves these machines for a machine pool. Managed by palette-maas.";
@@ -87,6 +89,7 @@ const SNAPSHOT_KEYS: &[&str] = &[
     COMPLETE,
     CREATED,
     DOCUMENT,
+    DRAIN_PAUSE,
     ERASE,
     JOINED,
     LEAVING,
@@ -154,7 +157,7 @@ pub(crate) const fn erase_name(erase: Erase) -> &'static str {
 }
 
 /// Returns the value of [`ERASE`]. An empty value removes the annotation.
-pub(crate) const fn erase_annotation(erase: Erase) -> &'static str {
+pub(super) const fn erase_annotation(erase: Erase) -> &'static str {
     match erase {
         Erase::None => "",
         Erase::Quick => "quick",
@@ -252,6 +255,7 @@ pub(super) fn parse_addresses(
     addresses.map(str::to_owned).collect()
 }
 
-pub(crate) fn memory_annotation(at_ms: Millis, json: &str) -> (&'static str, String) {
-    (MEMORY, format!("{at_ms} {json}"))
+/// Returns the argument of `set-workload-annotations` with which a user assigns a machine to a pool.
+pub(crate) fn assignment_argument(document: &str, hostname: &str) -> String {
+    format!("{NODE_ANNOTATION}={document}/POOL/{hostname}")
 }

@@ -9,6 +9,7 @@ use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 use lifecycle_core::Millis;
 use lifecycle_core::repair::LEASE_MS;
 
+use super::annotations::{BY, DOCUMENT, parse_event_comment};
 use super::member::Member;
 use crate::simulated_host;
 
@@ -41,6 +42,29 @@ impl ControllerId {
         let active = ACTIVE.lock().unwrap_or_else(PoisonError::into_inner);
         let is_active = number.parse().is_ok_and(|number| active.contains(&number));
         instance == unique_process_id() && !is_active
+    }
+}
+
+/// A controller and the fingerprint of its document, as annotations and the comments of releases name them.
+pub(crate) struct LeaseHolder {
+    pub(crate) controller: ControllerId,
+    /// Older versions do not write it.
+    pub(crate) fingerprint: Option<String>,
+}
+
+impl LeaseHolder {
+    pub(crate) fn from_event(description: &str) -> Option<Self> {
+        Some(Self {
+            controller: ControllerId::parse(&parse_event_comment(description, BY)?)?,
+            fingerprint: parse_event_comment(description, DOCUMENT),
+        })
+    }
+
+    pub(crate) fn to_annotations(&self) -> [(&'static str, String); 2] {
+        [
+            (BY, self.controller.to_string()),
+            (DOCUMENT, self.fingerprint.clone().unwrap_or_default()),
+        ]
     }
 }
 

@@ -154,11 +154,7 @@ impl Member {
             auto_addresses: parse_addresses(annotations, ADDRESSES),
             reserved_addresses: parse_addresses(annotations, RESERVED_ADDRESSES),
             readmitted: parse_readmissions(&text(READMITTED).unwrap_or_default()),
-            listed_members: text(MEMBERS)
-                .unwrap_or_default()
-                .split_whitespace()
-                .map(str::to_owned)
-                .collect(),
+            listed_members: parse_member_list(&text(MEMBERS).unwrap_or_default()),
             sizes: text(SIZES).as_deref().map(parse_size_overrides),
             incident: merge_incident(
                 repair.clone(),
@@ -319,6 +315,25 @@ impl Member {
 
     pub(crate) fn matches_tag_filter(&self, tags: &[String]) -> bool {
         tags.iter().all(|it| self.tag_names.contains(it))
+    }
+}
+
+/// Returns no system IDs if somebody has edited the list, which could make the requests for its machines fail.
+fn parse_member_list(text: &str) -> BTreeSet<String> {
+    let system_ids: BTreeSet<String> = text.split_whitespace().map(str::to_owned).collect();
+    if system_ids.iter().all(|id| is_system_id(id)) {
+        system_ids
+    } else {
+        BTreeSet::new()
+    }
+}
+
+/// MAAS generates six letters and digits. Machines from before MAAS 2.0 have `node-` and a UUID.
+fn is_system_id(word: &str) -> bool {
+    let is_alphanumeric = |text: &str| text.bytes().all(|byte| byte.is_ascii_alphanumeric());
+    match word.strip_prefix("node-") {
+        Some(uuid) => uuid.len() == 36 && uuid.split('-').all(is_alphanumeric),
+        None => word.len() == 6 && is_alphanumeric(word),
     }
 }
 

@@ -3,6 +3,7 @@
 pub(crate) mod addresses;
 pub(crate) mod adoption;
 pub(crate) mod annotations;
+pub(crate) mod drain_pause;
 pub(crate) mod incident;
 pub(crate) mod lease;
 pub(crate) mod machine_queries;
@@ -12,9 +13,12 @@ pub(crate) mod ownership;
 pub(crate) mod protection;
 pub(crate) mod quarantine;
 pub(crate) mod repair_history;
+pub(crate) mod retirement;
 pub(crate) mod service_annotation;
 pub(crate) mod settings_tags;
 pub(crate) mod sizes;
+pub(crate) mod transitions;
+pub(crate) mod user_annotations;
 
 use maas_client::{CreateTag, Event, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};

@@ -14,7 +14,7 @@ use sdk_transport::redact::{MASK, names_secret};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
-pub(crate) const SERVICE: &str = "palette-maas.service";
+pub(super) const SERVICE: &str = "palette-maas.service";
 
 /// The work that one call performs on each machine. Without tests, the machine is restarted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -26,6 +26,9 @@ pub(crate) struct JobSpec {
     /// The repair step of a job that an earlier release started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) repair: Option<RepairStep>,
+    /// A fingerprint of the machines that the call has named.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) selection: Option<String>,
 }
 
 impl JobSpec {
@@ -36,6 +39,7 @@ impl JobSpec {
             tests,
             parameters,
             repair: None,
+            selection: None,
         }
     }
 
@@ -89,6 +93,13 @@ impl JobProgress {
     /// Returns `None` if the annotation is missing or unreadable.
     pub(super) fn parse(annotations: &BTreeMap<String, String>) -> Option<Self> {
         serde_json::from_str(annotations.get(SERVICE)?).ok()
+    }
+
+    /// Whether a call with this job continues from the record. It finishes any step of the same work, but does not
+    /// skip a machine that a call for other machines has finished.
+    pub(crate) fn belongs_to(&self, job: &JobSpec) -> bool {
+        self.job.is_same_as(job)
+            && (self.phase != Phase::Done || self.job.selection == job.selection)
     }
 
     /// Returns the record of a machine that is back in service since `at_ms`.

@@ -61,9 +61,14 @@ impl Users {
 fn select_target(hosts: &Hosts, command: Command) -> Option<Option<Host>> {
     use Command::*;
     let host = match command {
-        Remove(index) | Disown(index) | RepairMachine(index) | RepairHostname(index) => {
-            hosts.pick(index, |it| it.pool().is_some())
-        }
+        Service(self::Service {
+            machine: Some(index),
+            ..
+        })
+        | Remove(index)
+        | Disown(index)
+        | RepairMachine(index)
+        | RepairHostname(index) => hosts.pick(index, |it| it.pool().is_some()),
         Readmit(index) => hosts.pick(index, |it| {
             it.has_annotation("removed") || it.tenure > 0 && !it.is_member()
         }),
@@ -267,6 +272,9 @@ impl Session {
             .pool
             .and_then(|index| self.document.pools().nth(index));
         options.pools.extend(pool.map(|it| it.name().to_owned()));
+        options
+            .machines
+            .extend(service.machine.map(|_| self.hostname.clone()));
         options
     }
 

@@ -159,6 +159,9 @@ pub(crate) struct Service {
     /// Restricts the run to one pool of the document.
     #[serde(skip_serializing_if = "is_default")]
     pub(super) pool: Option<usize>,
+    /// Restricts the run to one member.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(super) machine: Option<usize>,
 }
 
 /// What other people do in MAAS and Kubernetes.
@@ -301,13 +304,19 @@ fn commands() -> Vec<Source<Command>> {
     let service = (
         proptest::bool::weighted(0.3),
         select(&[None, None, Some(2)]),
-        select(&[None, None, Some(0), Some(1)]),
+        select(&[
+            (None, None),
+            (None, Some(1)),
+            (Some(0), None),
+            (Some(1), None),
+        ]),
     );
-    let service = service.prop_map(|(test, max_parallel, pool)| {
+    let service = service.prop_map(|(test, max_parallel, (pool, machine))| {
         Service(self::Service {
             test,
             max_parallel,
             pool,
+            machine,
         })
     });
     let plans = [

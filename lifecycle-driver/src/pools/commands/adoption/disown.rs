@@ -20,11 +20,12 @@ use crate::pools::observe::machine_names::find_machines;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::adoption::disowning_updates;
-use crate::pools::store::annotations::{adoption_tag, memory_annotation};
+use crate::pools::store::annotations::adoption_tag;
 use crate::pools::store::lease::is_lease_alive;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{check_unlocked, has_failed_release};
 use crate::pools::store::protection::writes::forget_disowned_machine;
+use crate::pools::store::transitions;
 use crate::pools::store::{annotate_if_owned, reload_if_owned, remove_from_tag};
 use crate::problem::problems_to_error;
 
@@ -270,7 +271,7 @@ pub(crate) async fn disown_machines(
         .modifiable_member_machines()
         .find(|it| !preview.machines.contains(&it.hostname));
     if let Some(((at_ms, json), staying)) = memory.zip(staying) {
-        annotate_if_owned(ctx, name, staying, vec![memory_annotation(at_ms, json)]).await?;
+        annotate_if_owned(ctx, name, staying, transitions::set_memory(at_ms, json)).await?;
     }
 
     for machine in &machines {

@@ -27,19 +27,16 @@ use crate::pools::observe::ready_checks::{check_members, record_check_results};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::data_warnings::{Fate, data_warnings, obstacle_warning};
-use crate::pools::store::addresses::auto_addresses_annotation;
 use crate::pools::store::adoption::document_settings;
-use crate::pools::store::annotations::{
-    ADOPTED, COMPLETE, CREATED, ERASE, JOINED, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, REVISION,
-    STARTED, UNMATCHED_REVISION, WORKER, erase_annotation, pool_tag,
-};
+use crate::pools::store::annotations::{UNMATCHED_REVISION, pool_tag};
 use crate::pools::store::member::Member;
-use crate::pools::store::ownership::{RELEASE_STATUSES, node_name, runs_other_image};
+use crate::pools::store::ownership::{RELEASE_STATUSES, runs_other_image};
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disk_list::DiskLists;
 use crate::pools::store::protection::obstacles::{
     AfterRelease, Obstacle, has_unreported_hardware, list_vm_host_ids,
 };
+use crate::pools::store::transitions;
 
 pub(crate) struct AdoptionPlan {
     pub(crate) preview: AdoptionPreview,
@@ -311,37 +308,21 @@ impl<'a> TargetPool<'a> {
 
     /// Adds the annotations of a member that has just become ready.
     fn annotate(&self, machine: &mut Member, snapshot: &Snapshot, is_paused: bool) {
-        let (pool, now) = (&self.template.name, snapshot.at_ms.to_string());
+        let pool = &self.template.name;
         let revision = self
             .mismatch(machine)
             .map_or(&*self.template.revision, |_| UNMATCHED_REVISION);
 
-        let mut updates = vec![
-            (
-                NODE_ANNOTATION,
-                format!(
-                    "{}/{pool}/{}",
-                    snapshot.name,
-                    node_name(pool, &machine.system_id)
-                ),
-            ),
-            (REVISION, revision.to_owned()),
-            (NOTHING_KEPT, "yes".to_owned()),
-        ];
-        let times = [ADOPTED, CREATED, STARTED, JOINED, COMPLETE]
-            .into_iter()
-            .chain(is_paused.then_some(PAUSED));
-        updates.extend(times.map(|key| (key, now.clone())));
-
-        updates.extend(auto_addresses_annotation(machine));
-        updates.extend(
-            self.desired
-                .kubernetes
-                .as_ref()
-                .map(|_| (WORKER, "yes".to_owned())),
-        );
+        let node_path = transitions::node_path(&snapshot.name, pool, &machine.system_id);
+        let mut updates = transitions::adopt(machine, node_path, revision, snapshot.at_ms);
+        if is_paused {
+            updates.extend(transitions::pause(snapshot.at_ms));
+        }
+        if self.desired.kubernetes.is_some() {
+            updates.extend(transitions::become_worker());
+        }
         if self.template.erase != Erase::None {
-            updates.push((ERASE, erase_annotation(self.template.erase).to_owned()));
+            updates.extend(transitions::set_erasure(self.template.erase));
         }
         updates.extend(document_settings(&Vec::from_iter(
             snapshot.member_machines(),

@@ -18,8 +18,10 @@ use self::details::allow_partial_plan;
 use self::report::PreviewReport;
 use self::view::PoolsPreview;
 use super::preflight::{
-    check_cluster_access, missing_images, resolve_images_and_sizes, unsupported_maas_feature_error,
+    blame_unknown_resource_pools, check_cluster_access, missing_images, resolve_images_and_sizes,
+    unsupported_maas_feature_error,
 };
+use super::recovery::is_refusal;
 use crate::gate::Assessment;
 use crate::inventory::forecast::MachineMoves;
 use crate::plan::run_cancellable;
@@ -145,7 +147,10 @@ async fn observe_for_preview(
     let mut blockers = missing_images(ctx, file).await?;
     blockers.extend(unsupported_maas_feature_error(ctx, &file.document).await?);
 
-    let mut snapshot = observer.read_machines(ctx, desired).await?;
+    let mut snapshot = match observer.read_machines(ctx, desired).await {
+        Ok(snapshot) => snapshot,
+        Err(error) => return Err(blame_unknown_resource_pools(ctx, file, error).await),
+    };
     snapshot.add_annotated_members(adopted);
     blockers.extend(check_cluster_access(ctx, file, desired, observer, &mut snapshot).await?);
     blockers.extend(snapshot.other_owner_error());
@@ -223,6 +228,13 @@ pub(crate) async fn check_document(ctx: &Context, file: &PoolsFile) -> Preflight
         Err(error) if error.kind() == ErrorKind::InvalidInput => {
             let problems = problems_from_error(&error);
             vec![Check::new(CheckName::Document, "invalid", problems)]
+        }
+        Err(error) if is_refusal(&error) && error.kind() != ErrorKind::Forbidden => {
+            vec![Check::new(
+                CheckName::Plan,
+                "blocked",
+                problems_from_error(&error),
+            )]
         }
         Err(error) => failed_login_checks(CheckName::MaasServer, CheckName::MaasKey, &error),
     };

@@ -27,10 +27,10 @@ use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::nodes::ambiguity::ambiguity_warnings;
-use crate::pools::observe::pause::pause_warning;
+use crate::pools::observe::pause::{pause_warning, suspension_hint};
 use crate::pools::observe::size_overrides::changed_bounds;
 use crate::pools::observe::snapshot::Snapshot;
-use crate::pools::plan::data_warnings::reallocation_race_risk;
+use crate::pools::plan::data_warnings::{reallocation_race_risk, secret_annotation_warning};
 use crate::pools::plan::saved_plan::{add_allocations, effect_on_members, ids_to_release, propose};
 use crate::pools::plan::skipped_machines::{
     exclusion_warnings, pending_step_warning, skipped_machine_warnings,
@@ -93,6 +93,10 @@ impl PreviewReport<'_> {
         warnings.extend(local_volume_warnings(snapshot, &file.document, &releases).await?);
         warnings.extend(manual_power_warnings(&plan, snapshot));
         warnings.extend(erasing_warnings(snapshot));
+        let redeployed = snapshot.member_machines().filter(|machine| {
+            released.contains(&*machine.system_id) && self.state.holds.will_be_redeployed(machine)
+        });
+        warnings.extend(redeployed.filter_map(secret_annotation_warning));
         warnings.extend(drain_permission_warnings(snapshot, &releases).await?);
 
         let steps = self.describe(&mut plan, &texts);
@@ -260,9 +264,11 @@ fn locate_blocker(file: &PoolsFile, finding: &Finding) -> Problem {
         .iter()
         .position(|it| cluster_pool_key(&file.name, &it.name) == finding.path);
     let path = index.map_or(finding.path.clone(), |index| format!("/pools/{index}/size"));
-    Problem::from(finding.clone())
-        .with_path(path)
-        .with_position(&file.positions)
+    let mut problem = Problem::from(finding.clone());
+    if finding.code == Code::Frozen {
+        problem = problem.hint(suspension_hint(&file.name));
+    }
+    problem.with_path(path).with_position(&file.positions)
 }
 
 /// Adapts the engine's plan to machine pools. `hostnames` is keyed by system ID.

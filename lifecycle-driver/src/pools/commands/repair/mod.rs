@@ -39,7 +39,7 @@ pub(crate) async fn preview_repairs(
         .await?
         .or_other_users_pools();
     let repairs = Box::pin(plan_next_repair_steps(ctx, desired, &mut snapshot, options)).await?;
-    Ok(to_preview(desired, &snapshot, &repairs))
+    Ok(to_preview(ctx, desired, &snapshot, &repairs))
 }
 
 /// Repairs once, or continuously with [`RepairOptions::watch`]. `file` is absent if no document describes the machines.
@@ -86,7 +86,7 @@ pub(crate) async fn run_repair(
         };
 
     let mut reported = ReportOnce::default();
-    let preview = to_preview(desired, &snapshot, &repairs);
+    let preview = to_preview(ctx, desired, &snapshot, &repairs);
     for warning in preview.warnings {
         reported.warn(warning, report);
     }
@@ -170,10 +170,19 @@ fn summarize_repairs_or_fail(
         hostnames.sort();
         hostnames
     };
+    let progress = &repairs.progress;
+    let healthy = hostnames_in(State::Healthy);
+    let mut machines = progress.recovered.clone();
+    machines.extend(
+        healthy
+            .into_iter()
+            .filter(|hostname| progress.started.contains(hostname)),
+    );
+
     Ok(RepairedMachines {
         name: desired.spec.id.clone(),
-        machines: repairs.progress.recovered.iter().cloned().collect(),
-        replaced: repairs.progress.replaced.iter().cloned().collect(),
+        machines: machines.into_iter().collect(),
+        replaced: progress.replaced.iter().cloned().collect(),
         silent: hostnames_in(State::Unhealthy),
         stuck: hostnames_in(State::Stuck),
         duration_s: report.duration_s(),

@@ -158,7 +158,8 @@ display_as_plan!(RepairPreview);
 pub struct RepairedMachines {
     /// The name of the cluster or machine pools document.
     pub name: String,
-    /// Hostnames of the machines that recovered.
+    /// Hostnames of the machines that the repair brought into service: by a repair step, a redeployment, or as a
+    /// replacement.
     pub machines: Vec<String>,
     /// Hostnames of the machines that did not recover and were replaced.
     pub replaced: Vec<String>,
@@ -174,7 +175,12 @@ pub struct RepairedMachines {
 
 impl fmt::Display for RepairedMachines {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let recovered = format!("recovered after {}", duration_text(self.duration_s));
+        let outcome = if self.replaced.is_empty() {
+            "recovered"
+        } else {
+            "in service"
+        };
+        let recovered = format!("{outcome} after {}", duration_text(self.duration_s));
         let kinds = [
             (&*recovered, &self.machines),
             ("replaced", &self.replaced),

@@ -1,24 +1,28 @@
 //! The preview of a repair: the state machine's first decision, with warnings.
 
-use lifecycle_core::repair::{Blocker, Label, State, first_preempted_step};
+use lifecycle_core::repair::{Blocker, Label, State, Step, first_preempted_step};
 use lifecycle_core::{arg, duration_text};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
 use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
 use crate::Problem;
-use crate::plan::text::format_names;
 use crate::pools::commands::preflight::check_maas_support;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{LEFT_ALONE, REPLACED};
+use crate::pools::context::hooks::Hook;
 use crate::pools::execute::repair::state::Repairs;
+use crate::pools::execute::shutdown::{hard_power_off_warning, power_cycle_warning};
+use crate::pools::observe::machine_names::find_requested_member;
 use crate::pools::observe::pause::check_may_start;
+use crate::pools::observe::power::needs_hard_power_off;
 use crate::pools::observe::repair::machine::machine_skip_reason;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::repairs::{
     MachinePlan, count_missing_machines, too_many_unhealthy_warnings,
 };
+use crate::pools::store::ownership::is_running;
 
 /// Checks that the repair is possible, and makes its first decision without executing it.
 pub(crate) async fn plan_next_repair_steps(
@@ -40,15 +44,8 @@ pub(crate) async fn plan_next_repair_steps(
     repairs.refresh_plan(ctx, desired, snapshot).await?;
     snapshot.require_nodes()?;
 
-    let known = snapshot.member_hostnames_or_error()?;
     for name in &options.machines {
-        let Some(machine) = snapshot.member_machines().find(|it| it.hostname == *name) else {
-            let message = format!("machine {name} is not in \"{}\"", snapshot.name);
-            return Err(Error::new(ErrorKind::NotFound, message)
-                .with_evidence("machines", format_names(&known))
-                .with_hint("pass the hostname of one of these machines"));
-        };
-
+        let machine = find_requested_member(snapshot, name)?;
         if desired.kubernetes.is_none() && machine.is_worker {
             let message = format!("cannot drain Kubernetes worker {name} without a kubeconfig");
             let hint = "repair the machine through its machine pools document, which has the `kubernetes` section";
@@ -56,10 +53,12 @@ pub(crate) async fn plan_next_repair_steps(
         }
     }
 
+    snapshot.member_hostnames_or_error()?;
     Ok(repairs)
 }
 
 pub(crate) fn to_preview(
+    ctx: &Context,
     desired: &DesiredState,
     snapshot: &Snapshot,
     repairs: &Repairs,
@@ -83,6 +82,8 @@ pub(crate) fn to_preview(
         }));
     }
 
+    let plans = repairs.latest.machines.iter();
+    warnings.extend(plans.filter_map(|plan| power_cut_warning(ctx, plan, snapshot)));
     warnings.extend(too_many_unhealthy_warnings(&repairs.latest));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
 
@@ -93,6 +94,23 @@ pub(crate) fn to_preview(
         allocations: count_missing_machines(desired, snapshot),
         warnings,
     }
+}
+
+/// Warns if the next step of a running machine cuts its power.
+fn power_cut_warning(ctx: &Context, plan: &MachinePlan, snapshot: &Snapshot) -> Option<Problem> {
+    let machine = snapshot
+        .machine(&plan.input.system_id)
+        .filter(|machine| is_running(machine))?;
+    let is_graceful = match plan.decision.next?.step {
+        Step::Restart => true,
+        Step::PowerCycle | Step::Test => plan.input.health_failure.is_none(),
+        _ => return None,
+    };
+    if !is_graceful {
+        return Some(power_cycle_warning(&machine.hostname));
+    }
+    let has_hook = ctx.hooks.is_registered(Hook::ShutDown);
+    (needs_hard_power_off(machine) && !has_hook).then(|| hard_power_off_warning(&machine.hostname))
 }
 
 fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<UnhealthyMachine> {

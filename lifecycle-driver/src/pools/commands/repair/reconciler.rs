@@ -79,6 +79,10 @@ impl Reconciler for RepairReconciler<'_> {
             || self.repairs.latest.must_outlast(error)
     }
 
+    fn describe_decision(&self, _: &Next<Self::Step>) -> String {
+        self.repairs.latest.summary()
+    }
+
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {
         self.repairs.sleep(clock, options.poll_interval()).await;
     }

@@ -25,7 +25,8 @@ use crate::plan::saved_plan::plan_changed_error;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::read_snapshot_with_nodes;
-use crate::pools::store::service_annotation::{JobSpec, Phase, SERVICE};
+use crate::pools::store::service_annotation::{JobSpec, Phase};
+use crate::pools::store::transitions;
 use crate::reconcile::{Reporter, poll_until, without_timeout};
 
 pub(crate) async fn run_restarts_or_tests(
@@ -121,7 +122,7 @@ async fn clear_finished_jobs(
         let is_finished =
             record.is_some_and(|it| it.phase == Phase::Done && it.job.is_same_as(job));
         if is_finished && hostnames.contains(&machine.hostname) {
-            ctx.annotate_machine(&machine.system_id, vec![(SERVICE, String::new())])
+            ctx.annotate_machine(&machine.system_id, transitions::end_job())
                 .await?;
         }
     }

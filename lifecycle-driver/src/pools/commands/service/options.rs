@@ -12,6 +12,7 @@ use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::pools::observe::repair::ServiceSettings;
+use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::JobSpec;
 use crate::{Problem, SavedPlan};
 
@@ -27,6 +28,9 @@ pub struct ServiceOptions {
     pub parameters: BTreeMap<String, BTreeMap<String, String>>,
     /// Names of the pools to service. Default: all pools.
     pub pools: Vec<String>,
+    /// Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub machines: Vec<String>,
     /// Maximum number of unavailable machines, including machines that are locked, cordoned, in maintenance, or out of
     /// service for another operation. Default: 1.
     pub max_parallel: Option<u32>,
@@ -58,7 +62,16 @@ impl ServiceOptions {
         }
     }
 
-    pub(crate) fn selects_pool(&self, owner: &Owner) -> bool {
+    pub(crate) fn selects(&self, machine: &Member, owner: &Owner) -> bool {
+        self.selects_pool(owner) && (self.machines.is_empty() || self.names(machine))
+    }
+
+    /// Requires that the names have been resolved to hostnames.
+    pub(crate) fn names(&self, machine: &Member) -> bool {
+        self.machines.contains(&machine.hostname)
+    }
+
+    fn selects_pool(&self, owner: &Owner) -> bool {
         let pool = owner.pool.as_ref();
         self.pools.is_empty() || pool.is_some_and(|pool| self.pools.contains(pool))
     }

@@ -50,9 +50,9 @@ pub(crate) async fn give_up_after_resuming(
             } else {
                 observe_for_recovery(ctx, desired, &mut observer).await?
             };
-            let interrupted = snapshot
-                .members()
-                .filter(|(machine, owner)| is_interrupted(machine) && options.selects_pool(owner));
+            let interrupted = snapshot.members().filter(|(machine, owner)| {
+                is_interrupted(machine) && options.selects(machine, owner)
+            });
             repairs.request_service(interrupted.map(|(it, _)| it.system_id.clone()).collect());
             repairs.refresh_plan(ctx, desired, &mut snapshot).await?;
 

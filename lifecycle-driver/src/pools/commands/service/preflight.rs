@@ -24,6 +24,7 @@ use crate::pools::context::hooks::Hook;
 use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::shutdown::{hard_power_off_error, hard_power_off_warning};
 use crate::pools::observe::hardware_tests::list_test_scripts;
+use crate::pools::observe::machine_names::find_requested_member;
 use crate::pools::observe::nodes::{AfterDrain, find_missing_permissions};
 use crate::pools::observe::pause::{check_may_start, pause_warning};
 use crate::pools::observe::power::needs_hard_power_off;
@@ -67,6 +68,9 @@ pub(crate) async fn plan_restarts_or_tests(
         .await?
         .or_other_users_pools();
     snapshot.member_hostnames_or_error()?;
+    for hostname in &options.machines {
+        find_requested_member(snapshot, hostname)?;
+    }
     check_may_start(snapshot)?;
     let (job, scripts) = &read_job(ctx, options).await?;
 
@@ -116,10 +120,11 @@ pub(crate) async fn read_job(
 ) -> Result<(JobSpec, Vec<Script>), Error> {
     let scripts = list_test_scripts(ctx, &options.tests).await?;
     secret_parameters(&options.parameters, &scripts).for_each(|secret| ctx.maas.mask(secret));
-    let job = JobSpec::new(
+    let mut job = JobSpec::new(
         &options.tests,
         mask_parameters(&options.parameters, &scripts),
     );
+    job.selection = (!options.machines.is_empty()).then(|| fingerprint(&options.machines));
     Ok((job, scripts))
 }
 
@@ -210,16 +215,27 @@ impl ServicePlanner<'_> {
         let mut pending = Vec::new();
         let mut power_cuts = Vec::new();
         for (machine, owner) in members {
-            if !options.selects_pool(owner) {
+            if !options.selects(machine, owner) {
+                if options.names(machine) {
+                    let reason = format!(
+                        "its pool \"{}\" is not selected",
+                        owner.pool.as_deref().unwrap_or_default()
+                    );
+                    blockers.push(unavailable_machine_problem(machine, &reason));
+                }
                 continue;
             }
             if let Some(reason) = find_skip_reason(snapshot, machine, job) {
-                warnings.push(skipped_machine_warning(machine, &reason));
+                if options.names(machine) {
+                    blockers.push(unavailable_machine_problem(machine, &reason));
+                } else {
+                    warnings.push(skipped_machine_warning(machine, &reason));
+                }
                 continue;
             }
 
             let record = machine.job.as_ref();
-            let own = record.filter(|record| record.job.is_same_as(job));
+            let own = record.filter(|record| record.belongs_to(job));
             let phase = own.as_ref().map(|record| record.phase);
             if phase == Some(Phase::Done) {
                 done.push(machine.hostname.clone());
@@ -476,6 +492,14 @@ fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Optio
         format!(" to {needed}")
     ];
     Some(restart_blocked_error(message, hint).with_evidence("unavailable", unavailable))
+}
+
+/// A machine that the user has named is never skipped silently.
+fn unavailable_machine_problem(machine: &Member, reason: &str) -> Problem {
+    let message = format!("cannot restart or test {}: {reason}", machine.hostname);
+    restart_blocked_error(message, "remove the cause, or omit this machine")
+        .with_arg(arg::MACHINE, &*machine.hostname)
+        .with_arg(arg::REASON, reason)
 }
 
 fn skipped_machine_warning(machine: &Member, reason: &str) -> Problem {

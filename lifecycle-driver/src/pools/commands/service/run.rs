@@ -176,7 +176,7 @@ impl<'a> ServiceRun<'a> {
         let member = snapshot.member(system_id).map(|(machine, _)| machine);
         let record = member.and_then(|it| it.job.as_ref());
         let phase = record
-            .filter(|it| it.job.is_same_as(&self.spec))
+            .filter(|record| record.belongs_to(&self.spec))
             .map(|it| it.phase);
         let member =
             member.filter(|it| snapshot.pool_membership_state(it) != Membership::Releasing);
@@ -439,6 +439,10 @@ impl Reconciler for ServiceRun<'_> {
 
     fn is_transient(&self, error: &Error) -> bool {
         is_transient(error) || self.repairs.latest.must_outlast(error)
+    }
+
+    fn describe_decision(&self, _: &Next<Self::Step>) -> String {
+        self.repairs.latest.summary()
     }
 
     async fn sleep(&mut self, clock: &Clock, options: &WatchOptions, _: &Reporter) {

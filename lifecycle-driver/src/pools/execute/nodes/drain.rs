@@ -6,6 +6,8 @@ use lifecycle_core::Owner;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
+use super::cordon_report::{report_cordon, report_uncordon};
+use super::drain_clock::ReleaseDrainClock;
 use super::events::NodeEvent;
 use super::requests::{evict_pods, remove_stale_markers, uncordon};
 use crate::kubernetes::drain;
@@ -14,10 +16,10 @@ use crate::pools::execute::tick::Tick;
 use crate::pools::observe::nodes::workers::{DrainBlocker, Worker, Workers};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::drains::{Deadline, NodePlan};
-use crate::pools::store::annotations::NODE_ANNOTATION;
 use crate::pools::store::lease::{ControllerId, other_lease_holder};
 use crate::pools::store::member::Member;
 use crate::pools::store::node::cordon::Cordon;
+use crate::pools::store::node::owner::{node_path_of, with_node_path};
 use crate::pools::store::node::user_settings::UserSettings;
 use crate::pools::store::reload_if_owned;
 use crate::problem::ignore_error_kinds;
@@ -25,6 +27,7 @@ use crate::problem::ignore_error_kinds;
 #[derive(Default)]
 pub(crate) struct Drains {
     pub(crate) blocked: BTreeMap<String, DrainBlocker>,
+    pub(crate) clock: ReleaseDrainClock,
 }
 
 impl Drains {
@@ -106,6 +109,7 @@ impl Drains {
                 let label = snapshot.label(machine);
                 report.announce_step(format!("{label}: uncordoning")).await;
                 uncordon(workers, machine, Cordon::ForRelease, snapshot.at_ms).await?;
+                report_uncordon(report, workers, id);
                 NodeEvent::BackInService
                     .create(snapshot, id, "The node is no longer being drained")
                     .await;
@@ -156,6 +160,7 @@ impl Drains {
             let label = snapshot.label(machine);
             if worker.cordon.is_none() {
                 report.announce_step(format!("{label}: draining")).await;
+                report_cordon(report, workers, id);
                 let cordon = Cordon::ForRelease.to_patch(snapshot.at_ms);
                 workers.api.patch_node(&worker.node, &cordon).await?;
                 NodeEvent::DrainStarted
@@ -219,7 +224,7 @@ async fn annotate_node(
     };
 
     let path = format!("{}/{pool}/{name}", owner.cluster);
-    let annotated = worker.node.metadata.annotations.get(NODE_ANNOTATION);
+    let annotated = node_path_of(&worker.node);
     if annotated == Some(&path) {
         return Ok(());
     }
@@ -246,8 +251,7 @@ async fn annotate_node(
             .await;
     }
 
-    let mut patch = restored.unwrap_or_else(|| json!({}));
-    patch["metadata"]["annotations"] = json!({NODE_ANNOTATION: path});
+    let patch = with_node_path(restored.unwrap_or_else(|| json!({})), &path);
     workers.api.patch_node(&worker.node, &patch).await?;
 
     if is_redeployed {

@@ -8,9 +8,9 @@ use serde_json::{Map, Value, json};
 use crate::kubernetes::core_v1::{self, Metadata};
 use crate::kubernetes::drain::PodAction;
 use crate::pools::observe::nodes::workers::{DrainBlocker, Worker, Workers};
-use crate::pools::store::annotations::NODE_ANNOTATION;
 use crate::pools::store::member::Member;
 use crate::pools::store::node::cordon::{Cordon, stale_marker_patch};
+use crate::pools::store::node::owner::{node_path_of, with_node_path};
 
 /// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -127,13 +127,16 @@ pub(crate) async fn record_match(workers: &Workers, machine: &Member) -> Result<
     let Some(Worker { node, .. }) = workers.by_machine.get(&machine.system_id) else {
         return Ok(());
     };
-    let owner = machine.node_path.as_ref();
-    let needs_copy = owner.is_some() && owner != node.metadata.annotations.get(NODE_ANNOTATION);
-    if !machine.joined.is_set() || !needs_copy {
+    let Some(path) = &machine.node_path else {
+        return Ok(());
+    };
+    if !machine.joined.is_set() || node_path_of(node) == Some(path) {
         return Ok(());
     }
-    let patch = json!({"metadata": {"annotations": {NODE_ANNOTATION: owner}}});
-    workers.api.patch_node(node, &patch).await
+    workers
+        .api
+        .patch_node(node, &with_node_path(json!({}), path))
+        .await
 }
 
 /// Removes the markers of cordons that no longer exist from a member's Node.

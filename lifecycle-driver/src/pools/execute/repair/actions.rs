@@ -16,6 +16,8 @@ use crate::pools::context::hooks::Hook;
 use crate::pools::execute::auto_ips::reserve_unassigned_ips;
 use crate::pools::execute::guarded_requests::Guard;
 use crate::pools::execute::hooks::call_hook_if_machine_owned;
+use crate::pools::execute::nodes::cordon_report::{report_cordon, report_uncordon};
+use crate::pools::execute::nodes::drain_clock::RestartDrainClock;
 use crate::pools::execute::nodes::events::NodeEvent;
 use crate::pools::execute::nodes::fence::fence_node;
 use crate::pools::execute::nodes::requests::{
@@ -24,7 +26,7 @@ use crate::pools::execute::nodes::requests::{
 use crate::pools::execute::nodes::restart_drain::{DrainWait, advance_restart_drain};
 use crate::pools::execute::protection::hiding::finish_release;
 use crate::pools::execute::release::repeat_release_of_replaced_machine;
-use crate::pools::execute::shutdown::request_shutdown;
+use crate::pools::execute::shutdown::{power_cycle_warning, request_shutdown};
 use crate::pools::execute::tick::Tick;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::nodes::pods::{InitialPods, RestartDrain};
@@ -32,7 +34,6 @@ use crate::pools::observe::nodes::read_worker_nodes;
 use crate::pools::observe::pause::{is_paused, observe_pause_tag};
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::observe::repair::ServiceSettings;
-use crate::pools::observe::repair::replaced_machines::Intent;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::repairs::MachinePlan;
 use crate::pools::store::addresses::annotate_auto_ips;
@@ -41,7 +42,9 @@ use crate::pools::store::is_lost_race;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::annotated_owner;
 use crate::pools::store::quarantine::{move_into_quarantine, move_out_of_quarantine};
+use crate::pools::store::retirement::Intent;
 use crate::reconcile::Reporter;
+use crate::reconcile::denials::Denials;
 use crate::status::machine_label;
 
 /// The agent name under which a replaced machine is allocated until it is marked Broken.
@@ -57,8 +60,8 @@ pub(crate) struct ActionMemory {
     pub(crate) has_run_hook: bool,
     has_hook_failed: bool,
     is_out_of_service: bool,
-    /// The end of the `before_service` hook. Its time does not count towards the drain deadline.
-    hook_ended_ms: Option<Millis>,
+    pub(crate) drain_clock: RestartDrainClock,
+    pub(crate) denials: Denials,
     pub(crate) initial_pods: Option<InitialPods>,
     last_message: String,
     is_drain_blocked: bool,
@@ -180,6 +183,9 @@ impl ActionTarget {
                         .await;
                 }
                 if ctx.maas.machine(id).query_power_state().await? != PowerState::Off {
+                    if is_first_try {
+                        report.warn(power_cycle_warning(name));
+                    }
                     guard.power_off(machine, &PowerOffOptions::new()).await?;
                 }
             }
@@ -244,7 +250,6 @@ impl ActionTarget {
 
             // The hook may have taken hours, so the drain needs a new decision.
             if self.ctx.hooks.is_registered(Hook::BeforeService) {
-                self.memory.hook_ended_ms = Some(self.ctx.now_ms());
                 self.memory.has_run_hook = true;
                 return Ok(Outcome::Incomplete);
             }
@@ -264,10 +269,10 @@ impl ActionTarget {
             return Ok(Outcome::Incomplete);
         }
 
-        let phase_ms = self.attempt.as_ref().map(|attempt| attempt.phase_ms);
-        let since_ms = match phase_ms.max(self.memory.hook_ended_ms) {
-            Some(since_ms) if !self.is_overrunning => since_ms,
-            _ => snapshot.at_ms,
+        let since_ms = if self.is_overrunning {
+            snapshot.at_ms
+        } else {
+            self.memory.drain_clock.advance(snapshot.at_ms)
         };
         self.drain(&snapshot, since_ms).await
     }
@@ -282,6 +287,7 @@ impl ActionTarget {
         if workers.is_schedulable(id) {
             self.memory.initial_pods = None;
         }
+        report_cordon(&self.report, workers, id);
         cordon_for_restart(workers, id, snapshot.at_ms).await?;
         if self.memory.initial_pods.is_none() {
             NodeEvent::DrainStarted
@@ -440,6 +446,7 @@ impl ActionTarget {
             let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
             if let Some(workers) = &snapshot.workers {
                 uncordon_after_restart(workers, machine, snapshot.at_ms).await?;
+                report_uncordon(&self.report, workers, &machine.system_id);
                 if remove_label && let Some((key, _)) = label_of(&self.policy.restart_label) {
                     remove_node_label(workers, &machine.system_id, key).await?;
                 }

@@ -6,10 +6,10 @@ use sdk_transport::{Error, ErrorKind};
 
 use crate::pools::execute::tick::Tick;
 use crate::pools::plan::repairs::MachinePlan;
-use crate::pools::store::annotations::{BROKEN, REMOVED, RETIRING};
 use crate::pools::store::incident::{to_job_progress, to_repair_annotation};
 use crate::pools::store::member::Member;
-use crate::pools::store::service_annotation::{JobSpec, SERVICE};
+use crate::pools::store::service_annotation::JobSpec;
+use crate::pools::store::transitions;
 use crate::pools::store::{read_member, reload_if_owned};
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 
@@ -42,35 +42,35 @@ pub(crate) async fn store_incident(
     let timestamped = timestamp_new_repair_claim(incident, machine, ctx.now_ms());
     let mut updates = vec![to_repair_annotation(&timestamped)];
     let has_recovered = matches!(plan.decision.ended, Some((_, _, Ending::Recovered)));
-    updates.extend(
-        match (
-            job,
-            timestamped.service_attempt(),
-            plan.input.incident.service_attempt(),
-        ) {
-            (Some(job), Some(attempt), _) => Some(to_job_progress(job, attempt).to_annotation()),
-            (Some(job), None, Some(ended)) if has_recovered => Some(
-                to_job_progress(job, ended)
-                    .into_done(ctx.now_ms())
-                    .to_annotation(),
-            ),
-            (_, None, Some(_)) => Some((SERVICE, String::new())),
-            _ => machine
-                .job
-                .as_ref()
-                .is_some_and(|it| it.job.repair.is_some())
-                .then(|| (SERVICE, String::new())),
-        },
-    );
+    let has_earlier_repair_step = machine
+        .job
+        .as_ref()
+        .is_some_and(|record| record.job.repair.is_some());
+    match (
+        job,
+        timestamped.service_attempt(),
+        plan.input.incident.service_attempt(),
+    ) {
+        (Some(job), Some(attempt), _) => {
+            updates.push(to_job_progress(job, attempt).to_annotation());
+        }
+        (Some(job), None, Some(ended)) if has_recovered => {
+            let done = to_job_progress(job, ended).into_done(ctx.now_ms());
+            updates.push(done.to_annotation());
+        }
+        (_, None, Some(_)) => updates.extend(transitions::end_job()),
+        _ if has_earlier_repair_step => updates.extend(transitions::end_job()),
+        _ => {}
+    }
 
     let is_replaced = |incident: &Incident| incident.leaving_step() == Some(Step::Replace);
     let was_replaced = is_replaced(&machine.repair);
     match (was_replaced, is_replaced(incident)) {
         (false, true) if is_managed => {
-            updates.extend([(BROKEN, reason), (RETIRING, plan.pool.clone())]);
+            updates.extend(transitions::replace_cluster_worker(reason, &plan.pool));
         }
-        (false, true) => updates.extend([(BROKEN, reason), (REMOVED, ctx.now_ms().to_string())]),
-        (true, false) => updates.extend([(BROKEN, String::new()), (REMOVED, String::new())]),
+        (false, true) => updates.extend(transitions::replace(reason, ctx.now_ms())),
+        (true, false) => updates.extend(transitions::cancel_replacement()),
         _ => {}
     }
 

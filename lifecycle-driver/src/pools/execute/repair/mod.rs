@@ -18,6 +18,7 @@ use self::actions::ActionTarget;
 use self::incident::store_incident;
 use self::node_changes::{remove_fence, report_transition};
 use self::state::{Progress, Repairs};
+use super::nodes::cordon_report::report_observed_cordons;
 use super::nodes::events::NodeEvent;
 use super::nodes::requests::{record_match, remove_stale_markers};
 use super::tick::Tick;
@@ -34,6 +35,7 @@ pub(crate) async fn execute_repairs(
     repairs: &mut Repairs,
     reported: &mut ReportOnce,
 ) -> Result<(), Error> {
+    report_observed_cordons(tick);
     for warning in too_many_unhealthy_warnings(&repairs.latest) {
         reported.warn(warning, tick.report);
     }
@@ -67,6 +69,7 @@ pub(crate) async fn execute_service_steps(
     repairs: &mut Repairs,
     stored: &mut Vec<MachinePlan>,
 ) -> Result<(), Error> {
+    report_observed_cordons(tick);
     for index in 0..repairs.latest.machines.len() {
         let plan = &repairs.latest.machines[index];
         if plan.decision.removes_fence {
@@ -158,10 +161,22 @@ impl Progress {
                 .extend(self.failed.remove(name).map(|_| name.clone()));
         }
 
+        // An earlier run may have begun the step.
         let leaving_step = after.leaving_step();
+        let is_retiring = matches!(
+            plan.decision.action,
+            Some(Action::Release | Action::Reserve | Action::MarkBroken)
+        );
+        if leaving_step == Some(Step::Replace) || is_retiring && plan.decision.state != State::Stuck
+        {
+            self.replaced.insert(name.clone());
+        }
+        if plan.decision.action == Some(Action::PowerOn) && after.attempt.is_none() {
+            self.started.insert(name.clone());
+        }
+
         match leaving_step.filter(|step| before.leaving_step() != Some(*step)) {
             Some(Step::Replace) => {
-                self.replaced.insert(name.clone());
                 report
                     .announce_step(format!("{label}: replacing: {reason}"))
                     .await;

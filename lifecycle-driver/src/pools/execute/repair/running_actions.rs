@@ -60,6 +60,13 @@ impl Actions {
             .collect()
     }
 
+    /// Stops the deadlines of all drains until their next round of evictions.
+    pub(crate) fn stop_drain_clocks(&mut self) {
+        for (_, memory) in self.last.values_mut() {
+            memory.drain_clock.stop();
+        }
+    }
+
     pub(crate) fn take_error(&mut self, system_id: &str) -> Option<Error> {
         self.last.get_mut(system_id)?.1.error.take()
     }
@@ -131,6 +138,11 @@ impl Actions {
         let has_transient_error = result.as_ref().is_err_and(is_transient);
         *errors = if has_transient_error { *errors + 1 } else { 0 };
         let is_repeated = target.attempt.is_some() && (1..=MAX_TRANSIENT_ERRORS).contains(errors);
+        // The tick that has started the action could read Kubernetes.
+        let is_restarting = target.memory.denials.tolerates(result.as_ref().err());
+        if result.is_err() {
+            target.memory.drain_clock.stop();
+        }
         let is_cleanup = matches!(
             report.action,
             Action::ReturnToService { .. } | Action::RemoveFromPool
@@ -138,7 +150,9 @@ impl Actions {
 
         report.outcome = result.unwrap_or_else(|error| {
             let cannot_clean_up = is_cleanup && !is_worth_retrying(&error);
-            if error.kind() == ErrorKind::Unauthorized || cannot_clean_up {
+            if is_restarting {
+                target.report.report_poll_failure(&error);
+            } else if error.kind() == ErrorKind::Unauthorized || cannot_clean_up {
                 self.fatal_error = Some(error);
             } else if is_repeated || is_cleanup {
                 target.report.report_poll_failure(&error);

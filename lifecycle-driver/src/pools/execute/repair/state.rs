@@ -16,6 +16,7 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::observe::repair::{RepairObserver, ServiceSettings};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::repairs::RepairPlan;
+use crate::reconcile::decision_log::log_withheld;
 
 /// Maximum time between two health checks during a repair, whatever the poll interval is.
 const MAX_POLL_INTERVAL_MS: Millis = 120_000;
@@ -26,6 +27,8 @@ const MIN_POLL_INTERVAL_MS: Millis = 1000;
 pub(crate) struct Progress {
     pub(crate) recovered: BTreeSet<String>,
     pub(crate) replaced: BTreeSet<String>,
+    /// The machines that were deployed or powered on outside a step.
+    pub(crate) started: BTreeSet<String>,
     /// The machines whose last step or whose request failed, with the reason.
     pub(crate) failed: BTreeMap<String, String>,
     /// The kind of the blocker that was last reported for each machine.
@@ -72,6 +75,10 @@ impl Repairs {
             self.progress.failed.insert(hostname, reason);
         }
 
+        if snapshot.are_nodes_unknown() {
+            self.actions.stop_drain_clocks();
+        }
+
         let initial_pods = self.actions.initial_pods();
         let mut inputs =
             Box::pin(self.observer.observe(ctx, desired, snapshot, &initial_pods)).await?;
@@ -86,6 +93,11 @@ impl Repairs {
         }
 
         self.latest = RepairPlan::new(snapshot, inputs);
+        for plan in &self.latest.machines {
+            if let Some(blocker) = &plan.decision.blocker {
+                log_withheld(format_args!("next step for {}", plan.hostname), blocker);
+            }
+        }
         Ok(())
     }
 

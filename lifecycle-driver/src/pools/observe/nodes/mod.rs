@@ -27,9 +27,10 @@ use crate::kubernetes::ApiServer;
 use crate::kubernetes::core_v1::{Node, Pod};
 use crate::kubernetes::drain::{PodRules, count_volumes_to_detach};
 use crate::pools::context::error_codes::OTHER_CLUSTER;
-use crate::pools::store::annotations::{NODE_ANNOTATION, parse_owner};
+use crate::pools::store::annotations::parse_owner;
 use crate::pools::store::member::Member;
 use crate::pools::store::node::cordon::Cordon;
+use crate::pools::store::node::owner::node_path_of;
 use crate::pools::store::ownership::{is_released, is_running};
 
 /// Verbs and resources. Only a release deletes Nodes, and only `on_drain_deadline: force` deletes pods.
@@ -104,7 +105,7 @@ pub(crate) async fn read_worker_nodes(
     let workers = member_nodes
         .into_iter()
         .map(|(machine, owner, node)| async move {
-            let since = machine.leaving.at_ms();
+            let since = machine.drain_started_ms();
             let is_leaving = since.is_some() && !is_released(machine);
             let pods = match is_leaving {
                 true => api.list_pods_on_node(&node).await?,
@@ -149,7 +150,7 @@ pub(crate) async fn read_worker_nodes(
 
     let left_over = free.chain(others).filter_map(|(system_id, node)| {
         let owner = parse_owner(&node.metadata.annotations)?;
-        let annotation = node.metadata.annotations.get(NODE_ANNOTATION);
+        let annotation = node_path_of(&node);
         // A replaced machine keeps its Node until it is released, because its pods may still be running.
         let unreleased = snapshot.retiring.values().map(|it| &it.machine);
         let mut foreign = snapshot.foreign.machines().chain(unreleased);

@@ -14,9 +14,9 @@ use sdk_transport::Error;
 use crate::inventory::events::{ALLOCATION_EVENT, DEPLOYMENT_EVENT, list_machine_events};
 use crate::pools::context::Context;
 use crate::pools::observe::snapshot::{Retiring, Snapshot};
-use crate::pools::store::annotations::{BROKEN, RETIRING, parse_event_comment};
 use crate::pools::store::member::Member;
 use crate::pools::store::quarantine::is_quarantined;
+use crate::pools::store::retirement::Intent;
 use crate::pools::store::{RELEASE_EVENTS, list_members, read_member};
 use crate::problem::none_if_not_found;
 use crate::status::repairs::QUARANTINE_PREFIX;
@@ -25,49 +25,6 @@ use crate::status::repairs::QUARANTINE_PREFIX;
 const FIXED_EVENT: &str = "User marking node fixed";
 const DAY_MS: Millis = 86_400_000;
 const SEARCH_INTERVAL_MS: Millis = 3_600_000;
-
-/// The intent to mark a machine Broken.
-#[derive(Clone, Debug)]
-pub(crate) struct Intent {
-    pub(crate) document: String,
-    pub(crate) pool: String,
-    pub(crate) reason: String,
-}
-
-impl Intent {
-    /// Returns the annotations to encode in the comment of a request.
-    pub(crate) fn to_annotations(&self) -> [(&'static str, String); 2] {
-        [
-            (RETIRING, format!("{}/{}", self.document, self.pool)),
-            (BROKEN, self.reason.clone()),
-        ]
-    }
-
-    pub(crate) fn from_annotations(machine: &Member, document: &str) -> Self {
-        Self {
-            document: document.to_owned(),
-            pool: machine
-                .retiring_from
-                .clone()
-                .unwrap_or_else(|| machine.pool_name().to_owned()),
-            reason: machine
-                .broken_reason
-                .clone()
-                .unwrap_or_else(|| "replaced by a repair".to_owned()),
-        }
-    }
-
-    fn from_event(event: &Event) -> Option<Self> {
-        let owner = parse_event_comment(&event.description, RETIRING)?;
-        let (document, pool) = owner.split_once('/')?;
-        let reason = parse_event_comment(&event.description, BROKEN)?;
-        Some(Self {
-            document: document.to_owned(),
-            pool: pool.to_owned(),
-            reason,
-        })
-    }
-}
 
 #[derive(Default)]
 pub(crate) struct Retirements {

@@ -2,4 +2,5 @@
 
 pub(crate) mod cordon;
 pub(crate) mod fence_marker;
+pub(crate) mod owner;
 pub(crate) mod user_settings;

@@ -469,6 +469,8 @@ impl Checker {
             self.check_drained(attempt),
             self.check_requested_settings(attempt),
             self.check_cordon_stays(attempt),
+            self.check_annotation_returns(attempt),
+            Self::check_only_named_machine_is_serviced(attempt),
             self.check_window(attempt),
             self.check_fence(attempt),
         ];
@@ -494,6 +496,10 @@ impl Checker {
             };
             self.hosts.get_mut(before.id()).record_write(write, holder);
             self.shutdowns.record_write(write, before);
+            if write.kind == Kind::Release {
+                self.settings
+                    .record_release(&self.runs[&write.process], before);
+            }
             self.record_allocation(write, before);
             self.record_cordon(write, before);
         }

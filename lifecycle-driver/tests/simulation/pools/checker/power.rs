@@ -103,6 +103,8 @@ impl Checker {
                 pool: document
                     .pools()
                     .position(|it| Some(it.name()) == name.as_deref()),
+                // The index may select another member by now.
+                machine: None,
                 ..*service
             })
             .filter(|_| is_needed)

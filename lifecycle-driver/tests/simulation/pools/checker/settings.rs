@@ -1,6 +1,6 @@
 //! Promise 7 for the settings that outlive a request: cordons, labels, a pause, and the size that `scale` set.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
@@ -8,11 +8,12 @@ use super::run::Run;
 use super::{Attempt, Checker, POLL_MS};
 use crate::checks::{Check, Verdict};
 use crate::exemptions::Exemption;
-use crate::pools::document::{Document, Pool};
+use crate::pools::document::{Document, Pool, pool_tag};
 use crate::pools::host::Host;
 use crate::pools::hosts::Hosts;
 use crate::pools::other_people::AUTOSCALER;
 use crate::pools::steps::{Command, OtherAction};
+use crate::region_state::OWN_KEY;
 use crate::requests::{Kind, Write};
 
 /// The only pool that `scale` is called for.
@@ -28,6 +29,8 @@ pub(super) struct Settings {
     annotated: BTreeSet<String>,
     /// The machines that people have customized, by system ID.
     customized: BTreeSet<String>,
+    /// The pool and the installation of each reserved machine that we have released with their annotation.
+    released_with_annotation: BTreeMap<String, (String, u32)>,
     /// Every size that `scale` has been called with.
     requested_sizes: BTreeSet<u64>,
     /// The size that the last `scale` has set and its time, unless something may have cancelled it.
@@ -87,6 +90,18 @@ impl Settings {
 
     pub(super) fn was_customized(&self, host: &Host) -> bool {
         self.customized.contains(host.id())
+    }
+
+    pub(super) fn record_release(&mut self, run: &Run, before: &Host) {
+        let Some(pool) = before.pool() else { return };
+        let may_return = before.machine.tags.contains(&pool_tag(pool))
+            && !before.has_annotation("removed")
+            && !run.is_deletion();
+        if may_return && before.machine.annotations.contains_key(OWN_KEY) {
+            let released = (pool.to_owned(), before.installation);
+            self.released_with_annotation
+                .insert(before.id().to_owned(), released);
+        }
     }
 
     /// An edit of `size` overrides the scaled size. An edit of the bounds does so only if they exclude it.
@@ -239,6 +254,31 @@ impl Checker {
                     .unless(true, Exemption::ChangeBeforeRequest),
             );
         }
+    }
+
+    /// A machine that returns to its pool has its annotation back before it is deployed, whichever run released it.
+    pub(super) fn check_annotation_returns(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt { write, host, .. } = attempt;
+        let (pool, installation) = self.settings.released_with_annotation.get(host.id())?;
+        let returns = write.kind == Kind::Deploy
+            && host.pool() == Some(pool)
+            && host.installation == *installation
+            && !host.has_annotation("new")
+            && host.machine.tags.contains(&pool_tag(pool));
+        returns.then(|| {
+            Check::LabelsReturn.requires(host.machine.annotations.contains_key(OWN_KEY), || {
+                attempt.describe()
+            })
+        })
+    }
+
+    pub(super) fn check_only_named_machine_is_serviced(attempt: &Attempt<'_>) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
+        let is_restart = matches!(run.command, Command::Service(_)) && write.kind.takes_down();
+        let target = run.target.as_deref().filter(|_| is_restart)?;
+        Some(Check::NamedChanges.requires(host.id() == target, || attempt.describe()))
     }
 
     pub(super) fn check_cordon_stays(&self, attempt: &Attempt<'_>) -> Option<Verdict> {

@@ -16,9 +16,9 @@ use maas_client::NodeStatus;
 use self::system_uuid::SystemUuid;
 use crate::kubernetes::core_v1::Node;
 use crate::pools::store::addresses::lacks_auto_address;
-use crate::pools::store::annotations::NODE_ANNOTATION;
 use crate::pools::store::machine_queries::addresses_of;
 use crate::pools::store::member::Member;
+use crate::pools::store::node::owner::node_path_of;
 
 /// The prefix of a provider ID such as `maas:///default/p77gwg`.
 const PROVIDER_ID_PREFIX: &str = "maas://";
@@ -189,15 +189,15 @@ impl<'a> Index<'a> {
             return Some((Evidence::Address, holders));
         }
         // An unreachable Node shows the address that it had once, which may have been reused since.
-        let is_anonymous = self.machines_named_like(node).is_empty()
-            && !node.metadata.annotations.contains_key(NODE_ANNOTATION);
+        let is_anonymous =
+            self.machines_named_like(node).is_empty() && node_path_of(node).is_none();
         holders.retain(|machine| is_anonymous && machine.joined.is_set());
         Some((Evidence::Inconclusive, holders))
     }
 
     /// Keeps the Node of a renamed machine for which MAAS has no address.
     fn find_by_earlier_match(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
-        let owner = node.metadata.annotations.get(NODE_ANNOTATION)?;
+        let owner = node_path_of(node)?;
         let mut owners = self.by_owner_annotation.get(owner)?.clone();
         owners.retain(|it| {
             it.joined.is_set() && !has_other_uuid(it, node) && !has_other_addresses(it, node)
@@ -219,7 +219,7 @@ impl<'a> Index<'a> {
 
     /// Returns the installed machines that have one of the Node's addresses, and that nothing else rules out.
     fn machines_at_address_of(&self, node: &Node) -> Vec<&'a Member> {
-        let owner = node.metadata.annotations.get(NODE_ANNOTATION);
+        let owner = node_path_of(node);
         let has_known_owner = owner.is_some_and(|it| self.by_owner_annotation.contains_key(it));
         let addresses = node_addresses(node);
         let holders = addresses.iter().filter_map(|it| self.by_address.get(it));
@@ -336,7 +336,7 @@ pub(super) fn is_named_after(node: &Node, machine: &Member) -> bool {
 
 /// Whether the driver has matched the two before.
 fn is_annotated_for(node: &Node, machine: &Member) -> bool {
-    let owner = node.metadata.annotations.get(NODE_ANNOTATION);
+    let owner = node_path_of(node);
     owner.is_some() && owner == machine.node_path.as_ref()
 }
 

@@ -2,7 +2,7 @@ use maas_client::Machine;
 use serde_json::json;
 
 use super::*;
-use crate::pools::store::annotations::JOINED;
+use crate::status::created_resources::NODE_ANNOTATION;
 
 const UUID_A: &str = "8f3c1a52-77d0-4b19-9e42-0c5d6a7b8e01";
 const UUID_B: &str = "1d9e04b7-c2a6-4f83-a150-3e7f9b2c4d02";
@@ -28,7 +28,10 @@ fn free(name: &str, uuid: &str) -> Machine {
 
 fn joined(mut machine: Machine) -> Machine {
     let owner = format!("lab/web/{}", machine.hostname);
-    let annotations = [(JOINED, "1".to_owned()), (NODE_ANNOTATION, owner)];
+    let annotations = [
+        ("palette-maas.joined", "1".to_owned()),
+        (NODE_ANNOTATION, owner),
+    ];
     let annotations = annotations.map(|(key, value)| (key.to_owned(), value));
     machine.workload_annotations.extend(annotations);
     machine
