@@ -120,3 +120,9 @@ test('files are excluded by a pattern', async () => {
   const documents = await DocumentSet.read(site, { exclude: ['pools.*', 'cluster.*'] });
   assert.deepEqual([...documents].map((document) => document.name), ['base']);
 });
+
+test('a set with a mistyped pattern is not deleted', async (t) => {
+  const [, client] = await start(t);
+  const documents = await DocumentSet.read(site, { exclude: ['cluster.*', 'profile.*', 'pools.yml'] });
+  await assert.rejects(new PoolDriver(client).delete(documents), /"pools.yml" matches no file/);
+});

@@ -57,6 +57,8 @@ test('a rolling restart restarts and tests the machines', async () => {
   assert.deepEqual(turns, planned.machines.flatMap((name) => [`-${name}`, `+${name}`]));
   const lately = await driver.previewService(document(), { ...what, olderThanMs: 86_400_000 });
   assert.deepEqual(lately.machines, []);
+  const machines = planned.machines.slice(-1);
+  assert.deepEqual((await driver.service(document(), { machines, allowPowerCut: true })).machines, machines);
   await driver.delete('lab');
 });
 

@@ -70,7 +70,11 @@ export interface ReadOptions {
 interface ReadResult {
   documents: ReadDocument[];
   warnings: string[];
+  unused_patterns: string[];
 }
+
+/** The patterns to exclude that matched no file when a set was read. Such a set cannot be deleted. */
+const unusedPatterns = new WeakMap<DocumentSet, string[]>();
 
 interface ReadDocument {
   kind: DocumentKind;
@@ -139,7 +143,9 @@ export class DocumentSet implements Iterable<AnyDocument> {
     for (const warning of read.warnings) process.emitWarning(warning, 'PaletteMaasWarning');
 
     const documents = read.documents.map((it) => withSource(toDocument(it.kind, it.fields, it.warnings), it.text, it.file));
-    return new DocumentSet([...documents, ...list.filter((source): source is DocumentInput => !isPath(source))]);
+    const set = new DocumentSet([...documents, ...list.filter((source): source is DocumentInput => !isPath(source))]);
+    unusedPatterns.set(set, read.unused_patterns);
+    return set;
   }
 
   /** Returns the documents, in the order in which they are applied. */
@@ -171,8 +177,8 @@ function toDocument(kind: DocumentKind, fields: DocumentInput, warnings: Problem
 }
 
 /** @internal Returns a set in the format of the native module. */
-export function setArgument(set: DocumentSet): { documents: object[] } {
-  return { documents: set.documents.map(written) };
+export function setArgument(set: DocumentSet): { documents: object[]; unused_patterns: string[] } {
+  return { documents: set.documents.map(written), unused_patterns: unusedPatterns.get(set) ?? [] };
 }
 
 /** @internal Returns the argument of a set's preview, and the options that remain for the call. */

@@ -161,3 +161,15 @@ def test_files_are_excluded_and_a_linked_directory_gives_a_warning(tmp_path):
     with pytest.warns(UserWarning, match="linked"):
         documents = DocumentSet.read(tmp_path, recursive=True, exclude="draft.*")
     assert [document.name for document in documents] == ["one"]
+
+
+def test_set_with_a_mistyped_pattern_is_not_deleted(client, tmp_path):
+    (tmp_path / "keep.json").write_text(json.dumps(pools("keep")))
+    driver = PoolDriver(client)
+    with pytest.warns(UserWarning, match="matches no file"):
+        documents = DocumentSet.read(tmp_path, exclude="keep.yaml")
+    driver.apply(documents).result()
+
+    with pytest.raises(InvalidInputError, match="matches no file"):
+        driver.delete(documents).result()
+    assert len(members(client)) == 1

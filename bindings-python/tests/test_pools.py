@@ -79,6 +79,7 @@ def test_rolling_restart_restarts_and_tests_the_machines(client: maas.Client) ->
     assert serviced.machines == planned.machines
     assert turns == [sign + name for name in planned.machines for sign in "-+"]
     assert driver.preview_service(document(), tests=["memtester"], older_than=3600 * 24).machines == []
+    assert driver.service(document(), machines=planned.machines[-1:], allow_power_cut=True).result().machines == planned.machines[-1:]
     assert "on deployed machines: it overwrites disks" in str(driver.preview_service(document(), tests=["badblocks-destructive"]).blockers)
     with pytest.raises(palette_maas.InvalidInputError, match="`tests`: expected a list"):
         driver.service(document(), tests="memtester")

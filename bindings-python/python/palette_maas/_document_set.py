@@ -48,7 +48,7 @@ class DocumentSet(Sequence[AnyDocument]):
     ```
     """
 
-    __slots__ = ("_documents",)
+    __slots__ = ("_documents", "_unused_patterns")
 
     def __init__(self, documents: Iterable[Mapping[str, Any]] = ()) -> None:
         """Creates a set from documents or dicts. Documents of one kind keep their order.
@@ -65,6 +65,7 @@ class DocumentSet(Sequence[AnyDocument]):
         unordered = list(documents)
         order = _call("order_documents", documents=[_written(document) for document in unordered])
         self._documents = tuple(_to_document(entry["kind"], unordered[entry["index"]]) for entry in order)
+        self._unused_patterns: list[str] = []
 
     @classmethod
     @checked
@@ -79,7 +80,8 @@ class DocumentSet(Sequence[AnyDocument]):
         Args:
             sources: Paths, documents, or lists of them.
             recursive: Read subdirectories too. A link to a directory is not followed, and gives a warning.
-            exclude: Glob patterns of files and subdirectories to skip, such as `*.sops.yaml` or `vendor/**`.
+            exclude: Glob patterns of files and subdirectories to skip, such as `*.sops.yaml` or `vendor/**`. A pattern
+                that matches nothing gives a warning, and the set cannot be deleted.
 
         Raises:
             InvalidInputError: A path cannot be read, a directory has no documents, a document is invalid, or two
@@ -99,7 +101,9 @@ class DocumentSet(Sequence[AnyDocument]):
             _CLASSES[entry["kind"]]._from_source(entry["fields"], entry["text"], entry["file"], entry["warnings"])
             for entry in read["documents"]
         ]
-        return cls(documents + [source for source in flattened if isinstance(source, Mapping)])
+        result = cls(documents + [source for source in flattened if isinstance(source, Mapping)])
+        result._unused_patterns = read["unused_patterns"]
+        return result
 
     @overload
     def __getitem__(self, index: int) -> AnyDocument: ...
@@ -140,4 +144,8 @@ def _set_argument(documents: DocumentSet, *, plan: object = ANY, agreed: object 
     """Returns a set and the options of its call in the format of the native module."""
     if agreed is not ANY:
         raise errors.InvalidInputError("`agreed` is the former name of `plan`; pass `plan` for a set of documents")
-    return {"documents": [_written(document) for document in documents], "options": {"plan": plan, **options}}
+    return {
+        "documents": [_written(document) for document in documents],
+        "unused_patterns": documents._unused_patterns,
+        "options": {"plan": plan, **options},
+    }

@@ -487,6 +487,29 @@ mod tests {
     }
 
     #[test]
+    fn manual_lists_every_shortcut_with_its_call() {
+        let manual = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../docs/reference/cli-conventions.md"
+        );
+        let manual = std::fs::read_to_string(manual).unwrap();
+        let known = api::group_api_calls_by_resource::<maas_client::Client>();
+
+        for shortcut in MACHINE_SHORTCUTS {
+            let words = to_os_strings(&["machine", shortcut, "NAME"]);
+            let words = canonicalize_subcommand_names(expand_api_aliases(words, &known), &known).0;
+            let call = format!("`maas {}`", words.join(" ".as_ref()).display());
+
+            let mut rows = manual.lines().filter(|line| line.starts_with("| `"));
+            let row = rows.find(|row| row.contains(&format!("`{shortcut} NAME`")));
+            assert!(
+                row.is_some_and(|row| row.contains(&call)),
+                "{shortcut}: {call}"
+            );
+        }
+    }
+
+    #[test]
     fn names_and_values_are_not_rewritten() {
         for typed in [
             "describe machine",

@@ -9,10 +9,10 @@ pub(super) const HELP: &str = "Without `--stop-mode soft`, this cuts the power: 
     --machine NAME`.";
 
 pub(super) fn cuts_power(class: &str, function: &str) -> bool {
-    class == "Machine" && matches!(function, "power_cycle" | "power_off")
+    class == "MachineHandle" && matches!(function, "power_cycle" | "power_off")
 }
 
-/// Returns the notice for a call such as `Machine.power_off`. It sends no request, so it cannot know the machine's status.
+/// Returns the notice for a call such as `MachineHandle.power_off`. It sends no request, so it cannot know the machine's status.
 pub(super) fn notice(call: &str, given: &Map<String, Value>) -> Option<Report> {
     let (class, function) = call.split_once('.')?;
     let is_soft = given.get("stop_mode").is_some_and(|mode| mode == "soft");

@@ -188,7 +188,11 @@ pub(crate) async fn run(
     let has_work = previews().any(|result| result.is_ok_and(AnyPreview::has_work));
     let code = exit_code(is_feasible, arguments.detailed_exitcode && has_work);
     if is_feasible && let Some(out) = out {
-        out.save(&planned)?;
+        if arguments.schedule.fail_fast {
+            out.save_with_fail_fast(&planned)?;
+        } else {
+            out.save(&planned)?;
+        }
     }
 
     match invocation.output.format {

@@ -14,7 +14,7 @@ pub(crate) struct ScheduleArgs {
     concurrency: Option<NonZero<u32>>,
     /// Start no document after a failure, and move one cluster to a new profile version before the others
     #[arg(long, help_heading = HEADING)]
-    fail_fast: bool,
+    pub(crate) fail_fast: bool,
 }
 
 impl ScheduleArgs {

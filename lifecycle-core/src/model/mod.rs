@@ -82,7 +82,7 @@ pub use plan::{
 pub(crate) use policy::total_p50_s;
 pub use policy::{EraseRate, Limits, Policy, StepTime, Timings};
 pub use request::Request;
-pub(crate) use shortage::{SHORTAGE_HINT, shortage_message};
+pub(crate) use shortage::{RESERVED_MISMATCH_HINT, SHORTAGE_HINT, shortage_message};
 #[doc(hidden)]
 pub use subject::SubjectPath;
 pub(crate) use subject::node_subject;

@@ -8,6 +8,9 @@ use crate::{Args, PoolSpec, moment_text};
 pub(crate) const SHORTAGE_HINT: &str =
     "add a matching machine, or lower the requirements of the pool";
 
+/// The hint for a machine that its pool must deploy again, and that no longer meets the pool's requirements.
+pub(crate) const RESERVED_MISMATCH_HINT: &str = "change the pool's requirements or the machine so that they match, or remove the machine from the pool";
+
 /// Returns the message of `E_CAPACITY`. `kind` is `pool` or `cluster`.
 pub(crate) fn shortage_message(
     kind: &str,

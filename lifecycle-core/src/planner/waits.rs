@@ -1,4 +1,5 @@
 //! Explanations for a pool that waits for a release, a matching machine, an approval or a resume.
+use crate::model::RESERVED_MISMATCH_HINT;
 use crate::prelude::*;
 use crate::{Code, ConditionCode, UnblockKind};
 
@@ -49,10 +50,8 @@ impl RuleContext<'_, '_> {
         if lack.is_some_and(|(machine, _)| {
             machine.reservation.is_some() && machine.reservation == pool.spec.reservation
         }) {
-            facts.extend(facts! {"reserved": true});
             let text = "cannot redeploy {node}: the pool keeps its machines, and {machine} {why}";
-            let todo = "change the machine or the pool's requirements so that they match, or remove the machine from the pool";
-            out.explain_needs_operator(about, text, facts, todo);
+            out.explain_needs_operator(about, text, facts, RESERVED_MISMATCH_HINT);
             return;
         }
 

@@ -1,6 +1,6 @@
 //! Converts the explanations of a halted simulation into blockers, each with a code and a hint.
 use crate::admit::exclusion_counts;
-use crate::model::{SHORTAGE_HINT, shortage_message};
+use crate::model::{RESERVED_MISMATCH_HINT, SHORTAGE_HINT, shortage_message};
 use crate::prelude::*;
 use crate::{
     Args, Code, Condition, ConditionCode, Decision, Explain, Finding, SubjectPath, UnblockKind,
@@ -149,10 +149,12 @@ const fn condition_error_code(condition: ConditionCode) -> Code {
 
 /// Returns the hint that tells the user how to resolve a blocker.
 fn blocker_hint(code: Code, e: &Explain) -> String {
+    let mut tasks = e.unblocks_when.iter();
+    let is_reserved = tasks.any(|task| task.args.read(arg::DO) == Some(RESERVED_MISMATCH_HINT));
     let known = match code {
         Code::Capacity => SHORTAGE_HINT,
         Code::NoSpareSingleNode => "add a matching machine",
-        Code::ContractWouldLoseCapacity if e.facts.contains_key("reserved") => "",
+        Code::ContractWouldLoseCapacity if is_reserved => RESERVED_MISMATCH_HINT,
         Code::ContractWouldLoseCapacity if e.facts.has(arg::UNUSABLE_REASON) => {
             "add a machine that the pool can use"
         }

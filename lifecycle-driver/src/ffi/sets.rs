@@ -36,7 +36,15 @@ enum SetRequest {
 struct SetArg {
     documents: Vec<DocumentArg>,
     #[serde(default)]
+    unused_patterns: Vec<String>,
+    #[serde(default)]
     options: OptionsArg,
+}
+
+impl SetArg {
+    fn to_set(&self) -> Result<DocumentSet, Error> {
+        Ok(to_set(&self.documents)?.with_unused_patterns(self.unused_patterns.clone()))
+    }
 }
 
 /// [`SetOptions`] as JSON. JavaScript's names are accepted too, so that errors quote the name that the caller wrote.
@@ -110,14 +118,22 @@ pub(super) fn read_documents(paths: &[PathBuf], options: ReadOptions) -> Result<
         }));
     }
 
-    let warnings = reader.notes.iter().filter_map(|note| match note {
-        ReadNote::Link(warning) => Some(warning.clone()),
-        ReadNote::UnusedPattern(pattern) => Some(format!(
-            "the pattern to exclude \"{pattern}\" matches no file"
-        )),
-        _ => None,
-    });
-    to_json(&json!({"documents": documents, "warnings": warnings.collect::<Vec<_>>()}))
+    let warnings: Vec<String> = reader
+        .notes
+        .iter()
+        .filter_map(ReadNote::to_warning)
+        .collect();
+    let unused_patterns: Vec<&String> = reader
+        .notes
+        .iter()
+        .filter_map(|note| match note {
+            ReadNote::UnusedPattern(pattern) => Some(pattern),
+            _ => None,
+        })
+        .collect();
+    to_json(
+        &json!({"documents": documents, "warnings": warnings, "unused_patterns": unused_patterns}),
+    )
 }
 
 /// Returns the index and kind of each document, in the order in which a set applies them.
@@ -136,14 +152,12 @@ pub(super) async fn run_query(
     arguments: Value,
 ) -> Result<String, Error> {
     match parse_request(name, arguments)? {
-        SetQuery::Check(set) => to_json(&driver.check_set(&to_set(&set.documents)?).await?),
+        SetQuery::Check(set) => to_json(&driver.check_set(&set.to_set()?).await?),
         SetQuery::Preview(set) => {
-            let (documents, options) = (to_set(&set.documents)?, set.options.parse()?);
+            let (documents, options) = (set.to_set()?, set.options.parse()?);
             to_json(&driver.preview_set(&documents, &options).await?)
         }
-        SetQuery::PreviewDelete(set) => {
-            to_json(&driver.preview_delete_set(&to_set(&set.documents)?).await?)
-        }
+        SetQuery::PreviewDelete(set) => to_json(&driver.preview_delete_set(&set.to_set()?).await?),
     }
 }
 
@@ -158,8 +172,9 @@ pub(super) fn start_operation(
         SetRequest::Delete(set) => (AnyDriver::delete_set, set),
     };
     let (pool_driver, requests, replies) = pool_driver_like(driver).forward_hooks(hooks)?;
+    let documents = set.to_set()?;
     let options = set.options.parse()?.pool_driver(pool_driver);
 
-    let operation = start(driver, &to_set(&set.documents)?, &options).into_json();
+    let operation = start(driver, &documents, &options).into_json();
     Ok(HookedOperation::new(operation, Some(requests), replies))
 }

@@ -147,6 +147,8 @@ fn to_targets(
     set: &DocumentSet,
     options: &SetOptions,
 ) -> Result<Vec<DeletionTarget>, Error> {
+    set.check_may_be_deleted()?;
+
     let targets = set.documents().iter().rev().map(|document| {
         let mut driver = match (
             select_driver(driver, document, options)?,

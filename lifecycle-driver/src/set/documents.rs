@@ -31,6 +31,8 @@ use crate::any::{AnyDocument, Described, DocumentKind};
 #[non_exhaustive]
 pub struct DocumentSet {
     documents: Vec<AnyDocument>,
+    /// The patterns to exclude that matched no file when the set was read.
+    unused_patterns: Vec<String>,
 }
 
 impl DocumentSet {
@@ -54,7 +56,8 @@ impl DocumentSet {
         Self::read_with(paths, &ReadOptions::new().recursive(true))
     }
 
-    /// Like [`DocumentSet::read`], with options. Logs a warning for each linked directory that has documents.
+    /// Like [`DocumentSet::read`], with options. Logs a warning for each linked directory that has documents, and for
+    /// each pattern that matches nothing. A set with such a pattern cannot be deleted.
     ///
     /// # Errors
     /// The errors of [`DocumentSet::read`], and an invalid pattern.
@@ -64,12 +67,34 @@ impl DocumentSet {
     ) -> Result<Self, Error> {
         let mut reader = SetReader::new(options.clone());
         let documents = reader.read(paths);
-        for note in &reader.notes {
-            if let ReadNote::Link(warning) = note {
-                sdk_transport::warning::warn(warning);
+        let mut unused_patterns = Vec::new();
+        for note in reader.notes {
+            if let Some(warning) = note.to_warning() {
+                sdk_transport::warning::warn(&warning);
+            }
+            if let ReadNote::UnusedPattern(pattern) = note {
+                unused_patterns.push(pattern);
             }
         }
-        Self::new(documents?)
+        Ok(Self::new(documents?)?.with_unused_patterns(unused_patterns))
+    }
+
+    pub(crate) fn with_unused_patterns(self, unused_patterns: Vec<String>) -> Self {
+        Self {
+            unused_patterns,
+            ..self
+        }
+    }
+
+    /// A mistyped pattern must not delete the document that it was meant to keep.
+    pub(super) fn check_may_be_deleted(&self) -> Result<(), Error> {
+        let Some(pattern) = self.unused_patterns.first() else {
+            return Ok(());
+        };
+        let message =
+            format!("the pattern to exclude \"{pattern}\" matches no file, so nothing was deleted");
+        Err(Error::invalid_input(message)
+            .with_hint("correct or remove the pattern, and read the documents again"))
     }
 
     /// Creates a set from documents. Documents of one kind keep their order.
@@ -86,7 +111,10 @@ impl DocumentSet {
             DocumentKind::Cluster => 2,
             DocumentKind::Pools => 3,
         });
-        Ok(Self { documents })
+        Ok(Self {
+            documents,
+            unused_patterns: Vec::new(),
+        })
     }
 
     /// Returns the documents in the order in which they are applied.
@@ -125,6 +153,16 @@ fn reject_duplicates(documents: &[AnyDocument]) -> Result<(), Error> {
     for document in documents {
         if let Some(first) = seen.insert(identity(document), document) {
             let (kind, name) = (document.kind().title().to_lowercase(), document.name());
+            if location(document) == location(first) && document.positions.locate("/name").is_some()
+            {
+                let message = format!(
+                    "duplicate document for {kind} \"{name}\": {} is given twice",
+                    document.file
+                );
+                return Err(Error::invalid_input(message).with_hint(
+                    "pass each file once, and quote a pattern so that the shell does not expand it",
+                ));
+            }
             return Err(
                 Error::invalid_input(format!("duplicate document for {kind} \"{name}\""))
                     .with_evidence("at", location(document))

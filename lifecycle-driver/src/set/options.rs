@@ -49,7 +49,7 @@ impl SetOptions {
         })?;
         Ok(ScheduleOptions {
             concurrency,
-            fail_fast: self.fail_fast,
+            fail_fast: self.fail_fast || self.plan.as_ref().is_some_and(SetPlan::is_fail_fast),
         })
     }
 

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use sdk_transport::Error;
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
-use super::saved_plans::{SetPlan, text_is_saved_plan};
+use super::saved_plans::{FAIL_FAST, SetPlan, text_is_saved_plan};
 use crate::document::read_file;
 use crate::stored_file::{self, Readers};
 
@@ -50,6 +50,18 @@ impl PlanFile {
             .map_err(failed)?;
         output.permissions = Some(previous.permissions());
         Ok(output)
+    }
+
+    /// Like [`PlanFile::save`], for a run that must stop at its first failure.
+    ///
+    /// # Errors
+    /// Those of [`PlanFile::save`].
+    pub fn save_with_fail_fast(self, previews: &[impl Serialize]) -> Result<(), Error> {
+        let mut previews: Vec<Value> = previews.iter().map(|preview| json!(preview)).collect();
+        for preview in previews.iter_mut().filter_map(Value::as_object_mut) {
+            preview.insert(FAIL_FAST.to_owned(), true.into());
+        }
+        self.save(&previews)
     }
 
     /// Writes the previews atomically. A single preview is not written as a list.

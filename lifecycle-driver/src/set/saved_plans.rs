@@ -17,6 +17,9 @@ use crate::pools::PoolsPreview;
 use crate::{ClusterPreview, PlanView, ProfilePreview};
 use crate::{ResourceKind, SavedPlan};
 
+/// The key with which a plan file marks its previews.
+pub(super) const FAIL_FAST: &str = "fail_fast";
+
 /// The saved plans of a set of documents. It restricts a run to what [`SetPreview`](crate::SetPreview) showed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -24,6 +27,8 @@ pub struct SetPlan {
     plans: Vec<SavedPlan>,
     /// The serialized preview around each plan.
     previews: Vec<Value>,
+    /// Whether the plan was made with `--fail-fast`.
+    is_fail_fast: bool,
     /// The file or argument that errors name.
     source: String,
 }
@@ -52,8 +57,18 @@ impl SetPlan {
         Ok(Self {
             plans: plans.collect::<Result<_, _>>()?,
             previews: previews(value).iter().map(inner_preview).cloned().collect(),
+            is_fail_fast: previews(value)
+                .iter()
+                .any(|preview| preview[FAIL_FAST] == true),
             source: source.to_owned(),
         })
+    }
+
+    /// Returns whether the run must stop at the first failure, because the plan was reviewed with a canary.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn is_fail_fast(&self) -> bool {
+        self.is_fail_fast
     }
 
     /// Returns one plan for each of `names`, in the same order.

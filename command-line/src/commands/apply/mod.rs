@@ -109,10 +109,13 @@ pub(crate) async fn run(
 
 pub(crate) async fn apply_documents(
     invocation: &Invocation,
-    arguments: ApplyArguments,
+    mut arguments: ApplyArguments,
     mut documents: Vec<AnyDocument>,
 ) -> Result<(), ExitReason> {
-    let reviewed = arguments.plan.read(|plan| plan.arrange(&mut documents))?;
+    let reviewed = arguments.plan.read(|plan| {
+        arguments.schedule.fail_fast |= plan.is_fail_fast();
+        plan.arrange(&mut documents)
+    })?;
     if let Some(address) = arguments.listen {
         invocation.serve_metrics(address).await?;
     }

@@ -4,4 +4,5 @@ mod aliases;
 mod api_commands;
 mod hardware_filter;
 mod hostname_resolution;
+mod on_call;
 mod partial_failure;

@@ -219,3 +219,22 @@ async fn excluded_document_is_not_deleted_however_its_path_is_spelled() {
         .await;
     assert_eq!(shell.count_members(), 1);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn saved_plan_keeps_fail_fast() {
+    let shell = Shell::start().await;
+    shell.write_three_pools(1, "jammy");
+    shell.succeed("plan -f . --fail-fast --out plan.out").await;
+    let refusal = FaultKind::Status {
+        status: 401,
+        retry_after: None,
+        body: None,
+    };
+    shell
+        .testbed
+        .faults()
+        .inject(Fault::new("POST", "/MAAS/api/2.0/machines/", refusal));
+
+    let log = shell.fail("apply -f . --plan plan.out").await;
+    assert_eq!(log.matches("[NOT_STARTED]").count(), 2, "{log}");
+}

@@ -3,4 +3,5 @@
 mod advice;
 mod documents;
 mod file_io;
+mod mistyped_names;
 mod saved_plan;

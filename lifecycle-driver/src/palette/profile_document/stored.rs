@@ -166,9 +166,11 @@ impl StoredProfile {
         );
         let problem = Problem::new(Code::Unsupported, "", message)
             .with_evidence("used by", format_names(&users));
-        (!users.is_empty()).then(|| {
-            problem.hint("raise `version` to publish a new version, and move the clusters to it")
-        })
+        let hint = match verb {
+            "delete" => "first delete these clusters, or move them to another version",
+            _ => "raise `version` to publish a new version, and move the clusters to it",
+        };
+        (!users.is_empty()).then(|| problem.hint(hint))
     }
 }
 

@@ -196,6 +196,14 @@ impl Reconciler for PoolsReconciler<'_> {
         let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
         let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
         self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
+        if is_waiting && !plan.is_progressing {
+            for reason in state.waiting_reasons(&plan.decision, &plan.snapshot) {
+                if state.reported.insert_if_new(reason.clone()) {
+                    report.report_step(format!("waiting: {reason}"));
+                }
+            }
+        }
+
         let is_idle = !is_waiting && plan.actions.is_empty();
         if is_idle && let Some(window) = &plan.awaited_window {
             return Err(window.to_error(&desired.spec.id));

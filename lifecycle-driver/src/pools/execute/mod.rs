@@ -88,7 +88,18 @@ pub(crate) async fn persist_state(
             let id = Some(machine.system_id.clone());
             Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner))
         });
-        report.update_created_resources(|created| created.put_all(machines.collect()));
+        let previous = state.progress.last_status().machines.iter();
+        let departed = previous.filter(|machine| {
+            plan.snapshot
+                .member_or_replaced(&machine.system_id)
+                .is_none()
+        });
+        report.update_created_resources(|created| {
+            for machine in departed {
+                created.remove(&Resource::machine(&machine.hostname, None));
+            }
+            created.put_all(machines.collect());
+        });
     }
 
     let progress = &mut state.progress;

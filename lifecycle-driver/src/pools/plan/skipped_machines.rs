@@ -13,7 +13,11 @@ use crate::pools::store::member::Member;
 /// Returns a warning for each outdated machine that the engine skips because it is locked or in maintenance.
 pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     let skipped = decision.explain.iter().filter(|entry| {
-        entry.verdict == Verdict::Blocked && entry.facts.has(arg::WHY) && entry.path().is_node()
+        // An explanation with a code is a blocker.
+        entry.verdict == Verdict::Blocked
+            && entry.facts.has(arg::WHY)
+            && !entry.facts.contains_key("code")
+            && entry.path().is_node()
     });
     let warnings = skipped.map(|entry| {
         let unblock = entry.unblocks_when.first().map(ToString::to_string);

@@ -42,6 +42,19 @@ pub enum ReadNote {
     UnusedPattern(String),
 }
 
+impl ReadNote {
+    /// Returns the warning that the SDKs log.
+    pub(crate) fn to_warning(&self) -> Option<String> {
+        match self {
+            Self::Link(warning) => Some(warning.clone()),
+            Self::UnusedPattern(pattern) => Some(format!(
+                "the pattern to exclude \"{pattern}\" matches no file"
+            )),
+            Self::Skipped { .. } | Self::Subdirectory(_) => None,
+        }
+    }
+}
+
 /// The settings for reading documents.
 #[derive(Clone, Debug, Default)]
 pub struct SetReader {

@@ -1,6 +1,7 @@
 //! The rules that every operation follows when it takes a machine out of service.
 
 mod cordons;
+mod drain_deadlines;
 mod drains;
 mod earlier_releases;
 mod events;
