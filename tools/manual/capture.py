@@ -14,7 +14,7 @@ from pathlib import Path
 from comparison import comparable
 from pages import PageError, manual, transcripts
 from shell import ShellError, simulated_shell
-from transcript import Command, File, rewritten, steps, trimmed
+from transcript import Command, File, rewritten, shortened, steps, trimmed
 
 # Concurrent requests can reach the simulator in any order, so a page is stale only if it differs in this many runs.
 ATTEMPTS = 3
@@ -43,7 +43,7 @@ def run(lines: list[str], binary: Path) -> dict[Command, list[str]]:
                 hint = f"If the page means to show this, end the command with `# exits with status {status}`."
                 raise PageError(step.start, f"exit status {status}, expected {step.expected_status}\n$ {step.text}\n{output}{hint}")
             if step.output is not None:
-                outputs[step] = trimmed(output.splitlines())
+                outputs[step] = shortened(trimmed(output.splitlines()), step.shown(lines))
     return outputs
 
 

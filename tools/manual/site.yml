@@ -16,6 +16,7 @@ theme:
       toggle: {icon: lucide/moon, name: Switch to light mode}
 markdown_extensions:
   - attr_list
+  - md_in_html
   - sane_lists
   - tables
   - toc: {permalink: true, toc_depth: 3}

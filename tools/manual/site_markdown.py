@@ -9,6 +9,8 @@ from pages import Fence, fences
 
 # Each language's tab label, and its name for the highlighter.
 LANGUAGES = {
+    "console": ("CLI", "console"),
+    "sh": ("CLI", "sh"),
     "python": ("Python", "python"),
     "py": ("Python", "python"),
     "js": ("JavaScript", "js"),
@@ -17,10 +19,20 @@ LANGUAGES = {
 }
 
 _MARKER = re.compile(r" *((?:[-*+]|\d+[.)]) +)")
+_COLLAPSED = re.compile(r"^<details><summary>(.*?)</summary>\n(.*?)^</details>$", re.M | re.S)
 
 
 def convert(text: str) -> str:
-    return "\n".join(_with_tabs(_with_strict_layout(text)))
+    return "\n".join(_with_tabs(_with_strict_layout(_COLLAPSED.sub(_expanded, text))))
+
+
+def _expanded(section: re.Match[str]) -> str:
+    """Expands a collapsed section that has only examples, so that they become tabs. Any other section stays collapsed."""
+    summary, body = section.groups()
+    lines = body.split("\n")
+    examples = {at for fence in fences(lines) if fence.language in LANGUAGES for at in range(fence.start, fence.end + 1)}
+    has_text = any(line.strip() for at, line in enumerate(lines) if at not in examples)
+    return f'<details markdown="1"><summary>{summary}</summary>\n{body}</details>' if has_text else body.strip("\n")
 
 
 def _with_strict_layout(text: str) -> list[str]:
@@ -60,7 +72,7 @@ def _with_tabs(lines: list[str]) -> list[str]:
             continue
         group = groups[-1] if groups else []
         is_adjacent = bool(group) and not "".join(lines[group[-1].end + 1 : fence.start]).strip()
-        if is_adjacent and all(LANGUAGES[it.language] != LANGUAGES[fence.language] for it in group):
+        if is_adjacent and all(LANGUAGES[it.language][0] != LANGUAGES[fence.language][0] for it in group):
             group.append(fence)
         else:
             groups.append([fence])

@@ -10,6 +10,8 @@ from pages import Fence, PageError, fences
 _SETUP = re.compile(r"^ *<!--\s*setup:(.*?)-->", re.M | re.S)
 _STATUS = re.compile(r"#.*\bexits with status (\d+)")
 _HEREDOC = re.compile(r"(?<!<)<<-?\s*['\"]?(\w+)")
+_PROGRESS = re.compile(r"\d\d:\d\d:\d\d ")
+_OMISSION = "…"
 
 
 @dataclass(frozen=True)
@@ -44,6 +46,18 @@ def trimmed(lines: list[str]) -> list[str]:
     """Removes trailing spaces and trailing blank lines."""
     text = "\n".join(line.rstrip() for line in lines).rstrip("\n")
     return text.split("\n") if text else []
+
+
+def shortened(output: list[str], shown: list[str]) -> list[str]:
+    """Replaces the progress lines with `…` if the page shows that line. As the first line, it also replaces the plan."""
+    progress = [at for at, line in enumerate(output) if _PROGRESS.match(line)]
+    if _OMISSION not in shown or not progress:
+        return output
+
+    first, last = progress[0], progress[-1]
+    if shown[0] == _OMISSION:
+        return [_OMISSION, *output[last + 1 :]]
+    return [*output[:first], _OMISSION, *output[last + 1 :]]
 
 
 def steps(lines: list[str]) -> list[File | Command]:

@@ -54,6 +54,14 @@ def test_check_reports_stale_output_without_changing_the_page(tmp_path: Path) ->
     assert page.read_text() == text
 
 
+@pytest.mark.parametrize(("shown", "expected"), [("…", "…\nerror: failed"), ("old\n…", "plan\n…\nerror: failed")])
+def test_ellipsis_replaces_progress_but_not_the_result(tmp_path: Path, shown: str, expected: str) -> None:
+    text = "```console\n$ printf 'plan\\n10:00:01 a\\n10:00:02 b\\nerror: failed\\n'\n{}\n```\n"
+    page = write(tmp_path, text.format(shown))
+    assert capture(page) == []
+    assert page.read_text() == text.format(expected)
+
+
 def test_page_with_other_times_is_not_rewritten(tmp_path: Path) -> None:
     text = "```console\n$ echo '10:00:01+00:00 ready after 5 min'\n09:30:00+00:00 ready after 1 h 2 min\n```\n"
     page = write(tmp_path, text)

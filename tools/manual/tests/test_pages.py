@@ -48,6 +48,17 @@ def test_adjacent_examples_become_tabs() -> None:
     assert converted.endswith("Text.\n\n```js\nc\n```\n")
 
 
+def test_collapsed_examples_become_tabs_beside_the_command() -> None:
+    converted = convert("```console\n$ a\n```\n\n<details><summary>Python</summary>\n\n```python\nb\n```\n\n</details>\n")
+    assert converted.startswith('===! "CLI"\n\n    ```console\n    $ a\n    ```\n\n=== "Python"\n\n    ```python\n    b\n')
+    assert "details" not in converted
+
+
+def test_collapsed_section_with_text_stays_collapsed() -> None:
+    converted = convert("<details><summary>SDKs</summary>\n\nText.\n\n```python\nb\n```\n\n</details>\n")
+    assert converted.startswith('<details markdown="1"><summary>SDKs</summary>\n\nText.')
+
+
 def test_lists_are_indented_by_four_spaces() -> None:
     assert convert("Text:\n1. one\n   - nested\n     more\n2. two") == "Text:\n\n1. one\n    - nested\n        more\n2. two"
 
