@@ -96,11 +96,7 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
 /// Describes each change in `needed` that the saved plan does not cover.
 fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress) -> Vec<String> {
     match progress {
-        Progress::Fresh => {
-            let mut unplanned = saved.describe_unplanned_changes(&needed);
-            unplanned.extend(saved.describe_unlisted_unfinished_machines(&needed));
-            unplanned
-        }
+        Progress::Fresh => saved.describe_unplanned_changes(&needed),
         Progress::FreshOrInterruptedCreation => saved.describe_excess_at_start(needed),
         Progress::Allocated(earlier) => {
             for (pool, count) in &mut needed.taken {
@@ -128,7 +124,9 @@ fn find_unplanned(saved: &SavedPlan, mut needed: SavedPlan, progress: &Progress)
         }
         Progress::Cleanup => {
             needed.uid.clone_from(&saved.uid);
-            saved.describe_unplanned_changes(&needed)
+            let mut unplanned = saved.describe_unplanned_changes(&needed);
+            unplanned.extend(saved.describe_unlisted_unfinished_machines(&needed));
+            unplanned
         }
     }
 }

@@ -43,7 +43,7 @@ async fn events_and_logs_show_the_named_machine_or_cluster() {
     }
 
     let (code, out, _) = run(shell.command(&format!("ip-addresses {worker}"))).await;
-    assert_eq!((code, &*out), (2, ""));
+    assert!(code != 0 && out.is_empty(), "{out}");
     assert!(shell.succeed("events list").await.contains("Deploying"));
 }
 

@@ -236,5 +236,5 @@ async fn saved_plan_keeps_fail_fast() {
         .inject(Fault::new("POST", "/MAAS/api/2.0/machines/", refusal));
 
     let log = shell.fail("apply -f . --plan plan.out").await;
-    assert_eq!(log.matches("[NOT_STARTED]").count(), 2, "{log}");
+    assert_eq!(log.matches("was not applied, because").count(), 2, "{log}");
 }

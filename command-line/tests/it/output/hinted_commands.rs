@@ -183,7 +183,9 @@ async fn hints_about_a_machine() {
         let machine = shell.testbed.region().machine_named("node09").unwrap();
         assert_eq!(machine.power_state, state);
         // Scripts get only the hostname.
-        assert_eq!(shell.succeed(&format!("{power} -o name")).await, "node09\n");
+        let (code, out, err) = run(shell.command(&format!("{power} -o name"))).await;
+        assert_eq!((code, &*out), (0, "node09\n"));
+        assert_eq!(err.is_empty(), state == "on", "{err}");
     }
 
     shell

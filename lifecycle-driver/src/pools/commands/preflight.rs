@@ -167,14 +167,30 @@ fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
 /// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
 pub(crate) async fn unsupported_maas_feature_error(
     ctx: &Context,
-    document: &PoolsDocument,
+    file: &PoolsFile,
 ) -> Result<Option<Problem>, Error> {
-    match check_maas_support(ctx, document).await {
+    match check_maas_support(ctx, &file.document).await {
         Err(error) if matches!(error.kind(), ErrorKind::Refused | ErrorKind::Forbidden) => {
-            Ok(Some(Problem::from_error(&error)))
+            let problem = Problem::from_error(&error);
+            Ok(Some(match find_unknown_test(&file.document, &error) {
+                Some(path) => problem.with_path(path).with_position(&file.positions),
+                None => problem,
+            }))
         }
         checked => checked.map(|()| None),
     }
+}
+
+/// Returns the path of the test script that `error` reports as unknown.
+fn find_unknown_test(document: &PoolsDocument, error: &Error) -> Option<String> {
+    let is_reported = |test: &String| unknown_test_error(test).message() == error.message();
+    document.pools.iter().enumerate().find_map(|(index, pool)| {
+        if let Some(position) = pool.tests.iter().position(is_reported) {
+            return Some(format!("/pools/{index}/tests/{position}"));
+        }
+        let position = pool.repair.as_ref()?.tests.iter().position(is_reported)?;
+        Some(format!("/pools/{index}/repair/tests/{position}"))
+    })
 }
 
 async fn check_ephemeral_deploy(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {

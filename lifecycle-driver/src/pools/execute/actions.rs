@@ -322,6 +322,13 @@ impl<'a> Executor<'a> {
                     erase: template.map(|_| *erase),
                     must_return: self.state.holds.will_be_redeployed(machine),
                 };
+                if machine.removed.is_set() {
+                    self.state
+                        .repairs
+                        .progress
+                        .replaced
+                        .insert(machine.hostname.clone());
+                }
                 Box::pin(release_machine(
                     tick,
                     lease,

@@ -68,6 +68,7 @@ async fn wait_for_a_failed_machine_is_explained_and_it_is_no_leftover() {
         .admin
         .apply(&lab_document(1, "jammy", "machines: {resource_pool: ''}"));
     pause_at_event(&mut run, "no bootable disk").await;
+    pause_at_event(&mut run, "removed").await;
     pause_at_event(&mut run, "waiting: ").await;
     assert_eq!(run.created().resources(), []);
     run.await.unwrap();

@@ -145,7 +145,7 @@ async fn observe_for_preview(
     adopted: &[Member],
 ) -> Result<(Snapshot, Vec<Problem>), Error> {
     let mut blockers = missing_images(ctx, file).await?;
-    blockers.extend(unsupported_maas_feature_error(ctx, &file.document).await?);
+    blockers.extend(unsupported_maas_feature_error(ctx, file).await?);
 
     let mut snapshot = match observer.read_machines(ctx, desired).await {
         Ok(snapshot) => snapshot,

@@ -11,7 +11,7 @@ use crate::support::pools_fixture::HOUR;
 use crate::support::workers_fixture::WorkersFixture;
 
 const MINUTE: Duration = Duration::from_secs(60);
-const FORCE: &str = "drain_deadline_s: 1800, on_drain_deadline: force";
+const FORCE: &str = "drain_deadline_s: 600, on_drain_deadline: force";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Work {
@@ -76,19 +76,19 @@ async fn outage_does_not_use_up_the_deadline() {
             run.run_until_cordoned(&lab).await;
 
             lab.kubernetes.state().is_down = true;
-            run.run_for(&lab, HOUR).await;
+            run.run_for(&lab, 12 * MINUTE).await;
             if is_killed {
                 run = Run::start(&lab, work);
             }
             lab.kubernetes.state().is_down = false;
 
-            let log = run.run_for(&lab, 15 * MINUTE).await;
+            let log = run.run_for(&lab, 8 * MINUTE).await;
             assert_eq!(
                 lab.kubernetes.state().deleted,
                 0,
                 "{work:?} {is_killed}\n{log}"
             );
-            let log = run.run_for(&lab, 45 * MINUTE).await;
+            let log = run.run_for(&lab, 20 * MINUTE).await;
             assert_eq!(
                 lab.kubernetes.state().deleted,
                 1,

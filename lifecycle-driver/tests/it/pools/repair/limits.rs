@@ -129,11 +129,18 @@ async fn concurrent_repairs_stay_within_the_unavailability_limit() {
 #[tokio::test]
 async fn removed_machine_that_cannot_be_drained_yet_does_not_block_a_repair() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
-    let removed = lab.hostnames().remove(0);
+    let members = lab.hostnames();
+    let removed = members[0].clone();
     lab.driver.remove("lab", &removed).await.unwrap();
     lab.make_unreachable(&name, 1);
     let (repaired, log) = lab.repair(&file).await;
-    assert_eq!(repaired.machines, [name], "{log}");
+    let mut changed = lab.hostnames();
+    changed.retain(|hostname| *hostname == name || !members.contains(hostname));
+    assert_eq!(
+        (&repaired.machines, &repaired.replaced),
+        (&changed, &vec![removed.clone()]),
+        "{log}"
+    );
     assert_eq!(lab.machine(&removed).status, "Ready", "{log}");
 }
 
