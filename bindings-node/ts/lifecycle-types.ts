@@ -3111,7 +3111,10 @@ export interface RepairStatus {
 export interface RepairedMachines {
   /** The duration of the repair in seconds, measured by the driver's clock. */
   duration_s: number;
-  /** Hostnames of the machines that recovered. */
+  /**
+   * Hostnames of the machines that the repair brought into service: by a repair step, a redeployment, or as a
+   * replacement.
+   */
   machines: string[];
   /** The name of the cluster or machine pools document. */
   name: string;

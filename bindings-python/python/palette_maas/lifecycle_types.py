@@ -3461,7 +3461,9 @@ class RepairedMachines(Data):
     duration_s: int
     """The duration of the repair in seconds, measured by the driver's clock."""
     machines: list[str]
-    """Hostnames of the machines that recovered."""
+    """Hostnames of the machines that the repair brought into service: by a repair step, a redeployment, or as a
+    replacement.
+    """
     name: str
     """The name of the cluster or machine pools document."""
     replaced: list[str]
