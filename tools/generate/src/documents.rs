@@ -30,7 +30,7 @@ secret from an environment variable, a file or a prompt.";
 
 const PROFILE_INTRO: &str = "\
 A profile document describes one version of a Palette cluster profile. For an introduction, see the guide \
-[Cluster profiles](../guide/profiles.md). Applying the document changes no cluster. While a cluster uses the version, you cannot change \
+[Cluster profiles](../guide/cluster-profiles.md). Applying the document changes no cluster. While a cluster uses the version, you cannot change \
 any field except `version`.";
 
 /// Returns list items that say which back ends support the field at a JSON pointer, and what a change replaces.
