@@ -61,7 +61,7 @@ pub(super) async fn show_events(
     let message = format!("found no machine in MAAS and no cluster in Palette named \"{name}\"");
     let hint = format!(
         "for the events of all machines, run `{}`",
-        command!("events", "list")
+        command!("maas", "events", "list")
     );
     Err(Error::new(ErrorKind::NotFound, message)
         .with_hint(hint)

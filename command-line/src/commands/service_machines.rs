@@ -24,6 +24,7 @@ use crate::output::plan_text::log_plan;
 use crate::output::plans::{print_plan, shows_all};
 use crate::output::progress::{LogArgs, blocked_plan_error, finish_restoring, run_with_progress};
 use crate::output::{Attempt, prompt_for_plan_approval};
+use sdk_transport::ErrorKind;
 
 const ACTION: &str = "Action options";
 const ROLLOUT: &str = "Rollout options";
@@ -184,7 +185,15 @@ pub(crate) async fn run(
     };
     let (driver, preview) = invocation
         .run_with_matching_driver(backend, (&name, document), preview)
-        .await?;
+        .await
+        .map_err(|error| match error.kind() {
+            ErrorKind::NotFound if document.is_none() && options.machines.is_empty() => {
+                error.with_hint(format!(
+                    "pass a document or the name of a cluster; if {name} is a machine, add `--machine {name}`"
+                ))
+            }
+            _ => error,
+        })?;
     let targets = resolve_target_endpoints(invocation, backend, &driver, &name).await?;
 
     let mut servers = with_shutdown_hook(

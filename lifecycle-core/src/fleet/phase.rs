@@ -180,7 +180,9 @@ pub(crate) fn find_node_override<'a>(
     } else if node.drain.by == DrainBy::Operator {
         NodeOverride::out_of_service("drained by an operator", "uncordon the node")
     } else if let Some(why) = &node.out_of_service {
-        NodeOverride::out_of_service(why, "wait until the machine is back in service")
+        let remedy =
+            "wait until the machine is back in service, or repeat the command that has stopped";
+        NodeOverride::out_of_service(why, remedy)
     } else if machine.is_some_and(|m| m.status.is_maintenance()) && !leaves_after_failed_tests() {
         NodeOverride::out_of_service(
             "in maintenance in MAAS",

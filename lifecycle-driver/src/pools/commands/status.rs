@@ -37,7 +37,7 @@ pub(crate) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Err
 async fn read_members(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
     let desired = DesiredState::from_cluster_spec(ClusterSpec::new(name), Purpose::Status);
     let snapshot = Box::pin(Observer::new(Scope::Members).read_machines(ctx, &desired)).await?;
-    for warning in snapshot.other_user_warnings() {
+    for warning in snapshot.false_member_warnings() {
         warn(&warning.to_string());
     }
     Ok(snapshot.or_other_users_pools())
@@ -211,7 +211,7 @@ impl Reconciler for StatusFollower<'_> {
         let snapshot = read_snapshot(self.ctx, self.name).await?;
         let has_members = !snapshot.owners.is_empty();
         if *self.follows_own.get_or_insert(has_members) {
-            for warning in snapshot.other_user_warnings() {
+            for warning in snapshot.false_member_warnings() {
                 self.reported.warn(warning, report);
             }
         }

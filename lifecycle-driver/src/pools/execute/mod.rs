@@ -34,6 +34,7 @@ use super::observe::machine_lists::Activity;
 use super::plan::TickPlan;
 use super::store::annotations::to_resource_owner;
 use crate::Resource;
+use crate::pools::store::ownership::is_released;
 use crate::reconcile::Reporter;
 
 /// Starts a tick. Cancels the drains whose `before_release` hook has failed, before the machines are read.
@@ -84,7 +85,11 @@ pub(crate) async fn persist_state(
 
     // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
     if !desired.purpose.is_continuous() {
-        let machines = plan.snapshot.members().map(|(machine, owner)| {
+        let held = plan
+            .snapshot
+            .members()
+            .filter(|(machine, _)| !is_released(machine));
+        let machines = held.map(|(machine, owner)| {
             let id = Some(machine.system_id.clone());
             Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner))
         });
@@ -92,7 +97,7 @@ pub(crate) async fn persist_state(
         let departed = previous.filter(|machine| {
             plan.snapshot
                 .member_or_replaced(&machine.system_id)
-                .is_none()
+                .is_none_or(is_released)
         });
         report.update_created_resources(|created| {
             for machine in departed {

@@ -46,7 +46,7 @@ pub(crate) async fn read_members_and_log_other_owners(
     name: &str,
 ) -> Result<Snapshot, Error> {
     let snapshot = read_snapshot(ctx, name).await?;
-    for warning in snapshot.other_user_warnings() {
+    for warning in snapshot.false_member_warnings() {
         warn(&warning.to_string());
     }
     Ok(snapshot)

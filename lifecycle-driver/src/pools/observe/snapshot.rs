@@ -62,6 +62,9 @@ pub(crate) struct Snapshot {
     pub(crate) cluster: ManagedWorkers,
     /// Machines of other MAAS users that claim to be members. They are never changed.
     pub(crate) foreign: ForeignMachines,
+    /// The caller's in-use machines that have the agent name of this document, but whose annotation names another one.
+    /// They are never changed.
+    misassigned: BTreeMap<String, Member>,
     /// Whether the foreign machines are shown as members: see [`Snapshot::or_other_users_pools`].
     pub(crate) shows_foreign: bool,
     /// Whether a tag records a pause. It is read only if no member has the annotation.
@@ -104,11 +107,19 @@ impl Snapshot {
         checked.err().as_ref().map(Problem::from_error)
     }
 
-    pub(crate) fn other_user_warnings(&self) -> Vec<Problem> {
-        match self.belongs_to_other_user() {
-            true => Vec::new(),
-            false => self.foreign.warnings(&self.name),
+    /// Warns about the machines that only seem to be members: those of other users, and those of other documents.
+    pub(crate) fn false_member_warnings(&self) -> Vec<Problem> {
+        if self.belongs_to_other_user() {
+            return Vec::new();
         }
+
+        let mut warnings = self.foreign.warnings(&self.name);
+        warnings.extend(self.misassigned.values().map(|machine| {
+            let path = machine.node_path.as_deref().unwrap_or_default();
+            self.unclear_machine_warning(machine, "its annotation names other machine pools")
+                .with_evidence("annotation", path)
+        }));
+        warnings
     }
 
     pub(crate) fn empty(ctx: &Context, name: &str) -> Self {
@@ -155,12 +166,17 @@ impl Snapshot {
     pub(crate) fn classify_annotated_machines(&mut self, machines: Vec<Member>, caller: &Caller) {
         for machine in machines {
             let owner = annotated_owner(&self.name, &machine);
-            // Deploying a machine that is already allocated overwrites its agent name.
-            if owner.cluster != self.name || has_left_pool(&machine) {
+            if has_left_pool(&machine) {
                 continue;
             }
 
-            if machine.disowned_by().is_some() {
+            if owner.cluster != self.name {
+                // A user has edited the annotation, or a deployment has overwritten the agent name of another
+                // document's machine. Neither shows whose member it is.
+                if caller.owns(&machine) && is_in_use(&machine) {
+                    self.misassigned.insert(machine.system_id.clone(), machine);
+                }
+            } else if machine.disowned_by().is_some() {
                 self.disowned_nodes
                     .extend(machine.disowned_node_path.clone());
             } else if !caller.owns(&machine) {
@@ -502,22 +518,31 @@ impl Snapshot {
     }
 
     pub(crate) fn unknown_pool_warnings(&self) -> impl Iterator<Item = Problem> {
-        self.unassigned.values().map(|machine| {
-            let (name, hostname, id) = (&self.name, &machine.hostname, &machine.system_id);
-            let message = format!(
-                "skipping {hostname}: it was allocated for \"{name}\", but no annotation names its pool"
-            );
-            let annotation = assignment_argument(name, hostname);
-            let hint = message![
-                "assign it to a pool with `",
-                Suggestion::maas("machine", format!("set-workload-annotations {id} {annotation}")),
-                "`, or release it with `",
-                Suggestion::maas("machine", format!("release {id}")),
-                "`"
-            ];
-            let warning = Problem::warning(UNCLEAR_MACHINE, message).hint(hint);
-            warning.with_arg(arg::MACHINE, &**hostname)
-        })
+        self.unassigned
+            .values()
+            .map(|machine| self.unclear_machine_warning(machine, "no annotation names its pool"))
+    }
+
+    fn unclear_machine_warning(&self, machine: &Member, reason: &str) -> Problem {
+        let name = &self.name;
+        let hostname = &machine.hostname;
+        let id = &machine.system_id;
+
+        let message = format!("skipping {hostname}: it was allocated for \"{name}\", but {reason}");
+        let annotation = assignment_argument(name, hostname);
+        let hint = message![
+            "assign it to a pool with `",
+            Suggestion::maas(
+                "machine",
+                format!("set-workload-annotations {id} {annotation}")
+            ),
+            "`, or release it with `",
+            Suggestion::maas("machine", format!("release {id}")),
+            "`"
+        ];
+        Problem::warning(UNCLEAR_MACHINE, message)
+            .hint(hint)
+            .with_arg(arg::MACHINE, &**hostname)
     }
 
     pub(crate) fn readmission_times(&self) -> BTreeMap<String, Millis> {

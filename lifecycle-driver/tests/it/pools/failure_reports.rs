@@ -156,3 +156,42 @@ async fn edited_member_list_counts_as_missing_and_is_written_again() {
     let list = &lab.testbed.region().machine(&id).unwrap().annotations["palette-maas.members"];
     assert_eq!(list.split(' ').map(str::len).collect::<Vec<_>>(), [6, 6]);
 }
+
+#[tokio::test]
+async fn member_with_a_mistyped_annotation_is_reported() {
+    for typed in ["web", "labb/web/web-1"] {
+        let lab = PoolsFixture::start().await;
+        let file = lab_document(2, "jammy", "");
+        lab.admin.apply(&file).await.unwrap();
+        let member = allocated_machines(&lab.maas).await.remove(0);
+        lab.testbed
+            .region()
+            .annotate(&member.system_id, [("palette-maas.node", typed)])
+            .unwrap();
+
+        let preview = lab.admin.preview(&file).await.unwrap();
+        let warning = format!("skipping {}: it was allocated for", member.hostname);
+        assert!(preview.to_string().contains(&warning), "{preview}");
+
+        let (deleted, events) = run_with_events(lab.admin.delete("lab")).await;
+        deleted.unwrap();
+        assert!(format_events(&events).contains(&warning));
+    }
+}
+
+#[tokio::test]
+async fn repair_of_a_locked_machine_does_not_advise_replacing_it() {
+    let lab = PoolsFixture::start().await;
+    let file = lab_document(2, "jammy", "");
+    lab.admin.apply(&file).await.unwrap();
+    let member = allocated_machines(&lab.maas).await.remove(0);
+    lab.maas
+        .machine(&member.system_id)
+        .lock(None)
+        .await
+        .unwrap();
+
+    let options = RepairOptions::new().machines([&member.hostname]);
+    let error = lab.admin.repair(&file, &options).await.unwrap_err();
+    assert!(error.hint().unwrap().starts_with("unlock"), "{error}");
+}

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
 
-use crate::support::event_collection::run_with_events;
+use crate::support::event_collection::{format_events, run_with_events};
 use crate::support::fake_kubernetes::FakeKubernetes;
 use crate::support::fault_injection::inject_fault;
 use crate::support::pools_fixture::{
@@ -306,7 +306,9 @@ async fn expired_drain_timeout_overrides_a_disruption_budget_only_with_force() {
     assert_eq!(fixture.kubernetes.state().deleted, 0);
 
     let forces = workers("a: 2", OnDrainDeadline::Force);
-    fixture.driver.apply(&forces).await.unwrap();
+    let (result, events) = run_with_events(fixture.driver.apply(&forces)).await;
+    result.unwrap();
+    assert!(format_events(&events).contains("the drain deadline has passed"));
     fixture.assert_nodes_match_machines().await;
     assert!(fixture.kubernetes.state().deleted > 0);
     assert!(fixture.kubernetes.state().lost.is_empty());

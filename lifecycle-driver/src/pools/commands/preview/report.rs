@@ -198,7 +198,7 @@ impl PreviewReport<'_> {
         } = *self;
 
         let mut warnings = Vec::from_iter(snapshot.unknown_pool_warnings());
-        warnings.extend(snapshot.other_user_warnings());
+        warnings.extend(snapshot.false_member_warnings());
         if self.desired.purpose.applies_document() {
             warnings.extend(pause_warning(snapshot));
         }

@@ -22,6 +22,7 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::STUCK;
 use crate::pools::context::{Context, ReportOnce};
+use crate::pools::execute::repair::state::Failure;
 use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::{Observer, Scope};
@@ -29,6 +30,7 @@ use crate::pools::plan::repairs::{MachinePlan, too_many_unhealthy_warnings};
 use crate::pools::plan::windows::AwaitedWindow;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, reconcile, without_timeout};
+use lifecycle_core::repair::Blocker;
 
 pub(crate) async fn preview_repairs(
     ctx: &Context,
@@ -134,18 +136,8 @@ fn summarize_repairs_or_fail(
     repairs: &Repairs,
     report: &Reporter,
 ) -> Result<RepairedMachines, Error> {
-    if let Some((hostname, reason)) = repairs.progress.failed.first_key_value() {
-        let hint = match desired.manager {
-            Some(_) => message![
-                "check the machine's console, or delete its Cluster API `Machine` to replace it"
-            ],
-            None => message![
-                "check the machine's console, or replace the machine with ",
-                Suggestion::call_on("driver", "remove")
-            ],
-        };
-        let message = format!("cannot repair {hostname}: {reason}");
-        return Err(Error::new(ErrorKind::FailedState, message).with_hint(hint));
+    if let Some((hostname, failure)) = repairs.progress.failed.first_key_value() {
+        return Err(repair_error(desired, hostname, failure));
     }
 
     if desired.manager.is_none()
@@ -187,6 +179,33 @@ fn summarize_repairs_or_fail(
         stuck: hostnames_in(State::Stuck),
         duration_s: report.duration_s(),
     })
+}
+
+fn repair_error(desired: &DesiredState, hostname: &str, failure: &Failure) -> Error {
+    let remedy = match failure {
+        Failure::Blocked(Blocker::Locked) => Some("unlock the machine"),
+        Failure::Blocked(Blocker::InMaintenance) => Some("take the machine out of maintenance"),
+        Failure::Blocked(Blocker::Cordoned) => Some("uncordon the node"),
+        Failure::Blocked(Blocker::BeingServiced) => Some("let its `service` run finish"),
+        Failure::Blocked(_) | Failure::Step(_) => None,
+    };
+    let hint = match (remedy, &desired.manager) {
+        (Some(remedy), _) => message![format!("{remedy}, then repeat "), Retry],
+        (None, Some(_)) => message![
+            "check the machine's console, or delete its Cluster API `Machine` to replace it"
+        ],
+        (None, None) => message![
+            "check the machine's console, or replace the machine with ",
+            Suggestion::call_on("driver", "remove")
+        ],
+    };
+
+    let reason = match failure {
+        Failure::Step(reason) => reason.clone(),
+        Failure::Blocked(blocker) => blocker.to_string(),
+    };
+    let message = format!("cannot repair {hostname}: {reason}");
+    Error::new(ErrorKind::FailedState, message).with_hint(hint)
 }
 
 pub(crate) fn resume_hint(desired: &DesiredState) -> String {

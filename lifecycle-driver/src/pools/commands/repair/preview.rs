@@ -63,7 +63,7 @@ pub(crate) fn to_preview(
     snapshot: &Snapshot,
     repairs: &Repairs,
 ) -> RepairPreview {
-    let mut warnings = snapshot.other_user_warnings();
+    let mut warnings = snapshot.false_member_warnings();
     warnings.extend(snapshot.other_owner_error());
 
     let covered = repairs

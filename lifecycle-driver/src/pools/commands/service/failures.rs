@@ -91,13 +91,15 @@ pub(crate) async fn reserve_released_ips(
 
 /// The error for a step that has failed or cannot continue, although no request has failed.
 pub(crate) fn step_error(hostname: &str, reason: &str) -> Error {
-    Error::new(
-        ErrorKind::FailedState,
-        format!("cannot return {hostname} to service"),
-    )
-    .with_evidence("cause", reason)
-    .with_evidence("state", format!("{hostname} remains out of service"))
-    .with_hint(message!["fix the cause, then repeat ", Retry])
+    let message = format!("cannot return {hostname} to service");
+    let error = Error::new(ErrorKind::FailedState, message).with_evidence("cause", reason);
+    with_resume_hint(error, hostname)
+}
+
+pub(crate) fn with_resume_hint(error: Error, hostname: &str) -> Error {
+    error
+        .with_evidence("state", format!("{hostname} remains out of service"))
+        .with_hint(message!["fix the cause, then repeat ", Retry])
 }
 
 /// The error for a machine that left its pool during its step. It includes the cluster's remediation limit.

@@ -87,7 +87,7 @@ pub(crate) async fn plan_restarts_or_tests(
         machines: Vec::new(),
         done: Vec::new(),
         blockers: planner.check_options().await?,
-        warnings: snapshot.other_user_warnings(),
+        warnings: snapshot.false_member_warnings(),
         most_s: 0,
         agreement: None,
     };

@@ -11,6 +11,7 @@ use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, duration_text, ms_of};
 use sdk_transport::{Clock, Error};
 
+use super::failures::with_resume_hint;
 use super::failures::{
     handle_failed_tests, has_failed_tests, other_process_error, replaced_error,
     reserve_released_ips, step_error, timeout_error, waited_too_long_error,
@@ -35,6 +36,7 @@ use crate::pools::store::service_annotation::{self, JobSpec};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{count, machine_label};
 use crate::{Problem, WatchOptions};
+use lifecycle_core::repair::LEASE_MS;
 
 /// A machine whose turn has come.
 struct Job {
@@ -284,7 +286,8 @@ impl<'a> ServiceRun<'a> {
                 if job.other_renewals.len() > 2 {
                     return Some(Exit::Failed(other_process_error(hostname, &attempt.holder)));
                 }
-                "waiting for another process's lease to expire".to_owned()
+                let lease = duration_text(u32::try_from(LEASE_MS / 1000).unwrap_or(u32::MAX));
+                format!("waiting for another process's lease to expire, within {lease}")
             }
             (_, Some(blocker)) if decision.closes_request => {
                 return Some(match job.has_step {
@@ -324,7 +327,11 @@ impl<'a> ServiceRun<'a> {
             self.failed_tests.push(id.clone());
             error = Box::pin(handle_failed_tests(self.ctx, machine)).await;
         }
-        error.unwrap_or_else(|| step_error(&plan.hostname, reason))
+        match error {
+            Some(error) if error.hint().is_some() => error,
+            Some(error) => with_resume_hint(error, &plan.hostname),
+            None => step_error(&plan.hostname, reason),
+        }
     }
 
     /// Returns the pool whose deadline applies, and the reason for the wait. Returns `None` while a step of this call

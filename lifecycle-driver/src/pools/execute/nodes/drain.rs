@@ -9,7 +9,7 @@ use serde_json::json;
 use super::cordon_report::{report_cordon, report_uncordon};
 use super::drain_clock::ReleaseDrainClock;
 use super::events::NodeEvent;
-use super::requests::{evict_pods, remove_stale_markers, uncordon};
+use super::requests::{FORCED_DRAIN, evict_pods, remove_stale_markers, uncordon};
 use crate::kubernetes::drain;
 use crate::pools::context::ReportOnce;
 use crate::pools::execute::tick::Tick;
@@ -181,6 +181,11 @@ impl Drains {
                 if reported.insert_if_new(format!("{label}: {waiting}")) {
                     report.report_step(format!("{label}: still draining: {waiting}"));
                 }
+            }
+
+            let forcing = format!("{label}: {FORCED_DRAIN}");
+            if is_forced && !worker.pods.is_empty() && reported.insert_if_new(forcing.clone()) {
+                report.report_step(forcing);
             }
 
             match evict_pods(workers, worker, is_forced).await? {

@@ -12,6 +12,10 @@ use crate::pools::store::member::Member;
 use crate::pools::store::node::cordon::{Cordon, stale_marker_patch};
 use crate::pools::store::node::owner::{node_path_of, with_node_path};
 
+/// The progress line for `on_drain_deadline: force`.
+pub(crate) const FORCED_DRAIN: &str =
+    "the drain deadline has passed; deleting the remaining pods, whatever their disruption budgets";
+
 /// If `true`, the cluster autoscaler does not remove the Node.
 const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 

@@ -3,7 +3,7 @@
 use lifecycle_core::Millis;
 use sdk_transport::Error;
 
-use super::requests::evict_pods;
+use super::requests::{FORCED_DRAIN, evict_pods};
 use crate::kubernetes::drain;
 use crate::plan::join_names_truncated;
 use crate::pools::observe::nodes::pods::RestartDrain;
@@ -44,7 +44,8 @@ pub(crate) async fn advance_restart_drain(
         }));
     }
 
-    let blocker = evict_pods(workers, worker, is_overdue && observed.is_forced).await?;
+    let is_forced = is_overdue && observed.is_forced;
+    let blocker = evict_pods(workers, worker, is_forced).await?;
     let is_blocked = blocker.is_some();
     let (reason, hint) = match blocker {
         Some(blocker) if blocker.is_disruption_budget() => (
@@ -55,6 +56,7 @@ pub(crate) async fn advance_restart_drain(
             blocker.describe(),
             "remove the cause, or move these pods yourself",
         ),
+        None if is_forced => (FORCED_DRAIN.to_owned(), ""),
         None => {
             let names = Vec::from_iter(worker.pods.iter().map(|it| it.metadata.full_name()));
             let names = join_names_truncated(&names, MAX_LISTED_PODS);

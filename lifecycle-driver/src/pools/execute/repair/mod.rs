@@ -17,7 +17,7 @@ use sdk_transport::{Error, ErrorKind};
 use self::actions::ActionTarget;
 use self::incident::store_incident;
 use self::node_changes::{remove_fence, report_transition};
-use self::state::{Progress, Repairs};
+use self::state::{Failure, Progress, Repairs};
 use super::nodes::cordon_report::report_observed_cordons;
 use super::nodes::events::NodeEvent;
 use super::nodes::requests::{record_match, remove_stale_markers};
@@ -222,7 +222,10 @@ impl Progress {
                     .warn(Problem::warning(NOT_SERVICED, message).with_arg(arg::MACHINE, &**name));
                 match trigger {
                     Trigger::Label => create_node_event(tick, plan, reason).await,
-                    _ => drop(self.failed.insert(name.clone(), reason.clone())),
+                    _ => drop(
+                        self.failed
+                            .insert(name.clone(), Failure::Step(reason.clone())),
+                    ),
                 }
             }
             None => {}
@@ -241,7 +244,7 @@ impl Progress {
         if decision.closes_request {
             self.failed
                 .entry(name.clone())
-                .or_insert_with(|| blocker.to_string());
+                .or_insert_with(|| Failure::Blocked(blocker.clone()));
         }
 
         let kind = discriminant(blocker);

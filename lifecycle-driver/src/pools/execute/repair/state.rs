@@ -29,8 +29,8 @@ pub(crate) struct Progress {
     pub(crate) replaced: BTreeSet<String>,
     /// The machines that were deployed or powered on outside a step.
     pub(crate) started: BTreeSet<String>,
-    /// The machines whose last step or whose request failed, with the reason.
-    pub(crate) failed: BTreeMap<String, String>,
+    /// The machines whose last step or whose request failed.
+    pub(crate) failed: BTreeMap<String, Failure>,
     /// The kind of the blocker that was last reported for each machine.
     pub(crate) blockers: BTreeMap<String, Discriminant<Blocker>>,
     /// The machines that have been reported as stuck.
@@ -72,7 +72,7 @@ impl Repairs {
     ) -> Result<(), Error> {
         for hostname in self.observer.take_outdated_requests(snapshot) {
             let reason = "the machine was replaced or redeployed in the meantime".to_owned();
-            self.progress.failed.insert(hostname, reason);
+            self.progress.failed.insert(hostname, Failure::Step(reason));
         }
 
         if snapshot.are_nodes_unknown() {
@@ -136,4 +136,11 @@ impl Repairs {
             .run_actions_during_sleep(clock.sleep(interval))
             .await;
     }
+}
+
+/// Why a machine was not repaired.
+pub(crate) enum Failure {
+    Step(String),
+    /// No step has begun.
+    Blocked(Blocker),
 }

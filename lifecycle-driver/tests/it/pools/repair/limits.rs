@@ -9,7 +9,7 @@ use testbed::{Fault, FaultKind};
 
 use super::fixture::{RepairFixture, pool_with_repair_policy, restart_then_power_cycle};
 use crate::support::fault_injection::inject_fault;
-use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
+use crate::support::member_origin::{create_pools, is_lab_member, repeat_with_adopted_members};
 use crate::support::pools_fixture::{HOUR, create_store_resource_pool};
 
 #[tokio::test]
@@ -134,8 +134,18 @@ async fn removed_machine_that_cannot_be_drained_yet_does_not_block_a_repair() {
     lab.driver.remove("lab", &removed).await.unwrap();
     lab.make_unreachable(&name, 1);
     let (repaired, log) = lab.repair(&file).await;
-    let mut changed = lab.hostnames();
-    changed.retain(|hostname| *hostname == name || !members.contains(hostname));
+    let is_changed = |hostname: &String| *hostname == name || !members.contains(hostname);
+    let now = lab
+        .testbed
+        .region()
+        .machines()
+        .into_iter()
+        .filter(is_lab_member);
+    let mut changed: Vec<String> = now
+        .map(|machine| machine.hostname)
+        .filter(is_changed)
+        .collect();
+    changed.sort();
     assert_eq!(
         (&repaired.machines, &repaired.replaced),
         (&changed, &vec![removed.clone()]),
