@@ -187,6 +187,22 @@ async fn cluster_follows_the_profile_beside_it_in_an_offline_plan() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn cluster_does_not_move_to_a_withdrawn_profile_version() {
+    let shell = Shell::start().await;
+    let documents = format!(
+        "{}---\n{CLUSTER}",
+        base_profile("1.0.0", "1.32.8", "1.17.6")
+    );
+    shell.write("main.yaml", &documents);
+    shell.write("withdrawn.yaml", &base_profile("1.1.0", "1.32.8", "1.18.1"));
+    shell.succeed("apply main.yaml --yes").await;
+    shell.succeed("apply withdrawn.yaml --yes").await;
+
+    let error = shell.fail("apply main.yaml --yes --fail-fast").await;
+    assert!(error.contains("would move to version 1.1.0"), "{error}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn saved_deletion_says_whether_disks_are_erased_and_binds_that() {
     let shell = Shell::start().await;
     shell.write("lab.yaml", &pools("lab", ""));

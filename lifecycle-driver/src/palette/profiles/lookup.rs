@@ -13,8 +13,8 @@ use sdk_transport::{Error, ErrorKind, Secret, environment};
 use super::patches::{expand_patches, without_masks};
 use super::pending_update::find_removed_overrides;
 use super::scope_of;
-use super::versions::unwritten_version_warning;
 use super::versions::{ProfileVersion, list_versions, parse_version};
+use super::versions::{unwritten_version_error, unwritten_version_warning};
 use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key};
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::sections::packs::{add_cidrs_to_pack_overrides, published_packs};
@@ -154,7 +154,7 @@ fn check_version_is_written(
     context: &Context,
     entry: &ProfileEntry,
     profile: &ClusterProfile,
-    is_attached: bool,
+    attached: Option<&AttachedProfile>,
 ) -> Option<Problem> {
     let (name, version) = (&profile.metadata.name, &profile.spec.version);
     let written = context.written_profiles.iter().filter(|written| {
@@ -165,8 +165,17 @@ fn check_version_is_written(
         .max_by_key(|version| parse_version(version))?;
 
     let is_selected = entry.desired.version.is_some() || entry.desired.uid.is_some();
-    (!is_selected && parse_version(latest) < parse_version(version))
-        .then(|| unwritten_version_warning(&entry.path, name, version, latest, is_attached))
+    if is_selected || parse_version(latest) >= parse_version(version) {
+        return None;
+    }
+
+    let path = &entry.path;
+    Some(match attached {
+        Some(attached) if attached.copy.uid != profile.metadata.uid => {
+            unwritten_version_error(path, name, version, latest)
+        }
+        _ => unwritten_version_warning(path, name, version, latest, attached.is_some()),
+    })
 }
 
 async fn resolve(
@@ -212,7 +221,7 @@ async fn resolve(
         context,
         &entry,
         &profile,
-        same.is_some(),
+        attached.as_ref(),
     ));
     if !entry.is_addon() {
         add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &editable);

@@ -77,9 +77,26 @@ pub(crate) fn unwritten_version_warning(
         "the cluster {verb} version {version} of profile \"{name}\", which the documents no longer have"
     );
     let hint = format!(
-        "to go back, set `version: {written}` in the cluster's document, or publish the old content under a version above {version}"
+        "to go back, set `version: {written}` in the cluster's document, or publish the old content under a version above {version}; neither can downgrade Kubernetes"
     );
     Problem::new(Code::LeftOut, path, message)
         .hint(hint)
         .into_warning()
+}
+
+/// The error for a cluster that would move to `version` of a profile, although the documents have only up to `written`.
+/// That version may have failed on another cluster and been withdrawn.
+pub(crate) fn unwritten_version_error(
+    path: &str,
+    name: &str,
+    version: &str,
+    written: &str,
+) -> Problem {
+    let message = format!(
+        "the cluster would move to version {version} of profile \"{name}\", which the documents do not have"
+    );
+    let hint = format!(
+        "set `version: {written}` in the cluster's document to follow the documents, or `version: {version}` to accept the move"
+    );
+    Problem::new(Code::Invalid, path, message).hint(hint)
 }

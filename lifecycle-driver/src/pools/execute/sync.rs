@@ -116,6 +116,7 @@ impl Sync<'_> {
             .foreign
             .warnings(&snapshot.name)
             .into_iter()
+            .chain(snapshot.misassignment_warnings())
             .chain(snapshot.unknown_pool_warnings())
         {
             state.reported.warn(warning, report);

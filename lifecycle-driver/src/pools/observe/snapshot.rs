@@ -114,11 +114,7 @@ impl Snapshot {
         }
 
         let mut warnings = self.foreign.warnings(&self.name);
-        warnings.extend(self.misassigned.values().map(|machine| {
-            let path = machine.node_path.as_deref().unwrap_or_default();
-            self.unclear_machine_warning(machine, "its annotation names other machine pools")
-                .with_evidence("annotation", path)
-        }));
+        warnings.extend(self.misassignment_warnings());
         warnings
     }
 
@@ -515,6 +511,14 @@ impl Snapshot {
                 .map(|it| (machine.system_id.clone(), it)),
         );
         self.update_machine(&machine.system_id, |_| recovered);
+    }
+
+    pub(crate) fn misassignment_warnings(&self) -> impl Iterator<Item = Problem> {
+        self.misassigned.values().map(|machine| {
+            let path = machine.node_path.as_deref().unwrap_or_default();
+            self.unclear_machine_warning(machine, "its annotation names other machine pools")
+                .with_evidence("annotation", path)
+        })
     }
 
     pub(crate) fn unknown_pool_warnings(&self) -> impl Iterator<Item = Problem> {

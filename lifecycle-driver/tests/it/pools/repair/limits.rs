@@ -129,23 +129,21 @@ async fn concurrent_repairs_stay_within_the_unavailability_limit() {
 #[tokio::test]
 async fn removed_machine_that_cannot_be_drained_yet_does_not_block_a_repair() {
     let (lab, file, name) = RepairFixture::start_with_pool(restart_then_power_cycle(), None).await;
-    let members = lab.hostnames();
-    let removed = members[0].clone();
+    let members = || -> BTreeSet<String> {
+        let machines = lab.testbed.region().machines().into_iter();
+        machines
+            .filter(is_lab_member)
+            .map(|machine| machine.hostname)
+            .collect()
+    };
+    let before = members();
+    let removed = lab.hostnames().remove(0);
     lab.driver.remove("lab", &removed).await.unwrap();
     lab.make_unreachable(&name, 1);
+
     let (repaired, log) = lab.repair(&file).await;
-    let is_changed = |hostname: &String| *hostname == name || !members.contains(hostname);
-    let now = lab
-        .testbed
-        .region()
-        .machines()
-        .into_iter()
-        .filter(is_lab_member);
-    let mut changed: Vec<String> = now
-        .map(|machine| machine.hostname)
-        .filter(is_changed)
-        .collect();
-    changed.sort();
+    let is_changed = |hostname: &String| *hostname == name || !before.contains(hostname);
+    let changed: Vec<String> = members().into_iter().filter(is_changed).collect();
     assert_eq!(
         (&repaired.machines, &repaired.replaced),
         (&changed, &vec![removed.clone()]),
