@@ -1,7 +1,7 @@
 //! Type and key information for API objects, which are plain objects in JavaScript.
 
 use napi_derive::napi;
-use palette_client::properties::{PROPERTIES, Property, TAGS};
+use palette_client::properties::TAGS;
 use sdk_transport::definition;
 
 use crate::call::{parse_json, to_json_envelope, to_json_result};
@@ -30,36 +30,43 @@ pub fn key_of(api: String, class: String, name: String, given: String) -> String
     reason = "napi passes strings by value"
 )]
 pub fn kinds(api: String) -> String {
-    let kinds = if api == "maas" {
-        definition::kinds::<maas_client::Client>()
+    let (mut kinds, properties): (_, Vec<_>) = if api == "maas" {
+        (
+            definition::kinds::<maas_client::Client>(),
+            maas_client::properties::all().collect(),
+        )
     } else {
-        let mut kinds = definition::kinds::<palette_client::Client>();
-        for property in PROPERTIES {
-            let element = match property.kind {
-                definition::Type::List(definition::Type::Record(record)) => Some(record().name),
-                _ => None,
-            };
-            kinds["records"][property.model]["properties"][property.name] = element.into();
-        }
-
-        for (_, record) in kinds["records"].as_object_mut().into_iter().flatten() {
-            if record["fields"]["metadata"] == "Metadata" {
-                record["properties"][TAGS.name] = serde_json::Value::Null;
-            }
-        }
-        kinds
+        (
+            definition::kinds::<palette_client::Client>(),
+            palette_client::properties::PROPERTIES.iter().collect(),
+        )
     };
+
+    for property in properties {
+        let element = match property.kind {
+            definition::Type::List(definition::Type::Record(record)) => Some(record().name),
+            _ => None,
+        };
+        kinds["records"][property.model]["properties"][property.name] = element.into();
+    }
+    for (_, record) in kinds["records"].as_object_mut().into_iter().flatten() {
+        if record["fields"]["metadata"] == "Metadata" {
+            record["properties"][TAGS.name] = serde_json::Value::Null;
+        }
+    }
     kinds.to_string()
 }
 
-/// Computes a property of a Palette object from its JSON text. Returns a JSON envelope.
+/// Computes a property of an object from its JSON text. Returns a JSON envelope.
 #[napi]
 #[allow(
     clippy::needless_pass_by_value,
     reason = "napi passes strings by value"
 )]
 pub fn read_property(model: String, name: String, object: String) -> String {
+    let property = maas_client::properties::find(&model, &name)
+        .or_else(|| palette_client::properties::find(&model, &name));
     to_json_envelope(
-        Property::find(&model, &name).map_or_else(|| to_json_result(&()), |it| it.read(&object)),
+        property.map_or_else(|| to_json_result(&()), |property| property.read(&object)),
     )
 }

@@ -10,7 +10,6 @@ use std::{
 };
 
 use jiff::Timestamp;
-use palette_client::properties::Property;
 use pyo3::{
     IntoPyObjectExt,
     basic::CompareOp,
@@ -111,7 +110,8 @@ impl JsonSlice {
             }
             Type::Record(record) => self.clone().into_model(py, *record),
             Type::OneOf(records) => {
-                let kind = part(text.as_bytes(), "type").map_err(|error| to_py_err(&error))?;
+                // The API's `type` is named `kind` in a normalized response.
+                let kind = part(text.as_bytes(), "kind").map_err(|error| to_py_err(&error))?;
                 let kind = kind.and_then(|kind| serde_json::from_slice::<String>(kind).ok());
                 let found = records
                     .iter()
@@ -332,7 +332,8 @@ impl Model {
     fn _get<'py>(&self, py: Python<'py>, name: &str) -> PyResult<Bound<'py, PyAny>> {
         let known = (self.record)().fields;
         let Some(index) = known.iter().position(|field| field.name == name) else {
-            let property = Property::find((self.record)().name, name);
+            let property = maas_client::properties::find((self.record)().name, name)
+                .or_else(|| palette_client::properties::find((self.record)().name, name));
             let property = property
                 .ok_or_else(|| PyAttributeError::new_err(format!("unknown field {name}")))?;
             let value = property

@@ -682,6 +682,7 @@ impl Api for Client {
         let subject = error.message().strip_prefix("No ");
         missing_nodes::is_unknown_nodes_error(error)
             || error.message().starts_with("Unknown machine(s)")
+            || error.message().ends_with("objects match the given query.")
             || subject.is_some_and(|subject| {
                 kinds
                     .iter()

@@ -74,8 +74,11 @@ mod form;
 mod ignored_options;
 mod missing_nodes;
 mod option_names;
+#[doc(hidden)]
+pub mod properties;
 mod request;
 mod upload;
+mod url_batches;
 
 mod api_key;
 mod bcache;
@@ -244,6 +247,7 @@ pub use subnet::{
     UpdateSubnet, UsedAddress, UsedAddressOptions,
 };
 pub use tag::{CreateTag, Tag, TagUpdate, Tags, UpdateTag, UpdateTagNodes};
+pub use url_batches::url_batches;
 pub use user::{CreateUser, User, Users};
 pub use version::Version;
 pub use vlan::{CreateVlan, UpdateVlan, Vlan, Vlans};

@@ -8,13 +8,11 @@ use sdk_transport::{
 };
 use serde::Deserialize;
 
+use crate::url_batches;
 use crate::{Client, Machine, MachineFilter};
 
 /// The field that identifies nodes of every type.
 pub(crate) const SYSTEM_ID_FIELD: &str = "system_id";
-
-/// Maximum number of nodes in one request. Longer URLs are rejected.
-const MAX_NODES_PER_REQUEST: usize = 250;
 
 /// The names of a node.
 #[derive(Deserialize)]
@@ -61,7 +59,7 @@ pub(crate) async fn list_matching_nodes(
     filter: impl Fn(Vec<String>) -> MachineFilter,
 ) -> Result<Vec<Node>, Error> {
     let mut found = Vec::new();
-    for some in names.chunks(MAX_NODES_PER_REQUEST) {
+    for some in url_batches(names) {
         let filter = filter(some.to_vec());
         let nodes = client.nodes().list_as::<Node>(&filter).await?;
         found.extend(nodes.complete()?);
@@ -112,10 +110,10 @@ pub async fn find_machines(
     let hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
     let ids = Vec::from_iter(names.iter().filter(|name| may_be_system_id(name)).cloned());
     let mut machines = Vec::new();
-    for hosts in hosts.chunks(MAX_NODES_PER_REQUEST) {
+    for hosts in url_batches(&hosts) {
         machines.extend(list(MachineFilter::new().hostname(hosts.to_vec())).await?);
     }
-    for ids in ids.chunks(MAX_NODES_PER_REQUEST) {
+    for ids in url_batches(&ids) {
         machines.extend(list(MachineFilter::new().system_id(ids.to_vec())).await?);
     }
     machines.sort_unstable_by(|a, b| a.system_id.cmp(&b.system_id));

@@ -50,8 +50,8 @@ impl ResourcePools {
         #[of(ResourcePool)] pool: impl Into<Key>,
     ) -> Result<ResourcePool, Error> {
         let pool = pool.into();
-        if let Some(id) = pool.number() {
-            return self.numbered(id).await;
+        if pool.number().is_some() {
+            return self.numbered(pool).await;
         }
         let pools = self.list().await?.complete()?;
         let found = pools.into_iter().find(|one| one.name == pool.as_str());
@@ -62,7 +62,8 @@ impl ResourcePools {
     }
 
     #[get("resourcepool/{id}/", called = "get")]
-    async fn numbered(&self, id: i64) -> Result<ResourcePool, Error>;
+    async fn numbered(&self, #[of(ResourcePool)] id: impl Into<Key>)
+    -> Result<ResourcePool, Error>;
 
     /// Creates a resource pool.
     ///

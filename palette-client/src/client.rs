@@ -478,6 +478,11 @@ impl Client {
         let local = LocalFields::of_call(definition, &args);
         local.adapt_request(definition, &mut args);
 
+        let states = args
+            .values()
+            .get("state")
+            .filter(|_| token.is_none())
+            .cloned();
         let mut cursor = Cursor::parse(token);
         let response = self
             .request_page(definition, args, cursor.token.clone())
@@ -491,6 +496,11 @@ impl Client {
 
         let unreadable = |error| self.http.unreadable(definition.name, &error);
         let page = reading::parse_raw_page(response.body()).map_err(unreadable)?;
+        let texts = page.items.iter().map(|item| item.get());
+        for warning in crate::local_fields::unknown_state_warnings(states.as_ref(), texts) {
+            sdk_transport::warning::warn(&warning);
+        }
+
         let limits = self.http.limits();
         let size = &mut cursor.size;
         size.add_page(
@@ -512,7 +522,13 @@ impl Client {
             items.push(item);
         }
 
-        let next = page.next.map(|next| cursor.advance(next)).transpose();
+        items.truncate(local.remaining_after(cursor.returned));
+        cursor.returned += items.len();
+
+        let next = page
+            .next
+            .filter(|_| local.remaining_after(cursor.returned) > 0);
+        let next = next.map(|next| cursor.advance(next)).transpose();
         Ok(Page {
             items,
             next: next.map_err(unreadable)?,

@@ -11,6 +11,9 @@ pub(crate) struct Cursor {
     /// Palette's `continue` token for the page to request.
     pub(crate) token: Option<String>,
     pub(crate) size: ListSize,
+    /// The number of items on the earlier pages.
+    #[serde(default)]
+    pub(crate) returned: usize,
     /// An earlier token, replaced when the page count is a power of two, to detect any cycle (Brent's algorithm).
     checkpoint: Option<String>,
 }

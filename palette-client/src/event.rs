@@ -17,7 +17,7 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const MAX_EMPTY_POLLS: u64 = 6;
 /// The API's maximum page size.
 const PAGE_SIZE: u32 = 50;
-const NEWEST_FIRST: &str = "metadata.creationTimestamp=-1";
+pub(crate) const NEWEST_FIRST: &str = "metadata.creationTimestamp=-1";
 /// Maximum delay between an event's timestamp and its arrival, in milliseconds.
 const OVERLAP_MS: i64 = 60_000;
 /// Maximum number of event UIDs that are kept for deduplication.
@@ -63,6 +63,9 @@ pub struct EventFilter {
     /// The fields to include in the response. Default: all fields.
     #[wire("?fields")]
     pub fields: Option<String>,
+    /// Maximum number of events. Without `order_by`, they are the newest ones, newest first.
+    #[wire("-")]
+    pub limit: Option<u32>,
 }
 
 impl EventFilter {

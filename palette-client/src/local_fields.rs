@@ -1,11 +1,14 @@
 //! The fields of list calls that the client handles itself: filters that Palette lacks, and values that it omits.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
 
-use sdk_transport::definition::{CallArgs, Definition, Type};
+use sdk_transport::definition::{CallArgs, Definition, Described, Type};
+use sdk_transport::input;
 use serde_json::{Map, Value};
 
-use crate::{TAG_VALUE, labels_from_tags};
+use crate::event::NEWEST_FIRST;
+use crate::{ClusterState, TAG_VALUE, labels_from_tags};
 
 /// The local filters of one call, and the values to add to each of its items.
 #[derive(Default)]
@@ -13,6 +16,7 @@ pub(crate) struct LocalFields {
     name: Option<String>,
     states: Vec<String>,
     tags: Vec<String>,
+    limit: Option<usize>,
     additions: Map<String, Value>,
 }
 
@@ -25,6 +29,10 @@ impl LocalFields {
                 "name" => local.name = values.pop(),
                 "state" => local.states = values,
                 "tags" => local.tags = values,
+                "limit" => {
+                    let limit = args.values().get(field.name).and_then(Value::as_u64);
+                    local.limit = limit.and_then(|limit| limit.try_into().ok());
+                }
                 other => unreachable!("the local filter `{other}` has no rule"),
             }
         }
@@ -48,6 +56,10 @@ impl LocalFields {
         {
             let fields = format!("{fields},metadata.name,metadata.labels,status.state");
             args.put("fields", &fields);
+        }
+
+        if self.limit.is_some() && !args.values().contains_key("order_by") {
+            args.put("order_by", &NEWEST_FIRST.to_owned());
         }
 
         let Some(name) = &self.name else { return };
@@ -79,6 +91,12 @@ impl LocalFields {
         self.matches(&item).then(|| item.to_string().into())
     }
 
+    /// Returns how many more items the list may have.
+    pub(crate) fn remaining_after(&self, returned: usize) -> usize {
+        self.limit
+            .map_or(usize::MAX, |limit| limit.saturating_sub(returned))
+    }
+
     fn has_filter(&self) -> bool {
         self.name.is_some() || !self.states.is_empty() || !self.tags.is_empty()
     }
@@ -101,6 +119,38 @@ impl LocalFields {
             .all(has_label);
         has_name && has_state && has_tags
     }
+}
+
+/// Returns a warning for each state in a filter that neither a cluster nor any of the `items` can have.
+pub(crate) fn unknown_state_warnings<'a>(
+    wanted: Option<&Value>,
+    items: impl Iterator<Item = &'a str>,
+) -> Vec<String> {
+    let wanted = texts(wanted);
+    if wanted.is_empty() {
+        return Vec::new();
+    }
+
+    let mut known: BTreeSet<String> = items
+        .filter_map(|item| {
+            let item: Value = serde_json::from_str(item).ok()?;
+            Some(item["status"]["state"].as_str()?.to_owned())
+        })
+        .collect();
+    if let Type::Choice(states) = ClusterState::TYPE {
+        known.extend(states().values.iter().map(|state| state.name.to_owned()));
+    }
+    let known: Vec<&str> = known.iter().map(String::as_str).collect();
+
+    let is_known = |state: &&String| known.iter().any(|known| known.eq_ignore_ascii_case(state));
+    let warnings = wanted.iter().filter(|state| !is_known(state)).map(|state| {
+        let error = input::unknown(state, &known);
+        format!(
+            "the filter has the unknown state \"{state}\"; {}",
+            error.hint().unwrap_or_default()
+        )
+    });
+    warnings.collect()
 }
 
 /// Reads one string or a list. Other values are rejected when the request is built.

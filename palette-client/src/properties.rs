@@ -1,8 +1,7 @@
-//! The accessors that Python and Node.js offer as properties. They call the Rust methods, so all languages agree.
+//! The accessors of Palette's models that Python and Node.js offer as properties.
 
 use jiff::Timestamp;
-use sdk_transport::Error;
-use sdk_transport::definition::{Described, Record, Type};
+use sdk_transport::definition::{Described, Property, Record};
 use serde::Deserialize;
 
 use crate::{
@@ -10,54 +9,25 @@ use crate::{
     ClusterProfileSummary, ClusterProfileTemplate, ClusterState, ClusterSummary, Gateway, Machine,
     MachineState, Metadata, Pack, PackLayer, PackVersion, ProfileName, ProfileSummary, Project,
 };
+use crate::{Condition, Health, Repave, RepaveState};
 
-/// A computed property of a model.
-#[non_exhaustive]
-pub struct Property {
-    /// The name of the model.
-    pub model: &'static str,
-    /// The name of the property.
-    pub name: &'static str,
-    /// The documentation, in Markdown.
-    pub doc: &'static str,
-    /// The type of the value.
-    pub kind: Type,
-    compute: fn(&str) -> serde_json::Result<String>,
+/// Finds a property of a model.
+pub fn find(model: &str, name: &str) -> Option<&'static Property> {
+    PROPERTIES
+        .iter()
+        .find(|property| property.model == model && property.name == name)
+        .or((name == TAGS.name).then_some(&TAGS))
 }
 
-impl Property {
-    /// Finds a property of a model.
-    pub fn find(model: &str, name: &str) -> Option<&'static Self> {
-        PROPERTIES
-            .iter()
-            .find(|it| it.model == model && it.name == name)
-            .or((name == TAGS.name).then_some(&TAGS))
-    }
+/// Returns the properties of a model.
+pub fn all_of(record: &Record) -> impl Iterator<Item = &'static Property> {
+    let is_palette_model = record.module.starts_with("palette") && record.input.is_none();
+    let has_tags = is_palette_model && record.field_at("metadata/labels").is_some();
 
-    /// Returns the properties of a model.
-    pub fn all_of(record: &Record) -> impl Iterator<Item = &'static Self> {
-        let is_palette_model = record.module.starts_with("palette") && record.input.is_none();
-        let has_tags = is_palette_model && record.field_at("metadata/labels").is_some();
-
-        let own = PROPERTIES
-            .iter()
-            .filter(move |it| is_palette_model && it.model == record.name);
-        own.chain(has_tags.then_some(&TAGS))
-    }
-
-    /// Computes the value as JSON text from the JSON text of the model.
-    ///
-    /// # Errors
-    /// The text is not such a model.
-    pub fn read(&self, model: &str) -> Result<String, Error> {
-        (self.compute)(model).map_err(|error| {
-            Error::decode(format!(
-                "cannot read `{}` of an invalid {}",
-                self.name, self.model
-            ))
-            .with_source(error)
-        })
-    }
+    let own = PROPERTIES
+        .iter()
+        .filter(move |property| is_palette_model && property.model == record.name);
+    own.chain(has_tags.then_some(&TAGS))
 }
 
 #[derive(Deserialize)]
@@ -66,31 +36,18 @@ struct WithMetadata {
 }
 
 /// The property of every model with [`Metadata`]. It decodes only that, because each decoder enlarges the packages.
-pub static TAGS: Property = Property {
-    model: "resource",
-    name: "tags",
-    doc: "The tags, each as `key` or `key:value`.",
-    kind: <Vec<String> as Described>::TYPE,
-    compute: |json| {
+pub static TAGS: Property = Property::new(
+    "resource",
+    "tags",
+    "The tags, each as `key` or `key:value`.",
+    <Vec<String> as Described>::TYPE,
+    |json| {
         let resource: WithMetadata = serde_json::from_str(json)?;
         serde_json::to_string(&resource.metadata.tags())
     },
-};
+);
 
-macro_rules! properties {
-    ($(#[doc = $doc:literal] $name:ident: $kind:ty = $($model:ident),+;)*) => {
-        /// The computed properties of particular models.
-        pub static PROPERTIES: &[Property] = &[$($(Property {
-            model: stringify!($model),
-            name: stringify!($name),
-            doc: $doc.trim_ascii(),
-            kind: <$kind as Described>::TYPE,
-            compute: |json| serde_json::to_string(&serde_json::from_str::<$model>(json)?.$name()),
-        },)+)*];
-    };
-}
-
-properties! {
+sdk_transport::properties! {
     /// The cluster's state, such as `Running`.
     state: Option<ClusterState> = Cluster;
     /// The node's state, such as `Running`.
@@ -101,6 +58,32 @@ properties! {
     created_at: Option<Timestamp> = Project, ProfileName;
     /// The state that Palette reports.
     state: Option<String> = CloudAccount;
+    /// The state that Palette reports.
+    state: Option<RepaveState> = Repave;
+    /// The UID of the gateway that the resource belongs to.
+    gateway_uid: Option<String> = CloudAccount, Metadata;
+    /// The UID of the project that the resource belongs to.
+    project_uid: Option<String> = Metadata;
+    /// The labels as tags, each as `key` or `key:value`.
+    tags: Vec<String> = Metadata;
+    /// Whether Palette reports it as healthy.
+    is_healthy: bool = Gateway, Health;
+    /// Whether the gateway's state is `Running`.
+    is_running: bool = Gateway;
+    /// Whether the gateway is being upgraded. Palette queues new clusters until the upgrade ends.
+    is_upgrading: bool = Gateway;
+    /// Whether the cluster is both running and healthy.
+    is_running_and_healthy: bool = ClusterOverview;
+    /// Whether the status of the condition is `True`.
+    is_true: bool = Condition;
+    /// The conditions that track the cluster's provisioning.
+    conditions: Vec<Condition> = Cluster;
+    /// The UID of the cluster's cloud configuration.
+    cloud_config_uid: Option<String> = Cluster;
+    /// When the cluster's deletion was requested, if it is Deleting or Deleted.
+    deleted_at: Option<Timestamp> = Cluster;
+    /// The version that the pack's tag stands for.
+    resolved_version: String = Pack;
     /// The health, such as `Healthy`, if Palette reports it.
     health: Option<String> = ClusterSummary, ClusterOverview, Gateway, Machine;
     /// The version, such as `1.0.0`.

@@ -133,7 +133,8 @@ fn require_scan_type(args: &Map<String, Value>, _: &mut Map<String, Value>) -> R
 impl ClusterHandle {
     /// Gets the cluster's scheduled compliance scans. Returns `None` if no scan is scheduled.
     pub async fn scan_schedule(&self) -> Result<Option<ScanSchedule>, Error> {
-        ignore_not_found(self.scan_config().await)
+        let schedule = ignore_not_found(self.scan_config().await)?;
+        Ok(schedule.filter(|schedule| !schedule.spec.scans.is_empty()))
     }
 
     #[get(

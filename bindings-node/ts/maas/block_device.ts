@@ -68,6 +68,11 @@ export interface BlockDevice {
   unchanged: boolean;
   /** The API path of the block device. */
   resource_uri: string;
+  /**
+   * The disk's stable identity, as machine descriptions take it, if the disk has one. This property is not
+   * enumerable.
+   */
+  readonly identity: string | null;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: BlockDeviceType;
 }

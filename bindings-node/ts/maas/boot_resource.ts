@@ -45,6 +45,10 @@ export interface BootResource {
   sets: Record<string, BootResourceSet>;
   /** The API path of the image. */
   resource_uri: string;
+  /** The name to pass as `distro_series`, such as `ubuntu/jammy` or `custom/golden`. This property is not enumerable. */
+  readonly deployed_as: string;
+  /** The OS and the release that deploy this image, such as `ubuntu` and `jammy`. This property is not enumerable. */
+  readonly system_and_release: string[];
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: BootResourceType;
 }

@@ -3,7 +3,7 @@
 import type { Many } from '../calls.js';
 import type { CacheMode } from './bcache.js';
 import type { Domain } from './domain.js';
-import type { BondMode, BridgeType, LinkMode } from './interface.js';
+import type { BondMode, BridgeType, LinkMode, XmitHashPolicy } from './interface.js';
 import type { RaidLevel } from './raid.js';
 import type { ResourcePool } from './resource_pool.js';
 import type { Subnet } from './subnet.js';
@@ -52,6 +52,24 @@ export interface BondDescription {
   mtu?: number | undefined;
   /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
+  /** The transmit hash policy, which selects the bond member for a flow. */
+  xmit_hash_policy?: XmitHashPolicy | undefined;
+  /** The LACP packet rate: `slow` or `fast`. */
+  lacp_rate?: string | undefined;
+  /** How often the bond checks the links of its members, in milliseconds. */
+  miimon?: number | undefined;
+  /** The delay before a member is enabled after its link recovers, in milliseconds. */
+  updelay?: number | undefined;
+  /** The delay before a member is disabled after its link fails, in milliseconds. */
+  downdelay?: number | undefined;
+  /** The number of gratuitous ARP messages to send after a failover. Maximum: 255. */
+  num_grat_arp?: number | undefined;
+  /** The MAC address of the bond. Default: that of a member. */
+  mac_address?: string | undefined;
+  /** The interface's complete list of tags. */
+  tags?: Many<string> | undefined;
+  /** Whether to accept IPv6 router advertisements. */
+  accept_ra?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -68,6 +86,16 @@ export interface BridgeDescription {
   mtu?: number | undefined;
   /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
+  /** Whether to enable the Spanning Tree Protocol (STP). */
+  stp?: boolean | undefined;
+  /** The forward delay, in seconds. */
+  fd?: number | undefined;
+  /** The MAC address of the bridge. Default: that of its parent. */
+  mac_address?: string | undefined;
+  /** The interface's complete list of tags. */
+  tags?: Many<string> | undefined;
+  /** Whether to accept IPv6 router advertisements. */
+  accept_ra?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -193,6 +221,8 @@ export interface LinkDescription {
   subnet?: string | Pick<Subnet, 'id'> | undefined;
   /** The IP address to assign, if the link's mode is static. */
   ip_address?: string | undefined;
+  /** Whether the subnet's gateway becomes the machine's default gateway for its IP family. */
+  default_gateway?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -220,7 +250,10 @@ export interface MachineDescription {
   remove_tags?: Many<string> | undefined;
   /** The power driver, such as `ipmi`. */
   power_type?: string | undefined;
-  /** The parameters of the power driver, such as the BMC address and credentials. */
+  /**
+   * The parameters of the power driver, such as the BMC address and credentials. A value of the form `{env: NAME}`
+   * or `env:NAME` is read from that environment variable.
+   */
   power_parameters?: Record<string, unknown> | undefined;
   /** The minimum kernel version that the machine may run. */
   min_hwe_kernel?: string | undefined;
@@ -266,7 +299,7 @@ export interface MachineDescription {
 
 /** The desired state of a partition. Refer to the first partition of the disk `root` as `root-part1`. */
 export interface PartitionDescription {
-  /** The partition size, in bytes. Default: the remaining space on the disk. */
+  /** The partition size, in bytes. A file may give it as `500M`. Default: the remaining space on the disk. */
   size?: number | undefined;
   /** Whether the partition has the boot flag. */
   bootable?: boolean | undefined;
@@ -321,6 +354,10 @@ export interface VlanDescription {
   mtu?: number | undefined;
   /** The subnet links (IP configuration) of the interface. */
   links?: Many<LinkDescription> | undefined;
+  /** The interface's complete list of tags. */
+  tags?: Many<string> | undefined;
+  /** Whether to accept IPv6 router advertisements. */
+  accept_ra?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -329,7 +366,7 @@ export interface VlanDescription {
 export interface VolumeDescription {
   /** The name of the logical volume. */
   name: string;
-  /** The volume size, in bytes. Default: the remaining space in the volume group. */
+  /** The volume size, in bytes. A file may give it as `20G`. Default: the remaining space in the volume group. */
   size?: number | undefined;
   /** The filesystem on the logical volume. */
   filesystem?: FilesystemDescription | undefined;

@@ -1587,7 +1587,8 @@ export class MachineHandle extends Calls {
    * Exports the machine's configuration as a description that `MachineHandle.apply` accepts.
    *
    * The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power parameters
-   * are omitted because they are secret. Remove `hostname` to apply it to other machines with the same hardware.
+   * are omitted because they are secret. Remove `hostname` to apply it to other machines with the same hardware. A
+   * warning lists everything that the description omits.
    *
    * @throws The same errors as `MachineHandle.get`.
    */

@@ -43,6 +43,8 @@ export interface Partition {
   unchanged: boolean;
   /** The API path of the partition, without a trailing slash. */
   resource_uri: string;
+  /** The partition's number in its device path, such as 2 for `sda-part2`. This property is not enumerable. */
+  readonly number: number | null;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }

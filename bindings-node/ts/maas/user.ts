@@ -22,6 +22,8 @@ export interface User {
   is_local: boolean;
   /** The API path of the user. */
   resource_uri: string;
+  /** Whether this is a local account without the administrator flag. This property is not enumerable. */
+  readonly is_no_administrator: boolean;
 }
 
 /** Manages MAAS user accounts. */

@@ -22,6 +22,8 @@ export interface CloudAccount {
   status: CloudAccountStatus | null;
   /** The state that Palette reports. This property is not enumerable. */
   readonly state: string | null;
+  /** The UID of the gateway that the resource belongs to. This property is not enumerable. */
+  readonly gateway_uid: string | null;
   /** The tags, each as `key` or `key:value`. This property is not enumerable. */
   readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */

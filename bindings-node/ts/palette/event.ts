@@ -36,6 +36,8 @@ export interface EventFilter {
   order_by?: string;
   /** The fields to include in the response. Default: all fields. */
   fields?: string;
+  /** Maximum number of events. Without `order_by`, they are the newest ones, newest first. */
+  limit?: number;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

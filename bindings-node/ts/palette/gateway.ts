@@ -20,6 +20,15 @@ export interface Gateway {
   spec: GatewaySpec;
   /** The current status of the gateway. */
   status: GatewayStatus;
+  /** Whether Palette reports it as healthy. This property is not enumerable. */
+  readonly is_healthy: boolean;
+  /** Whether the gateway's state is `Running`. This property is not enumerable. */
+  readonly is_running: boolean;
+  /**
+   * Whether the gateway is being upgraded. Palette queues new clusters until the upgrade ends. This property is not
+   * enumerable.
+   */
+  readonly is_upgrading: boolean;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
   /** The tags, each as `key` or `key:value`. This property is not enumerable. */

@@ -12,6 +12,8 @@ export interface Health {
   last_heart_beat_timestamp: string | null;
   /** The version of the Palette agent. */
   agent_version: string;
+  /** Whether Palette reports it as healthy. This property is not enumerable. */
+  readonly is_healthy: boolean;
 }
 
 /** A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`. */

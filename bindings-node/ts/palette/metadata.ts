@@ -20,6 +20,8 @@ export interface Condition {
   last_probe_time: string | null;
   /** When the status of the condition last changed. */
   last_transition_time: string | null;
+  /** Whether the status of the condition is `True`. This property is not enumerable. */
+  readonly is_true: boolean;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: string;
 }
@@ -40,6 +42,12 @@ export interface Metadata {
   deletion_timestamp: string | null;
   /** When the resource was last modified. */
   last_modified_timestamp: string | null;
+  /** The UID of the gateway that the resource belongs to. This property is not enumerable. */
+  readonly gateway_uid: string | null;
+  /** The UID of the project that the resource belongs to. This property is not enumerable. */
+  readonly project_uid: string | null;
+  /** The labels as tags, each as `key` or `key:value`. This property is not enumerable. */
+  readonly tags: string[];
 }
 
 /** The name, labels and annotations of a workspace or cluster group. Mirrors `v1ObjectMeta`. */

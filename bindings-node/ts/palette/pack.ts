@@ -111,6 +111,8 @@ export interface Pack {
   group: string;
   /** The pack's template, with its input and output parameters. */
   template: PackTemplate | null;
+  /** The version that the pack's tag stands for. This property is not enumerable. */
+  readonly resolved_version: string;
   /** Alias of `kind`. This property is not enumerable. */
   readonly type: PackType | null;
 }

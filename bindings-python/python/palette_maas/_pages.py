@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator, Generator, Iterator
-from typing import Any, Generic, TypeVar
+from itertools import islice
+from operator import index as to_index
+from typing import Any, Generic, SupportsIndex, TypeVar, overload
 
 from ._error import Error
 from ._native import Client
@@ -36,6 +38,20 @@ class Pages(_Asked[T]):
         while (page := pages.next()) is not None:
             self.unreadable += page.unreadable
             yield from page
+
+    @overload
+    def __getitem__(self, position: SupportsIndex) -> T: ...
+    @overload
+    def __getitem__(self, position: slice) -> list[T]: ...
+    def __getitem__(self, position: SupportsIndex | slice) -> T | list[T]:
+        """Fetches the pages up to an index, or up to the end of a slice. Counting from the end fetches all pages."""
+        if isinstance(position, slice):
+            bounds = (position.start, position.stop, position.step)
+            is_from_end = any(bound is not None and bound < 0 for bound in bounds)
+            return list(islice(self, None if is_from_end else position.stop))[position]
+
+        index = to_index(position)
+        return list(islice(self, None if index < 0 else index + 1))[index]
 
     def __bool__(self) -> bool:
         """Returns whether the list has any items. Sends one request."""

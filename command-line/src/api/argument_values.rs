@@ -189,7 +189,7 @@ fn parse_key_value_pairs(element: &Type, texts: &[&str]) -> Result<Value, Error>
     if let [text] = texts
         && text.starts_with(['{', '@'])
     {
-        return parse_json_or_yaml(text);
+        return resolve_secret_references(element, parse_json_or_yaml(text)?);
     }
 
     let pairs = texts.iter().map(|text| {
@@ -376,9 +376,23 @@ pub(crate) fn read_options_file(
             let message = format!("{file}: {}", unknown.message());
             return Err(Error::invalid_input(message).with_hint(unknown.hint().unwrap_or_default()));
         };
-        given.insert(field.name.to_owned(), value);
+        given.insert(
+            field.name.to_owned(),
+            resolve_secret_references(&field.kind, value)?,
+        );
     }
     Ok(given)
+}
+
+/// Reads the environment variables that a mapping of power parameters names.
+fn resolve_secret_references(kind: &Type, value: Value) -> Result<Value, Error> {
+    if !matches!(kind.required().0, Type::Secrets) || !value.is_object() {
+        return Ok(value);
+    }
+    let mut parameters: maas_client::PowerParameters =
+        serde_json::from_value(value).map_err(|error| Error::invalid_input(error.to_string()))?;
+    parameters.resolve_references()?;
+    Ok(parameters.expose_all().clone().into())
 }
 
 /// Parses inline JSON or YAML, or the content of `@FILE`.

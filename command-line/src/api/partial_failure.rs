@@ -51,7 +51,10 @@ impl CallRequest<'_> {
             id => id.as_str(),
         });
         let ids: BTreeSet<&str> = ids.collect();
-        let missing = self.find_machines_missing_from_response(|id| ids.contains(id));
+        // MAAS omits the machines that were Ready already, and rejects unknown ones.
+        let omits_unchanged = self.call.function == "release_many";
+        let missing =
+            self.find_machines_missing_from_response(|id| omits_unchanged || ids.contains(id));
         if !response_has_per_machine_outcomes(&self.call.answer) {
             return missing.collect();
         }

@@ -28,6 +28,8 @@ pub(crate) struct ResponsePrinter<'a> {
     /// A client-side filter for the rows.
     pub(crate) row_filter: Option<RowFilter>,
     rows: Vec<Value>,
+    /// What to say if there are no rows.
+    empty_message: &'static str,
     /// The names to show for the machines in a batch result.
     pub(crate) machine_names: MachineNames,
 }
@@ -77,6 +79,12 @@ impl<'a> ResponsePrinter<'a> {
             is_streaming,
             row_filter: None,
             rows: Vec::new(),
+            empty_message: match call.name {
+                "machine.plan" | "machine.apply" => {
+                    "No changes: the machine matches the description."
+                }
+                _ => "No resources found.",
+            },
             machine_names: MachineNames::default(),
         })
     }
@@ -213,7 +221,7 @@ impl<'a> ResponsePrinter<'a> {
             Some(Format::Name) => self.output.print_lines(rows.iter().map(row_display_name)),
             Some(Format::Csv) => self.output.print_text(&self.table_writer.render(&rows)),
             _ if rows.is_empty() => {
-                log!("No resources found.");
+                log!("{}", self.empty_message);
                 Ok(())
             }
             _ if rows.iter().all(|row| !row.is_object()) => self

@@ -242,7 +242,7 @@ const PALETTE_COLUMNS: &[(&str, &str)] = &[
     ),
     (
         "CloudAccount",
-        "NAME:.metadata.name,ID:.metadata.uid,STATE:.status.state,ADDRESS:.spec.api_endpoint,SUBNETS:.spec.preferred_subnets,CREATED:.metadata.creation_timestamp",
+        "NAME:.metadata.name,ID:.metadata.uid,STATE:.status.state,GATEWAY:.metadata.annotations.overlordUid,ADDRESS:.spec.api_endpoint,SUBNETS:.spec.preferred_subnets,CREATED:.metadata.creation_timestamp",
     ),
     (
         "CloudAccountSummary",

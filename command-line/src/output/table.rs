@@ -227,10 +227,11 @@ const NAME_POINTERS: [&str; 12] = [
     "/metadata/name",
     "/username",
     "/title",
-    "/system_id",
     "/uid",
     "/metadata/uid",
+    // The system ID of an object with a numeric ID is that of its machine.
     "/id",
+    "/system_id",
     "/ip",
     "/mac_address",
     "/filename",
@@ -238,6 +239,12 @@ const NAME_POINTERS: [&str; 12] = [
 
 /// Returns the name of an object, which other commands accept as an argument.
 pub(crate) fn extract_object_name(value: &Value) -> Option<String> {
+    if value["kind"] == "partition"
+        && let Some(name) = sdk_transport::definition::name_of(value)
+    {
+        return Some(name.to_owned());
+    }
+
     let found = NAME_POINTERS
         .iter()
         .filter_map(|place| value.pointer(place));

@@ -50,6 +50,7 @@ mod role_binding;
 mod schedule;
 mod secret;
 mod template;
+mod terraform_fields;
 pub mod tree;
 
 pub use crate::model::{Erase, OnDrainDeadline, OnNoSpare, Strategy, Taint};

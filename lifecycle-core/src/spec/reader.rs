@@ -6,6 +6,7 @@ pub(crate) use call_definitions::{New, Read};
 use serde::Serialize;
 use untrusted_text::without_value;
 
+use super::terraform_fields::equivalent_path;
 use crate::model::sanitize_for_display;
 use crate::prelude::*;
 
@@ -274,13 +275,15 @@ impl<'n> Fields<'n, '_> {
                     "remove one of the two".to_owned(),
                 )
             } else if !self.known.contains(&name) && !self.refused.contains(&name) {
-                let near = closest_known_name(name, &self.known);
+                let near = equivalent_path(name, &self.known)
+                    .or_else(|| closest_known_name(name, &self.known));
                 let hint = match near {
                     _ if name.contains(':') => "add a space after the colon".to_owned(),
                     Some(near) => format!("did you mean `{near}`?"),
                     None => format!("use one of these fields: {}", self.known.join(", ")),
                 };
-                self.missing.retain(|missing| near != Some(*missing));
+                let meant = near.and_then(|path| path.split('.').next());
+                self.missing.retain(|missing| meant != Some(*missing));
                 let message = format!("unknown field {}", quote_for_message(name));
                 (Code::UnknownField, message, hint)
             } else {

@@ -20,13 +20,14 @@ use maas_client::{
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
-use self::cache::{MAX_FILTER_VALUES, MachineListCache};
+use self::cache::MachineListCache;
 use self::forecast::{Forecast, Listing};
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
 };
 use crate::reconcile::is_transient;
+use maas_client::url_batches;
 
 /// The MAAS resources that a cluster document can refer to. Each list holds its own read error.
 #[derive(Debug)]
@@ -433,7 +434,7 @@ pub(crate) async fn list_machines_by_filter(
     maas: &maas_client::Client,
 ) -> Result<Vec<MachineSummary>, Error> {
     let mut found = Vec::with_capacity(values.len());
-    for values in values.chunks(MAX_FILTER_VALUES) {
+    for values in url_batches(values) {
         let filter = filter(MachineFilter::new(), values.to_vec());
         let list = maas.machines().list_as::<MachineSummary>(&filter).await?;
         found.extend(list.complete()?);

@@ -9,6 +9,8 @@ use serde_json::{Map, json};
 
 use super::{
     MachineDescription,
+    normalize::normalize,
+    omissions::list_omissions,
     seen::ChangeTracker,
     settings::KERNEL_TAG_PREFIX,
     snapshot::Snapshot,
@@ -44,6 +46,8 @@ impl MachineHandle {
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<Difference>, Error> {
+        let description =
+            &normalize(description).map_err(|error| error.with_operation("machine.plan"))?;
         let snapshot = Snapshot::read(self, description).await?;
         let differences = snapshot.plan_differences(description);
         differences.map_err(|error| error.with_operation("machine.plan"))
@@ -55,6 +59,7 @@ impl MachineHandle {
         description: &MachineDescription,
         done: &mut Vec<String>,
     ) -> Result<(), Error> {
+        let description = &normalize(description)?;
         let mut snapshot = Snapshot::read(self, description).await?;
         let before = snapshot.clone();
         let mut seen = ChangeTracker::new(snapshot.machine());
@@ -292,7 +297,8 @@ impl MachineHandle {
     /// Exports the machine's configuration as a description that [`MachineHandle::apply`] accepts.
     ///
     /// The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power parameters
-    /// are omitted because they are secret. Remove `hostname` to apply it to other machines with the same hardware.
+    /// are omitted because they are secret. Remove `hostname` to apply it to other machines with the same hardware. A
+    /// warning lists everything that the description omits.
     ///
     /// # Errors
     /// The same errors as [`MachineHandle::get`].
@@ -319,6 +325,15 @@ impl MachineHandle {
     #[rust_only]
     pub async fn description(&self) -> Result<MachineDescription, Error> {
         let snapshot = Snapshot::read_full(self).await?;
+        let omitted = list_omissions(snapshot.machine());
+        if !omitted.is_empty() {
+            let hostname = &snapshot.machine().hostname;
+            warn(&format!(
+                "the description of {hostname} omits {}",
+                omitted.join(", ")
+            ));
+        }
+
         let mut description = snapshot.to_portable_description();
         let tags = description.tags.get_or_insert_default();
         // The tag's name is meaningless, and another region would not have its kernel options.
@@ -352,7 +367,10 @@ fn remove_empty_values(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.values_mut().for_each(remove_empty_values);
-            fields.retain(|_, value| has_content(value));
+            // `accept_ra: false` differs from the default, which depends on the kernel.
+            fields.retain(|name, value| {
+                has_content(value) || name == "accept_ra" && value.is_boolean()
+            });
         }
         Value::Array(values) => values.iter_mut().for_each(remove_empty_values),
         _ => {}

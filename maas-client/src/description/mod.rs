@@ -3,6 +3,8 @@
 mod apply;
 mod apply_each;
 mod network;
+mod normalize;
+mod omissions;
 mod seen;
 mod settings;
 mod snapshot;
@@ -18,8 +20,9 @@ pub use step::Difference;
 
 use crate::{
     BondMode, BridgeType, CacheMode, Domain, LinkMode, PowerParameters, RaidLevel, ResourcePool,
-    Subnet, Vlan, Zone, interface::mac_address,
+    Subnet, Vlan, XmitHashPolicy, Zone, interface::mac_address,
 };
+use normalize::{byte_size, raid_level};
 
 /// The desired filesystem and mount point. For an existing filesystem, omitted fields keep their values and an empty
 /// string clears a field.
@@ -38,7 +41,8 @@ pub struct FilesystemDescription {
 /// The desired state of a partition. Refer to the first partition of the disk `root` as `root-part1`.
 #[options]
 pub struct PartitionDescription {
-    /// The partition size, in bytes. Default: the remaining space on the disk.
+    /// The partition size, in bytes. A file may give it as `500M`. Default: the remaining space on the disk.
+    #[spelt(byte_size)]
     pub size: Option<u64>,
     /// Whether the partition has the boot flag.
     pub bootable: bool,
@@ -66,8 +70,10 @@ pub struct DiskDescription {
     /// in that directory. Exactly one disk must have it.
     pub id_path: Option<String>,
     /// Minimum disk size, in bytes.
+    #[spelt(byte_size)]
     pub min_size: Option<u64>,
     /// Maximum disk size, in bytes.
+    #[spelt(byte_size)]
     pub max_size: Option<u64>,
     /// Tags that the disk must have, such as `ssd`. All must match.
     pub tags: Vec<String>,
@@ -86,6 +92,7 @@ pub struct RaidDescription {
     /// The name of the RAID, such as `md0`.
     pub name: String,
     /// The RAID level of the array.
+    #[spelt(raid_level)]
     pub level: RaidLevel,
     /// The names of the member disks and partitions.
     pub devices: Vec<String>,
@@ -100,7 +107,8 @@ pub struct RaidDescription {
 pub struct VolumeDescription {
     /// The name of the logical volume.
     pub name: String,
-    /// The volume size, in bytes. Default: the remaining space in the volume group.
+    /// The volume size, in bytes. A file may give it as `20G`. Default: the remaining space in the volume group.
+    #[spelt(byte_size)]
     pub size: Option<u64>,
     /// The filesystem on the logical volume.
     pub filesystem: Option<FilesystemDescription>,
@@ -142,6 +150,8 @@ pub struct LinkDescription {
     pub subnet: Option<String>,
     /// The IP address to assign, if the link's mode is static.
     pub ip_address: Option<String>,
+    /// Whether the subnet's gateway becomes the machine's default gateway for its IP family.
+    pub default_gateway: bool,
 }
 
 /// The desired state of a physical network interface, and the selectors that identify it.
@@ -183,6 +193,25 @@ pub struct BondDescription {
     pub mtu: Option<u32>,
     /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
+    /// The transmit hash policy, which selects the bond member for a flow.
+    pub xmit_hash_policy: Option<XmitHashPolicy>,
+    /// The LACP packet rate: `slow` or `fast`.
+    pub lacp_rate: Option<String>,
+    /// How often the bond checks the links of its members, in milliseconds.
+    pub miimon: Option<u32>,
+    /// The delay before a member is enabled after its link recovers, in milliseconds.
+    pub updelay: Option<u32>,
+    /// The delay before a member is disabled after its link fails, in milliseconds.
+    pub downdelay: Option<u32>,
+    /// The number of gratuitous ARP messages to send after a failover. Maximum: 255.
+    pub num_grat_arp: Option<u32>,
+    /// The MAC address of the bond. Default: that of a member.
+    #[spelt(mac_address)]
+    pub mac_address: Option<String>,
+    /// The interface's complete list of tags.
+    pub tags: Option<Vec<String>>,
+    /// Whether to accept IPv6 router advertisements.
+    pub accept_ra: Option<bool>,
 }
 
 /// The desired state of a tagged VLAN interface. Refer to it by the name that MAAS assigns, such as `bond0.10`.
@@ -200,6 +229,10 @@ pub struct VlanDescription {
     pub mtu: Option<u32>,
     /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
+    /// The interface's complete list of tags.
+    pub tags: Option<Vec<String>>,
+    /// Whether to accept IPv6 router advertisements.
+    pub accept_ra: Option<bool>,
 }
 
 /// The desired state of a network bridge.
@@ -215,6 +248,17 @@ pub struct BridgeDescription {
     pub mtu: Option<u32>,
     /// The subnet links (IP configuration) of the interface.
     pub links: Option<Vec<LinkDescription>>,
+    /// Whether to enable the Spanning Tree Protocol (STP).
+    pub stp: Option<bool>,
+    /// The forward delay, in seconds.
+    pub fd: Option<u32>,
+    /// The MAC address of the bridge. Default: that of its parent.
+    #[spelt(mac_address)]
+    pub mac_address: Option<String>,
+    /// The interface's complete list of tags.
+    pub tags: Option<Vec<String>>,
+    /// Whether to accept IPv6 router advertisements.
+    pub accept_ra: Option<bool>,
 }
 
 /// The desired configuration of a machine: its settings, storage and networking.
@@ -242,7 +286,8 @@ pub struct MachineDescription {
     pub remove_tags: Vec<String>,
     /// The power driver, such as `ipmi`.
     pub power_type: Option<String>,
-    /// The parameters of the power driver, such as the BMC address and credentials.
+    /// The parameters of the power driver, such as the BMC address and credentials. A value of the form `{env: NAME}` or
+    /// `env:NAME` is read from that environment variable.
     pub power_parameters: Option<PowerParameters>,
     /// The minimum kernel version that the machine may run.
     pub min_hwe_kernel: Option<String>,

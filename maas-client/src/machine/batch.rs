@@ -1,6 +1,7 @@
 //! Runs deployments concurrently. Each round polls all machines once, handles finished deployments, and starts new
 //! ones.
 
+use crate::url_batches;
 use std::{
     collections::{BTreeSet, HashMap, HashSet, VecDeque},
     time::Duration,
@@ -22,7 +23,7 @@ use super::{
     hidden_disks::{DiskRecords, region_may_erase},
     no_match::format_names,
     owner_mark::{OPERATION_ANNOTATION, OwnerMark},
-    watch::{ChangedMachines, EventCursor, MAX_IDS_PER_REQUEST},
+    watch::{ChangedMachines, EventCursor},
 };
 
 /// The default timeout for one deployment.
@@ -401,7 +402,7 @@ impl<'a> Batch<'a> {
             None => found = self.machines.list(&self.ready).await?.into_items(),
             Some(freed) => {
                 let freed: Vec<_> = freed.iter().cloned().collect();
-                for ids in freed.chunks(MAX_IDS_PER_REQUEST) {
+                for ids in url_batches(&freed) {
                     let some = self.ready.clone().restrict_to_ids(ids);
                     found.extend(self.machines.list(&some).await?);
                 }
@@ -485,7 +486,7 @@ impl<'a> Batch<'a> {
         let candidates = self.candidates.iter();
         let known: Vec<_> = candidates.map(|it| it.system_id.clone()).collect();
         let mut free = Vec::new();
-        for ids in known.chunks(MAX_IDS_PER_REQUEST) {
+        for ids in url_batches(&known) {
             let some = self.ready.clone().restrict_to_ids(ids);
             free.extend(self.machines.list(&some).await?);
         }

@@ -19,6 +19,7 @@ mod owner_mark;
 mod parts;
 mod power_address;
 mod power_cycle;
+mod power_references;
 mod release_singly;
 mod reserved;
 mod status;

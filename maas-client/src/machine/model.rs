@@ -427,6 +427,17 @@ impl PowerParameters {
         !NON_SECRET_PARAMETERS.contains(&name)
     }
 
+    /// Replaces each value of the form `{env: NAME}` or `env:NAME` with that environment variable.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](crate::ErrorKind::InvalidInput) if a variable is not set or empty, or a value is any other mapping.
+    #[doc(hidden)]
+    pub fn resolve_references(&mut self) -> Result<(), sdk_transport::Error> {
+        self.0
+            .iter_mut()
+            .try_for_each(|(name, value)| super::power_references::resolve(name, value))
+    }
+
     fn masked_parameters(&self) -> BTreeMap<&str, &str> {
         self.names().map(|name| (name, MASK)).collect()
     }

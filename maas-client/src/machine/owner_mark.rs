@@ -1,12 +1,13 @@
 //! The mark that identifies the machines of one deployment call.
 
+use crate::url_batches;
 use std::collections::{BTreeMap, HashMap};
 
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use sdk_transport::{Error, ErrorKind};
 
-use super::{Machine, MachineFilter, Machines, watch::MAX_IDS_PER_REQUEST};
+use super::{Machine, MachineFilter, Machines};
 
 /// The annotation that identifies an operation's machines when the caller sets a custom agent name.
 pub(super) const OPERATION_ANNOTATION: &str = "palette-maas.operation";
@@ -59,7 +60,7 @@ impl OwnerMark {
         system_ids: &[String],
     ) -> Result<HashMap<String, Machine>, Error> {
         let mut owned_machines = HashMap::new();
-        for ids in system_ids.chunks(MAX_IDS_PER_REQUEST) {
+        for ids in url_batches(system_ids) {
             let machines = self.list_by_agent_name(ids).await?.into_iter();
             let annotated =
                 machines.filter(|it| self.operation_id.is_none() || self.has_own_annotation(it));

@@ -13,6 +13,7 @@ use sdk_transport::{
 };
 
 use super::{Machine, MachineFilter, Machines, batch::is_transient_error};
+use crate::url_batches;
 use crate::{Client, feed::FULL_POLL_INTERVAL};
 
 /// The polling interval.
@@ -21,8 +22,6 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 const MAX_IDLE_POLLS: u32 = 6;
 /// How long transient errors are tolerated. A MAAS restart takes several minutes.
 const MAX_OUTAGE: Duration = Duration::from_secs(15 * 60);
-/// Maximum number of system IDs in one request.
-pub(super) const MAX_IDS_PER_REQUEST: usize = 250;
 
 /// The kind of change that a watch reports.
 #[open_enum]
@@ -260,7 +259,7 @@ impl Machines {
             }
             ChangedMachines::These(changed) => {
                 let mut changes = Vec::new();
-                for ids in changed.chunks(MAX_IDS_PER_REQUEST) {
+                for ids in url_batches(&changed) {
                     let some = filter.clone().restrict_to_ids(ids);
                     let ids = some.system_id.iter().flatten().cloned().collect();
                     changes.extend(watched.detect_changes(self.list(&some).await?, &ids));

@@ -165,9 +165,16 @@ fn arbitrary_links() -> impl Strategy<Value = Option<Vec<LinkDescription>>> {
         LinkMode::Dhcp,
         LinkMode::LinkUp,
     ]);
-    let link =
-        (mode, option::weighted(0.9, subnet), address).prop_map(|(mode, subnet, address)| {
-            let mut link = LinkDescription::new().mode(mode.clone());
+    let link = (
+        mode,
+        option::weighted(0.9, subnet),
+        address,
+        prop::bool::weighted(0.1),
+    )
+        .prop_map(|(mode, subnet, address, is_gateway)| {
+            let mut link = LinkDescription::new()
+                .mode(mode.clone())
+                .default_gateway(is_gateway);
             link.subnet = subnet.map(str::to_owned);
             link.ip_address = address
                 .filter(|_| mode == LinkMode::Static)
@@ -198,11 +205,14 @@ fn arbitrary_network(vlans: Vec<i64>) -> impl Strategy<Value = MachineDescriptio
         vec!["eth0"],
         vec!["br0"],
     ]);
-    let bond = (parents, mtu(), arbitrary_links()).prop_map(|(parents, mtu, links)| {
-        let mut bond = BondDescription::new().name("bond0").parents(parents);
-        (bond.mtu, bond.links) = (mtu, links);
-        bond
-    });
+    let updelay = option::of(select(vec![0_u32, 200]));
+    let bond =
+        (parents, mtu(), arbitrary_links(), updelay).prop_map(|(parents, mtu, links, updelay)| {
+            let mut bond = BondDescription::new().name("bond0").parents(parents);
+            bond.updelay = updelay;
+            (bond.mtu, bond.links) = (mtu, links);
+            bond
+        });
     let below = || select(vec!["eth0", "eth1", "bond0", "br0"]);
     let tagged = (below(), vlan.clone(), arbitrary_links()).prop_map(|(parent, vlan, links)| {
         let mut tagged = VlanDescription::new().parent(parent).vlan(vlan);

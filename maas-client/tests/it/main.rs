@@ -10,6 +10,7 @@ mod contract;
 mod corrections;
 mod deployments;
 mod described;
+mod description_settings;
 mod descriptions;
 mod disk_layouts;
 mod ensure;

@@ -446,3 +446,14 @@ pub(crate) fn array_items(value: &Value) -> &[Value] {
 pub(crate) fn equals_parsed_integer(number: &Value, text: &str) -> bool {
     text.parse::<i64>().is_ok_and(|wanted| *number == wanted)
 }
+
+/// Whether MAAS takes the text for an ID, and not for a name.
+pub(crate) fn is_number(text: &str) -> bool {
+    text.parse::<i64>().is_ok()
+}
+
+/// Whether the text is an object's ID, or else its name.
+pub(crate) fn is_identified_by(id: u64, name: &str, text: &str) -> bool {
+    text.parse::<u64>()
+        .map_or(name == text, |number| number == id)
+}

@@ -19,11 +19,15 @@ fn element_type(kind: &Type) -> &Type {
 pub(crate) fn id_for(field: &Field) -> Option<Value> {
     let record = field.of.first()?();
     match element_type(&field.kind) {
-        Type::Integer | Type::Count => Some(NUMBER.into()),
-        // MAAS resolves a `Key` itself, except that of a VLAN.
-        Type::Key => record.tag.map(|_| NUMBER.into()),
+        Type::Integer | Type::Count | Type::Key => Some(NUMBER.into()),
         _ => text_id(record.key?).map(Value::from),
     }
+}
+
+/// Whether the client sends a name first, and its ID only if MAAS does not find the name.
+pub(crate) fn is_resolved_by_maas(field: &Field) -> bool {
+    matches!(element_type(&field.kind), Type::Key)
+        && field.of.iter().all(|record| record().tag.is_none())
 }
 
 pub(crate) fn find_ids(fields: &[&'static Field]) -> Vec<IdPath> {

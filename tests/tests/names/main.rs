@@ -3,6 +3,9 @@
 #![allow(clippy::unwrap_used, clippy::expect_used)]
 
 mod arguments;
+#[path = "../../support/awkward_names.rs"]
+mod awkward_names;
+mod round_trip;
 mod server;
 
 use std::collections::BTreeSet;
@@ -11,7 +14,7 @@ use std::path::Path;
 use sdk_transport::definition::{Answer, Api, Definition, Field, Type, find, invoke};
 use serde_json::{Map, Value};
 
-use crate::arguments::{build, find_ids, id_for};
+use crate::arguments::{build, find_ids, id_for, is_resolved_by_maas};
 use crate::server::{NAME, Received, Server};
 
 /// The types that cannot be passed by name, each group with its reason.
@@ -23,8 +26,10 @@ const MAAS_EXCEPTIONS: Exceptions = &[(
         "DhcpSnippetRevision",
         "IpRange",
         "Link",
+        "NodeDevice",
         "Notification",
         "ScriptRevision",
+        "ScriptSet",
         "SshKey",
         "SslKey",
         "StaticRoute",
@@ -134,6 +139,16 @@ async fn walk<A: Api>(connect: impl Fn(Server) -> A, exceptions: Exceptions) -> 
         let fields: Vec<&Field> = keys.iter().chain(entry.definition.fields()).collect();
         for path in find_ids(&fields) {
             let field = path[path.len() - 1];
+            // This server validates no form, so the round trip covers the names that MAAS resolves there.
+            let is_in_form = entry
+                .definition
+                .operation
+                .as_ref()
+                .is_none_or(|operation| !operation.path.contains(&format!("{}}}", field.name)));
+            if is_resolved_by_maas(field) && is_in_form {
+                continue;
+            }
+
             let run_with = |value: Value| {
                 let mut arguments = build(&fields, &path, &value);
                 if fields.iter().any(|it| matches!(it.kind, Type::Wait)) {

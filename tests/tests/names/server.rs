@@ -1,7 +1,8 @@
 //! A server that has one object of every type, built from the clients' declarations.
 //!
-//! It accepts any key and enforces no rule, so only the client can make a name behave like an ID.
+//! It finds no name in a path where the client has an ID, so only the client can make a name behave like an ID.
 
+use crate::arguments::id_for;
 use std::sync::{Arc, Mutex};
 
 use bytes::Bytes;
@@ -66,6 +67,14 @@ impl Server {
 impl Transport for Server {
     async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
         let route = self.route(&request);
+        if route
+            .is_some_and(|(call, operation)| has_name_for_id(call, operation, request.uri().path()))
+        {
+            let body = futures_util::stream::once(std::future::ready(Ok("Not Found".into())));
+            let response = Response::builder().status(404);
+            return Ok(response.body(Box::pin(body) as BodyStream).unwrap());
+        }
+
         // The boundary of a multipart body is random.
         let body = String::from_utf8_lossy(request.body());
         let body = String::from_iter(body.lines().filter(|line| !line.starts_with("--")));
@@ -78,6 +87,17 @@ impl Transport for Server {
         let body = std::future::ready(Ok(response.to_string().into()));
         Ok(Response::new(Box::pin(futures_util::stream::once(body))))
     }
+}
+
+fn has_name_for_id(call: &Definition, operation: &Operation, path: &str) -> bool {
+    let path = path.trim_start_matches("/MAAS/api/2.0/");
+    let mut segments = operation.path.split('/').zip(path.split('/'));
+    segments.any(|(placeholder, given)| {
+        let name = placeholder.trim_matches(['{', '+', '}']);
+        let field = call.fields().find(|field| field.name == name);
+        // The key of a handle is no field of the call. Only that of a node pool is a name.
+        given == NAME && field.map_or(name != "pool", |field| id_for(field).is_some())
+    })
 }
 
 fn respond(call: &Definition, operation: &Operation) -> Value {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use palette_client::properties::Property;
+use sdk_transport::definition::Property;
 use sdk_transport::definition::{Block, Choices, Definition, Field, Record, Type};
 
 /// The metadata of one client: its classes, and all their argument and result types.
@@ -207,7 +207,7 @@ pub(crate) fn field_aliases(record: &Record) -> Vec<(&'static str, String, &'sta
 
 /// Returns a model's computed properties.
 pub(crate) fn properties(record: &Record) -> impl Iterator<Item = &'static Property> {
-    Property::all_of(record)
+    maas_client::properties::all_of(record).chain(palette_client::properties::all_of(record))
 }
 
 #[cfg(test)]

@@ -148,6 +148,11 @@ class BlockDevice(Model):
         return self._get("resource_uri")
 
     @other_name
+    def identity(self) -> str | None:
+        """The disk's stable identity, as machine descriptions take it, if the disk has one."""
+        return self._get("identity")
+
+    @other_name
     def type(self) -> BlockDeviceType:
         """The same as `kind`."""
         return self.kind

@@ -93,6 +93,16 @@ class BootResource(Model):
         return self._get("resource_uri")
 
     @other_name
+    def deployed_as(self) -> str:
+        """The name to pass as `distro_series`, such as `ubuntu/jammy` or `custom/golden`."""
+        return self._get("deployed_as")
+
+    @other_name
+    def system_and_release(self) -> list[str]:
+        """The OS and the release that deploy this image, such as `ubuntu` and `jammy`."""
+        return self._get("system_and_release")
+
+    @other_name
     def type(self) -> BootResourceType:
         """The same as `kind`."""
         return self.kind

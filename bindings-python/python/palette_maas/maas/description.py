@@ -74,6 +74,24 @@ class BondDescription(TypedDict):
     """The bond's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The subnet links (IP configuration) of the interface."""
+    xmit_hash_policy: NotRequired[maas.XmitHashPolicy]
+    """The transmit hash policy, which selects the bond member for a flow."""
+    lacp_rate: NotRequired[str]
+    """The LACP packet rate: `slow` or `fast`."""
+    miimon: NotRequired[int]
+    """How often the bond checks the links of its members, in milliseconds."""
+    updelay: NotRequired[int]
+    """The delay before a member is enabled after its link recovers, in milliseconds."""
+    downdelay: NotRequired[int]
+    """The delay before a member is disabled after its link fails, in milliseconds."""
+    num_grat_arp: NotRequired[int]
+    """The number of gratuitous ARP messages to send after a failover. Maximum: 255."""
+    mac_address: NotRequired[str]
+    """The MAC address of the bond. Default: that of a member."""
+    tags: NotRequired[str | Sequence[str]]
+    """The interface's complete list of tags."""
+    accept_ra: NotRequired[bool]
+    """Whether to accept IPv6 router advertisements."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -91,6 +109,16 @@ class BridgeDescription(TypedDict):
     """The bridge's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The subnet links (IP configuration) of the interface."""
+    stp: NotRequired[bool]
+    """Whether to enable the Spanning Tree Protocol (STP)."""
+    fd: NotRequired[int]
+    """The forward delay, in seconds."""
+    mac_address: NotRequired[str]
+    """The MAC address of the bridge. Default: that of its parent."""
+    tags: NotRequired[str | Sequence[str]]
+    """The interface's complete list of tags."""
+    accept_ra: NotRequired[bool]
+    """Whether to accept IPv6 router advertisements."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -230,6 +258,8 @@ class LinkDescription(TypedDict):
     """The ID, CIDR or name of the subnet to link the interface to."""
     ip_address: NotRequired[str]
     """The IP address to assign, if the link's mode is static."""
+    default_gateway: NotRequired[bool]
+    """Whether the subnet's gateway becomes the machine's default gateway for its IP family."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -238,7 +268,7 @@ class PartitionDescription(TypedDict):
     """The desired state of a partition. Refer to the first partition of the disk `root` as `root-part1`."""
 
     size: NotRequired[int]
-    """The partition size, in bytes. Default: the remaining space on the disk."""
+    """The partition size, in bytes. A file may give it as `500M`. Default: the remaining space on the disk."""
     bootable: NotRequired[bool]
     """Whether the partition has the boot flag."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
@@ -310,6 +340,10 @@ class VlanDescription(TypedDict):
     """The VLAN interface's MTU, in bytes."""
     links: NotRequired[Sequence[LinkDescription | Mapping[str, Any]]]
     """The subnet links (IP configuration) of the interface."""
+    tags: NotRequired[str | Sequence[str]]
+    """The interface's complete list of tags."""
+    accept_ra: NotRequired[bool]
+    """Whether to accept IPv6 router advertisements."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -320,7 +354,7 @@ class VolumeDescription(TypedDict):
     name: str
     """The name of the logical volume."""
     size: NotRequired[int]
-    """The volume size, in bytes. Default: the remaining space in the volume group."""
+    """The volume size, in bytes. A file may give it as `20G`. Default: the remaining space in the volume group."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
     """The filesystem on the logical volume."""
     extra: NotRequired[Mapping[str, Any]]

@@ -2150,7 +2150,8 @@ class MachineHandle(Handle):
             tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
             remove_tags: Tags to remove from the machine.
             power_type: The power driver, such as `ipmi`.
-            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials. A value of
+                the form `{env: NAME}` or `env:NAME` is read from that environment variable.
             min_hwe_kernel: The minimum kernel version that the machine may run.
             kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
             tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
@@ -2251,7 +2252,8 @@ class MachineHandle(Handle):
             tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
             remove_tags: Tags to remove from the machine.
             power_type: The power driver, such as `ipmi`.
-            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials. A value of
+                the form `{env: NAME}` or `env:NAME` is read from that environment variable.
             min_hwe_kernel: The minimum kernel version that the machine may run.
             kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
             tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
@@ -2312,7 +2314,7 @@ class MachineHandle(Handle):
 
         The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power
         parameters are omitted because they are secret. Remove `hostname` to apply it to other machines with the same
-        hardware.
+        hardware. A warning lists everything that the description omits.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3512,7 +3514,8 @@ class AsyncMachineHandle(Handle):
             tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
             remove_tags: Tags to remove from the machine.
             power_type: The power driver, such as `ipmi`.
-            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials. A value of
+                the form `{env: NAME}` or `env:NAME` is read from that environment variable.
             min_hwe_kernel: The minimum kernel version that the machine may run.
             kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
             tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
@@ -3613,7 +3616,8 @@ class AsyncMachineHandle(Handle):
             tags: Tags to add to the machine. Existing tags are kept, and tags that do not exist in MAAS are created.
             remove_tags: Tags to remove from the machine.
             power_type: The power driver, such as `ipmi`.
-            power_parameters: The parameters of the power driver, such as the BMC address and credentials.
+            power_parameters: The parameters of the power driver, such as the BMC address and credentials. A value of
+                the form `{env: NAME}` or `env:NAME` is read from that environment variable.
             min_hwe_kernel: The minimum kernel version that the machine may run.
             kernel_opts: Kernel command-line options. They are stored in a dedicated MAAS tag.
             tag_kernel_opts: Kernel options for the machine's other tags, keyed by tag name. Used when a tag does not
@@ -3674,7 +3678,7 @@ class AsyncMachineHandle(Handle):
 
         The description uses names, tags and CIDRs instead of IDs. It is complete, so it sets `only`. Power
         parameters are omitted because they are secret. Remove `hostname` to apply it to other machines with the same
-        hardware.
+        hardware. A warning lists everything that the description omits.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

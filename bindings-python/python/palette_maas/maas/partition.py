@@ -86,6 +86,11 @@ class Partition(Model):
         return self._get("resource_uri")
 
     @other_name
+    def number(self) -> int | None:
+        """The partition's number in its device path, such as 2 for `sda-part2`."""
+        return self._get("number")
+
+    @other_name
     def type(self) -> str:
         """The same as `kind`."""
         return self.kind

@@ -10,7 +10,7 @@ from .. import maas
 from .._calls import Calls, checked
 from .._list import List
 from .._listing import module_dir as _module_dir
-from .._model import Model
+from .._model import Model, other_name
 from .._native import Secret
 
 __dir__ = _module_dir(__name__)
@@ -45,6 +45,11 @@ class User(Model):
     def resource_uri(self) -> str:
         """The API path of the user."""
         return self._get("resource_uri")
+
+    @other_name
+    def is_no_administrator(self) -> bool:
+        """Whether this is a local account without the administrator flag."""
+        return self._get("is_no_administrator")
 
 
 class Users(Calls):

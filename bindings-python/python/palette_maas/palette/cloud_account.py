@@ -54,6 +54,11 @@ class CloudAccount(Model):
         return self._get("state")
 
     @other_name
+    def gateway_uid(self) -> str | None:
+        """The UID of the gateway that the resource belongs to."""
+        return self._get("gateway_uid")
+
+    @other_name
     def tags(self) -> list[str]:
         """The tags, each as `key` or `key:value`."""
         return self._get("tags")

@@ -178,6 +178,21 @@ class Cluster(Model):
         return self._get("state")
 
     @other_name
+    def conditions(self) -> list[palette.Condition]:
+        """The conditions that track the cluster's provisioning."""
+        return self._get("conditions")
+
+    @other_name
+    def cloud_config_uid(self) -> str | None:
+        """The UID of the cluster's cloud configuration."""
+        return self._get("cloud_config_uid")
+
+    @other_name
+    def deleted_at(self) -> datetime | None:
+        """When the cluster's deletion was requested, if it is Deleting or Deleted."""
+        return self._get("deleted_at")
+
+    @other_name
     def profiles(self) -> list[palette.ClusterProfileTemplate]:
         """The attached cluster profiles."""
         return self._get("profiles")
@@ -1293,6 +1308,7 @@ class ClusterHandle(Handle):
         filters: str = ANY,
         order_by: str = ANY,
         fields: str = ANY,
+        limit: int = ANY,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> Pages[palette.Event]:
@@ -1306,6 +1322,7 @@ class ClusterHandle(Handle):
                 spaces.
             order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
             fields: The fields to include in the response. Default: all fields.
+            limit: Maximum number of events. Without `order_by`, they are the newest ones, newest first.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -1317,6 +1334,7 @@ class ClusterHandle(Handle):
             "filters": filters,
             "order_by": order_by,
             "fields": fields,
+            "limit": limit,
             "extra": extra,
         }, timeout)
 
@@ -3263,6 +3281,7 @@ class AsyncClusterHandle(Handle):
         filters: str = ANY,
         order_by: str = ANY,
         fields: str = ANY,
+        limit: int = ANY,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> AsyncPages[palette.Event]:
@@ -3276,6 +3295,7 @@ class AsyncClusterHandle(Handle):
                 spaces.
             order_by: The sort order, such as `metadata.creationTimestamp=1`. Use `-1` for descending order.
             fields: The fields to include in the response. Default: all fields.
+            limit: Maximum number of events. Without `order_by`, they are the newest ones, newest first.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -3287,6 +3307,7 @@ class AsyncClusterHandle(Handle):
             "filters": filters,
             "order_by": order_by,
             "fields": fields,
+            "limit": limit,
             "extra": extra,
         }, timeout)
 

@@ -42,6 +42,21 @@ class Gateway(Model):
         return self._get("status")
 
     @other_name
+    def is_healthy(self) -> bool:
+        """Whether Palette reports it as healthy."""
+        return self._get("is_healthy")
+
+    @other_name
+    def is_running(self) -> bool:
+        """Whether the gateway's state is `Running`."""
+        return self._get("is_running")
+
+    @other_name
+    def is_upgrading(self) -> bool:
+        """Whether the gateway is being upgraded. Palette queues new clusters until the upgrade ends."""
+        return self._get("is_upgrading")
+
+    @other_name
     def health(self) -> str | None:
         """The health, such as `Healthy`, if Palette reports it."""
         return self._get("health")

@@ -36,6 +36,11 @@ class Health(Model):
         """The version of the Palette agent."""
         return self._get("agent_version")
 
+    @other_name
+    def is_healthy(self) -> bool:
+        """Whether Palette reports it as healthy."""
+        return self._get("is_healthy")
+
 
 class HealthCondition(Model):
     """A problem that affects the health of a cluster or gateway. Mirrors `v1SpectroClusterHealthCondition`."""

@@ -51,6 +51,11 @@ class Condition(Model):
         return self._get("last_transition_time")
 
     @other_name
+    def is_true(self) -> bool:
+        """Whether the status of the condition is `True`."""
+        return self._get("is_true")
+
+    @other_name
     def type(self) -> str:
         """The same as `kind`."""
         return self.kind
@@ -95,6 +100,21 @@ class Metadata(Model):
     def last_modified_timestamp(self) -> datetime | None:
         """When the resource was last modified."""
         return self._get("last_modified_timestamp")
+
+    @other_name
+    def gateway_uid(self) -> str | None:
+        """The UID of the gateway that the resource belongs to."""
+        return self._get("gateway_uid")
+
+    @other_name
+    def project_uid(self) -> str | None:
+        """The UID of the project that the resource belongs to."""
+        return self._get("project_uid")
+
+    @other_name
+    def tags(self) -> list[str]:
+        """The labels as tags, each as `key` or `key:value`."""
+        return self._get("tags")
 
 
 class Reference(Model):

@@ -194,6 +194,11 @@ class Pack(Model):
         return self._get("template")
 
     @other_name
+    def resolved_version(self) -> str:
+        """The version that the pack's tag stands for."""
+        return self._get("resolved_version")
+
+    @other_name
     def type(self) -> PackType | None:
         """The same as `kind`."""
         return self.kind

@@ -12,6 +12,7 @@ mod field_names;
 mod interrupted;
 mod model;
 mod normalize;
+mod property;
 mod reference;
 mod request;
 mod resolve;
@@ -38,6 +39,7 @@ pub use model::{
     Extra, Model, Options, WriteFields, read_name, read_number, read_options, write_model,
 };
 pub use normalize::{defaults, normal, normal_element, part};
+pub use property::Property;
 pub use reference::{KIND, key_of, kinds, unmarked};
 pub use request::{Request, put};
 pub use resolve::{

@@ -9,6 +9,7 @@ use serde::{
 };
 use serde_json::{Map, Value};
 
+use super::schema::{Field, Type};
 use super::{Choices, Record, Recorded};
 use crate::input;
 
@@ -132,12 +133,28 @@ fn set_options(
     set: SetOptionFn<'_>,
 ) -> Result<(), String> {
     for (name, value) in fields {
+        let value = match record.fields.iter().find(|field| field.name == name) {
+            Some(field) => respell(field, value),
+            None => value,
+        };
         if !set(&name, value).map_err(|error| format!("`{name}`: {error}"))? {
             let known: Vec<_> = record.fields.iter().map(|field| field.name).collect();
             return Err(unknown_field_message(&name, &known));
         }
     }
     Ok(())
+}
+
+/// Converts another spelling of a value to the JSON type of its field, such as the size `500M` to a number.
+fn respell(field: &Field, value: Value) -> Value {
+    let Some(spell) = field.spelt else {
+        return value;
+    };
+    match (field.kind.required().0, &value) {
+        (Type::Count, Value::String(text)) => spell(text).parse::<u64>().map_or(value, Value::from),
+        (Type::Choice(_), Value::Number(number)) => spell(&number.to_string()).into(),
+        _ => value,
+    }
 }
 
 fn unknown_field_message(name: &str, known: &[&str]) -> String {

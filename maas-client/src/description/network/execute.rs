@@ -4,7 +4,8 @@ use sdk_transport::{Error, Patch};
 
 use super::{
     Network,
-    kind::{Address, Kind},
+    kind::{Address, Kind, address_assignments},
+    parameters::Parameters,
 };
 use crate::{
     Client, CreateBond, CreateBridge, CreateVlanInterface, Interface, LinkOptions, UpdateInterface,
@@ -16,12 +17,15 @@ use crate::{
 pub(in crate::description) enum Action {
     Delete,
     /// Creates the interface, on the VLAN with this ID.
-    Create(Kind, Option<i64>),
+    Create(Kind, Option<i64>, Parameters),
+    Configure(Parameters),
     Vlan(i64),
     Mtu(u32),
     /// Removes the link with this ID.
     Unlink(i64),
     Link(Address),
+    /// Makes the link with this address the default gateway.
+    DefaultGateway(Address),
 }
 
 impl Network {
@@ -36,7 +40,7 @@ impl Network {
         let interfaces = client.interfaces(system_id);
         let number = |name: &String| self.interface_ids.get(name).copied().unwrap_or_default();
 
-        if let Action::Create(kind, vlan) = action {
+        if let Action::Create(kind, vlan, parameters) = action {
             let made = match kind {
                 Kind::Physical => {
                     return Err(Error::invalid_input(format!(
@@ -46,12 +50,14 @@ impl Network {
                 Kind::Bond { parents, mode } => {
                     let mut options = CreateBond::new();
                     options.vlan = *vlan;
+                    options.extra = parameters.to_form();
                     options.bond_mode = Some(mode.clone().unwrap_or_default());
                     let parents: Vec<_> = parents.iter().map(number).collect();
                     interfaces.create_bond(name, &parents, &options).await?
                 }
                 Kind::Vlan { parent, vlan } => {
-                    let options = CreateVlanInterface::new();
+                    let mut options = CreateVlanInterface::new();
+                    options.extra = parameters.to_form();
                     interfaces
                         .create_vlan(number(parent), *vlan, &options)
                         .await?
@@ -59,6 +65,7 @@ impl Network {
                 Kind::Bridge { parent, kind } => {
                     let mut options = CreateBridge::new().name(name);
                     options.bridge_type.clone_from(kind);
+                    options.extra = parameters.to_form();
                     interfaces.create_bridge(number(parent), &options).await?
                 }
             };
@@ -93,6 +100,21 @@ impl Network {
                 let mut options = UpdateInterface::new();
                 options.mtu = Patch::Set(*mtu);
                 interfaces.update_unchecked(interface, &options).await?
+            }
+            Action::Configure(parameters) => {
+                let mut options = UpdateInterface::new();
+                options.extra = parameters.to_form();
+                interfaces.update_unchecked(interface, &options).await?
+            }
+            Action::DefaultGateway(address) => {
+                let mut links = self
+                    .find_interface(name)
+                    .into_iter()
+                    .flat_map(address_assignments);
+                let link = links.find(|(present, _)| present.satisfies(address));
+                interfaces
+                    .set_default_gateway(interface, link.map(|(_, id)| id))
+                    .await?
             }
             Action::Unlink(link) => interfaces.unlink_subnet(interface, *link).await?,
             Action::Link(address) => {

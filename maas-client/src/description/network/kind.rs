@@ -54,6 +54,27 @@ impl Kind {
         }
     }
 
+    /// Adds the mode or type of the interface that this one replaces, if the description omits it.
+    pub(super) fn inheriting_from(&self, old: Self) -> Self {
+        let mut new = self.clone();
+        match (&mut new, old) {
+            (
+                Self::Bond {
+                    mode: mode @ None, ..
+                },
+                Self::Bond { mode: old, .. },
+            ) => *mode = old,
+            (
+                Self::Bridge {
+                    kind: kind @ None, ..
+                },
+                Self::Bridge { kind: old, .. },
+            ) => *kind = old,
+            _ => {}
+        }
+        new
+    }
+
     /// Whether the two cannot share a parent. A bond member can have no other child, and a bridge member only VLANs.
     pub(super) fn conflicts_with(&self, other: &Self) -> bool {
         let (below, of_other) = (self.parent_names(), other.parent_names());
@@ -127,6 +148,8 @@ pub(in crate::description) struct Address {
     /// Whether commissioning discovered the subnet. For DHCP, MAAS reports that subnet instead of the requested one,
     /// even across IP families.
     pub(super) is_discovered: bool,
+    /// Whether a description makes the link the default gateway.
+    pub(super) is_default_gateway: bool,
 }
 
 impl Address {
@@ -166,6 +189,7 @@ pub(super) fn address_assignments(interface: &Interface) -> Vec<(Address, i64)> 
             None
         },
         is_discovered: link.mode == LinkMode::Dhcp && !interface.discovered.is_empty(),
+        is_default_gateway: false,
     };
     let mut links: Vec<_> = chosen.map(|link| (address(link), link.id)).collect();
     // MAAS returns links in no particular order.

@@ -2,7 +2,9 @@
 
 mod concurrent_changes;
 mod execute;
+mod gateways;
 mod kind;
+mod parameters;
 mod steps;
 mod wanted;
 
@@ -12,6 +14,8 @@ use sdk_transport::Error;
 
 pub(super) use self::execute::Action;
 use self::kind::{Address, Kind, address_assignments, interface_kind};
+use self::parameters::Parameters;
+pub(super) use self::parameters::{custom_mac_address, has_accept_ra};
 use self::steps::configured_mtu;
 use super::{
     BondDescription, BridgeDescription, InterfaceDescription, LinkDescription, MachineDescription,
@@ -29,6 +33,8 @@ pub(super) struct Network {
     taken: BTreeMap<IpAddr, String>,
     /// The dynamic (DHCP) IP ranges.
     dynamic: Vec<(IpAddr, IpAddr)>,
+    /// The IDs of the links that a user has selected as the default gateways, for IPv4 and IPv6.
+    gateway_links: [Option<i64>; 2],
     /// Interface IDs by name, including newly created interfaces.
     interface_ids: BTreeMap<String, i64>,
 }
@@ -59,6 +65,10 @@ impl Network {
                 .collect(),
             taken: BTreeMap::new(),
             dynamic: Vec::new(),
+            gateway_links: [
+                machine.default_gateways.ipv4.link_id,
+                machine.default_gateways.ipv6.link_id,
+            ],
             interface_ids: interface_ids
                 .map(|interface| (interface.name.clone(), interface.id))
                 .collect(),
@@ -135,6 +145,11 @@ impl Network {
         })
     }
 
+    fn has_gateway(&self, subnet: Option<i64>) -> bool {
+        let mut subnets = self.subnets.iter();
+        subnets.any(|known| Some(known.id) == subnet && known.gateway().is_some())
+    }
+
     fn vlan_by_id(&self, number: i64) -> Option<&Vlan> {
         self.vlans.iter().find(|vlan| vlan.id == number)
     }
@@ -153,9 +168,11 @@ impl Network {
         }
         for bond in &mut description.bonds {
             bond.mtu = of_name(&bond.name);
+            bond.mac_address = None;
         }
         for bridge in &mut description.bridges {
             bridge.mtu = of_name(&bridge.name);
+            bridge.mac_address = None;
         }
         for it in &mut description.vlans {
             let is_it = |interface: &Interface| matches!(interface_kind(interface), Kind::Vlan { parent, vlan } if parent == it.parent && vlan == it.vlan);
@@ -227,15 +244,18 @@ impl Network {
             let mtu = u32::try_from(interface.effective_mtu).ok();
             let vlan = interface.vlan.as_ref().map(|vlan| vlan.id);
             let links = address_assignments(interface);
-            let addresses = links.iter().map(|(address, _)| LinkDescription {
+            let addresses = links.iter().map(|(address, link)| LinkDescription {
                 mode: address.mode.clone(),
                 subnet: self
                     .subnet_for_description(address, &links, vlan)
                     .map(|subnet| subnet.to_string()),
                 ip_address: address.ip.clone(),
+                default_gateway: self.gateway_links.contains(&Some(*link))
+                    && self.has_gateway(address.subnet),
                 ..LinkDescription::default()
             });
             let links = Some(addresses.collect());
+            let parameters = Parameters::of_interface(interface);
 
             match interface_kind(interface) {
                 Kind::Physical => nics.push(InterfaceDescription {
@@ -251,14 +271,14 @@ impl Network {
                     mode,
                     mtu,
                     links,
-                    ..BondDescription::default()
+                    ..parameters.to_bond()
                 }),
                 Kind::Vlan { parent, vlan } => description.vlans.push(VlanDescription {
                     parent,
                     vlan,
                     mtu,
                     links,
-                    ..VlanDescription::default()
+                    ..parameters.to_vlan()
                 }),
                 Kind::Bridge { parent, kind } => description.bridges.push(BridgeDescription {
                     name,
@@ -266,7 +286,7 @@ impl Network {
                     kind,
                     mtu,
                     links,
-                    ..BridgeDescription::default()
+                    ..parameters.to_bridge()
                 }),
             }
         }

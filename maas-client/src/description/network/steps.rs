@@ -1,12 +1,14 @@
 //! Plans the steps from the current interfaces to the desired interfaces.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::discriminant;
 
 use sdk_transport::Error;
 
 use super::{
     Action, Network,
     kind::{Address, Kind, address_assignments, interface_kind},
+    parameters::Parameters,
     wanted::DesiredInterface,
 };
 use crate::{
@@ -57,6 +59,9 @@ impl Network {
         for interface in &wanted {
             change.plan_interface_setup(interface);
         }
+
+        let gateway_steps = self.plan_gateway_steps(&wanted, &change.steps)?;
+        change.steps.extend(gateway_steps);
         Ok(change.steps)
     }
 
@@ -407,8 +412,7 @@ impl<'a> Planner<'a> {
         let before = self.network.find_interface(name);
         let mut present: Vec<(Address, i64)> = is.map(address_assignments).unwrap_or_default();
         if is.is_none() {
-            let what = format!("create {name}: {}", wanted.kind);
-            self.push_step(name, what, Action::Create(wanted.kind.clone(), vlan));
+            self.plan_creation(wanted, vlan);
             if wanted.kind.uses_parents_exclusively() {
                 let parts = wanted.kind.parent_names().into_iter();
                 let parts = parts.filter_map(|part| self.network.find_interface(part));
@@ -430,6 +434,10 @@ impl<'a> Planner<'a> {
                 vlan,
                 format!("move {name} to VLAN {vlan}"),
             );
+        }
+
+        if let Some(is) = is {
+            self.plan_parameter_changes(is, &wanted.parameters);
         }
 
         // A recreated interface keeps the settings that the description omits.
@@ -496,6 +504,47 @@ impl<'a> Planner<'a> {
                 Action::Link(address),
             );
         }
+    }
+
+    /// Creates an interface. If it replaces one, it keeps the settings that the description omits.
+    fn plan_creation(&mut self, wanted: &DesiredInterface, vlan: Option<i64>) {
+        let name = wanted.name.as_str();
+        let mut kind = wanted.kind.clone();
+        let mut parameters = wanted.parameters.clone();
+
+        let same_type =
+            |old: &&Interface| discriminant(&interface_kind(old)) == discriminant(&wanted.kind);
+        if let Some(old) = self.network.find_interface(name).filter(same_type) {
+            kind = kind.inheriting_from(interface_kind(old));
+            parameters = parameters.inheriting_from(old, &kind, &self.network.interfaces);
+        }
+
+        let mut what = format!("create {name}: {kind}");
+        if !wanted.parameters.is_empty() {
+            what += &format!(", {}", wanted.parameters);
+        }
+        self.push_step(name, what, Action::Create(kind, vlan, parameters));
+    }
+
+    fn plan_parameter_changes(&mut self, is: &Interface, wanted: &Parameters) {
+        let present = Parameters::of_interface(is);
+        let changes = wanted.changes_from(&present);
+        if changes.is_empty() {
+            return;
+        }
+
+        let name = &is.name;
+        let before = present.limited_to(&changes);
+        let difference = Difference::new(
+            format!("{name} parameters"),
+            (!before.is_empty()).then(|| before.to_string()),
+            Some(changes.to_string()),
+        );
+        self.steps.push(Step {
+            what: format!("set on {name}: {changes}"),
+            action: step::Action::Interface(name.clone(), Action::Configure(changes)),
+            differences: vec![difference],
+        });
     }
 
     /// The final MTU of an interface: its own or else its VLAN's, and never less than that of its children.

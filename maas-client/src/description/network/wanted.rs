@@ -11,6 +11,7 @@ use sdk_transport::Error;
 use super::{
     Network,
     kind::{Address, Kind, interface_kind},
+    parameters::Parameters,
 };
 use crate::{
     Interface, InterfaceType, LinkMode, Vlan,
@@ -26,6 +27,7 @@ pub(super) struct DesiredInterface {
     pub(super) vlan: Option<i64>,
     pub(super) mtu: Option<u32>,
     pub(super) links: Option<Vec<Address>>,
+    pub(super) parameters: Parameters,
 }
 
 impl Network {
@@ -60,6 +62,14 @@ impl Network {
             }
             vlan = vlan.or(own);
 
+            let has_gateway = self.has_gateway(subnet.map(|subnet| subnet.id));
+            if link.default_gateway && (link.mode == LinkMode::LinkUp || !has_gateway) {
+                return refuse(
+                    "`default_gateway` requires an address in a subnet that has a gateway"
+                        .to_owned(),
+                );
+            }
+
             if link.mode == LinkMode::LinkUp {
                 continue;
             }
@@ -82,6 +92,7 @@ impl Network {
                 subnet: subnet.map(|subnet| subnet.id),
                 ip: link.ip_address.clone(),
                 is_discovered: false,
+                is_default_gateway: link.default_gateway,
             });
         }
 
@@ -252,6 +263,7 @@ impl Network {
                 kind: Kind::Physical,
                 vlan: consistent_vlan(&nic.name, own, vlan)?,
                 mtu: nic.mtu,
+                parameters: Parameters::default(),
                 links,
             });
         }
@@ -267,6 +279,7 @@ impl Network {
                 },
                 vlan,
                 mtu: bond.mtu,
+                parameters: Parameters::of_bond(bond),
                 links,
             });
         }
@@ -286,6 +299,7 @@ impl Network {
                 },
                 vlan: Some(found.id),
                 mtu: vlan.mtu,
+                parameters: Parameters::of_vlan(vlan),
                 links,
             });
         }
@@ -301,6 +315,7 @@ impl Network {
                 },
                 vlan,
                 mtu: bridge.mtu,
+                parameters: Parameters::of_bridge(bridge),
                 links,
             });
         }

@@ -28,6 +28,7 @@ pub(in crate::description) enum Action {
     Format(FilesystemDescription),
     Mount(FilesystemDescription),
     BootFrom,
+    AddTag(String),
 }
 
 impl Storage {
@@ -100,6 +101,7 @@ impl Storage {
         let (component, filesystem) = if matches!(device.kind, Kind::Partition { .. }) {
             let changed = match action {
                 Action::Unmount => partitions.unmount(id).await?,
+                Action::AddTag(tag) => partitions.add_tag(id, tag).await?,
                 Action::Format(new) => {
                     partitions
                         .format(id, &new.fstype, &format_options(new))
@@ -115,6 +117,7 @@ impl Storage {
         } else {
             let changed = match action {
                 Action::Unmount => devices.unmount(carrier).await?,
+                Action::AddTag(tag) => devices.add_tag(carrier, tag).await?,
                 Action::Format(new) => {
                     devices
                         .format(carrier, &new.fstype, &format_options(new))

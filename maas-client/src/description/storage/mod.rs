@@ -5,6 +5,7 @@ mod choice;
 mod concurrent_changes;
 mod device;
 mod execute;
+mod inherit;
 mod steps;
 mod wanted;
 

@@ -406,10 +406,37 @@ impl<'a> Planner<'a> {
         self.storage.devices.get(name)
     }
 
+    /// Returns the device that the plan deletes and creates again, if the new one keeps its omitted settings.
+    fn recreated_device(&self, name: &str) -> Option<&'a Device> {
+        let is_recreated = self.to_delete.contains(name)
+            && self.described.contains_key(name)
+            && !self.unwanted.contains(name);
+        self.storage.devices.get(name).filter(|_| is_recreated)
+    }
+
+    /// Returns the filesystem of a recreated device, unless the description gives its mount point to another device.
+    fn inherited_filesystem(&self, name: &str) -> Option<&'a FilesystemDescription> {
+        let filesystem = self.recreated_device(name)?.filesystem.as_ref()?;
+        let mount_point = filesystem
+            .mount_point
+            .as_ref()
+            .filter(|path| *path != "none");
+        let is_moved = self.wanted.iter().any(|(other, device)| {
+            let described = device
+                .filesystem
+                .as_ref()
+                .and_then(|filesystem| filesystem.mount_point.as_ref());
+            other != name && mount_point.is_some() && described == mount_point
+        });
+        (!is_moved).then_some(filesystem)
+    }
+
     /// Returns the final filesystem of a device.
     fn final_filesystem(&self, name: &str) -> Option<FilesystemDescription> {
-        let is = self.kept_device(name);
-        let is = is.and_then(|device| device.filesystem.as_ref());
+        let is = match self.kept_device(name) {
+            Some(device) => device.filesystem.as_ref(),
+            None => self.inherited_filesystem(name),
+        };
         let is_exact = self.unwanted.contains(name);
 
         let described = self
@@ -593,6 +620,26 @@ impl<'a> Planner<'a> {
         }
     }
 
+    /// Creates a device. If it replaces one, it keeps the boot flag and the tags.
+    fn plan_creation(&self, name: &str, mut kind: Kind, steps: &mut Vec<Step>) {
+        let old = self.recreated_device(name);
+        if let (Kind::Partition { bootable, .. }, Some(Kind::Partition { bootable: true, .. })) =
+            (&mut kind, old.map(|old| &old.kind))
+        {
+            *bootable = true;
+        }
+        steps.push(self.build_step(
+            name,
+            &format!("create {name}: {kind}"),
+            Action::Create(kind),
+        ));
+
+        for tag in old.iter().flat_map(|old| self.storage.tags_of(old)) {
+            let what = format!("add tag {tag} to {name}");
+            steps.push(self.build_step(name, &what, Action::AddTag(tag.clone())));
+        }
+    }
+
     /// Creates the missing devices and their filesystems in dependency order.
     fn plan_device_setup(&self, steps: &mut Vec<Step>) -> Result<(), Error> {
         let mut capacity = Capacity::new(self.storage);
@@ -606,8 +653,7 @@ impl<'a> Planner<'a> {
             let is = self.kept_device(name);
             if is.is_none() {
                 capacity.add_new(name, &device.kind)?;
-                let what = format!("create {name}: {}", device.kind);
-                steps.push(self.build_step(name, &what, Action::Create(device.kind.clone())));
+                self.plan_creation(name, device.kind.clone(), steps);
             }
 
             let Some(should) = self.final_filesystem(name) else {

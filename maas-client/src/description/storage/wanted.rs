@@ -78,6 +78,7 @@ impl Storage {
             }
         }
 
+        self.inherit_omitted_settings(description, &mut wanted);
         self.sort_by_dependency(wanted)
     }
 

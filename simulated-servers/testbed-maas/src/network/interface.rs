@@ -11,6 +11,7 @@ use crate::fields::FormValidator;
 use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::State;
+use crate::state::is_identified_by;
 use crate::status::Status;
 use crate::storage::block_device::add_unique_tag;
 
@@ -19,7 +20,7 @@ pub(crate) fn interface_id_from_path(node: &Node, call: &Call) -> Result<u64, Re
     let named = call.path_argument(1);
     let mut interfaces = node.network.interfaces.iter();
     interfaces
-        .find(|interface| interface.id.to_string() == named || interface.name == named)
+        .find(|interface| is_identified_by(interface.id, &interface.name, named))
         .map(|interface| interface.id)
         .ok_or_else(|| Reply::not_found("Interface"))
 }

@@ -8,7 +8,9 @@ use super::field::FieldType;
 use super::history::REVISION_ID_SEQUENCE;
 use super::kind::Kind;
 use super::kinds::KINDS;
+use super::subnet;
 use crate::reply::Reply;
+use crate::state::is_number;
 use crate::state::{State, array_items, equals_parsed_integer};
 
 /// All generic objects by the path of their kind.
@@ -69,7 +71,11 @@ impl State {
             return find(self, text);
         }
         let own = [key];
-        let keys = if key.is_empty() { kind.keys } else { &own[..] };
+        let keys = if key.is_empty() {
+            keys_for(kind, text)
+        } else {
+            &own[..]
+        };
         keys.iter().find_map(|key| {
             self.objects_of(kind).iter().position(|object| {
                 object[*key] == text || equals_parsed_integer(&object[*key], text)
@@ -82,12 +88,19 @@ impl State {
         let is = |object: &Value, key: &str, text: &str| {
             object[key] == text || equals_parsed_integer(&object[key], text)
         };
+        if let ([specifier], "Subnet") = (arguments, kind.model) {
+            subnet::check_path_specifier(self, specifier)?;
+        }
+
         let found = match (arguments, kind.within) {
             ([parent, wanted], Some((kind_of_parent, field))) => {
                 let parent = self.resolve_path(kind_of_parent, std::slice::from_ref(parent))?;
                 let id = &self.objects_of(kind_of_parent)[parent]["id"];
                 self.objects_of(kind).iter().position(|object| {
-                    object[field] == *id && kind.keys.iter().any(|key| is(object, key, wanted))
+                    object[field] == *id
+                        && keys_for(kind, wanted)
+                            .iter()
+                            .any(|key| is(object, key, wanted))
                 })
             }
             ([wanted], Some(_)) => self.find_index_by(kind, "id", wanted),
@@ -215,5 +228,13 @@ fn replace_embedded(json: &mut Value, uri: &Value, new: &Value) {
             .iter_mut()
             .for_each(|inner| replace_embedded(inner, uri, new)),
         _ => {}
+    }
+}
+
+/// Returns the fields by which MAAS looks for an object. It never takes a number for a name.
+fn keys_for(kind: &Kind, text: &str) -> &'static [&'static str] {
+    match kind.keys {
+        ["id" | "vid", ..] if is_number(text) => &kind.keys[..1],
+        keys => keys,
     }
 }

@@ -16,6 +16,7 @@ use super::ranges::{self, UsageScope, subnet_network, to_ip};
 use super::{ObjectDraft, create_from_fields, render_object};
 use crate::call::{Call, last_value};
 use crate::reply::{HandlerResult, Reply};
+use crate::state::is_number;
 use crate::state::{State, array_items, equals_parsed_integer};
 
 pub(crate) static SUBNET: Kind = Kind {
@@ -67,11 +68,32 @@ pub(crate) static SUBNET: Kind = Kind {
 pub(crate) fn find_subnet_index(state: &State, specifier: &str) -> Option<usize> {
     // Legacy networks are named `subnet-<id>`.
     let specifier = specifier.strip_prefix("subnet-").unwrap_or(specifier);
-    let id = subnets_for_specifier(state, specifier).first()?["id"].clone();
+    let [found] = subnets_for_specifier(state, specifier)[..] else {
+        return None;
+    };
     state
         .objects_of(&SUBNET)
         .iter()
-        .position(|subnet| subnet["id"] == id)
+        .position(|subnet| subnet["id"] == found["id"])
+}
+
+/// Rejects a specifier that the route does not accept (`urls_api.py`), or that matches several subnets.
+pub(super) fn check_path_specifier(state: &State, specifier: &str) -> Result<(), Reply> {
+    let (address, prefix_length) = specifier.split_once('/').unwrap_or((specifier, "24"));
+    let is_routed = address
+        .chars()
+        .all(|letter| letter.is_alphanumeric() || ".: _-".contains(letter))
+        && (2..=3).contains(&prefix_length.len())
+        && prefix_length.bytes().all(|byte| byte.is_ascii_digit());
+    if !is_routed {
+        return Err(Reply::not_found("Subnet"));
+    }
+
+    if subnets_for_specifier(state, specifier).len() > 1 {
+        let message = "Too many Subnet objects match the given query.";
+        return Err(Reply::plain_text(403, message));
+    }
+    Ok(())
 }
 
 /// The subnets that a specifier names.
@@ -81,8 +103,9 @@ pub(crate) fn subnets_for_specifier<'s>(state: &'s State, specifier: &str) -> Ve
             kind @ ("name" | "cidr" | "ip" | "space" | "fabric" | "vlan" | "vid" | "id"),
             wanted,
         )) => (kind, wanted),
-        _ if specifier.contains('/') => ("cidr", specifier),
-        _ => ("id", specifier),
+        _ if is_number(specifier) => ("id", specifier),
+        _ if specifier.parse::<IpNet>().is_ok() => ("cidr", specifier),
+        _ => ("name", specifier),
     };
 
     let cidr = wanted.parse::<IpNet>().ok();
@@ -103,7 +126,7 @@ pub(crate) fn subnets_for_specifier<'s>(state: &'s State, specifier: &str) -> Ve
                     || subnet["vlan"]["name"] == wanted
             }
             "vid" => equals_parsed_integer(&subnet["vlan"]["vid"], wanted),
-            _ => equals_parsed_integer(&subnet["id"], wanted) || subnet["name"] == wanted,
+            _ => equals_parsed_integer(&subnet["id"], wanted),
         })
         .collect();
 

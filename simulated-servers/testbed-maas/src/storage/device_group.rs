@@ -14,6 +14,7 @@ use crate::node::Node;
 use crate::reply::{HandlerResult, Reply};
 use crate::sequence::Sequences;
 use crate::state::State;
+use crate::state::is_identified_by;
 
 const RAID_LEVELS: [&str; 5] = ["raid-0", "raid-1", "raid-5", "raid-6", "raid-10"];
 pub(super) const CACHE_MODES: [&str; 3] = ["writeback", "writethrough", "writearound"];
@@ -57,7 +58,7 @@ pub(crate) fn find_group<'n>(
     groups
         .find(|group| {
             group.kind.model_name() == noun
-                && (group.id.to_string() == named || group.name == named)
+                && is_identified_by(group.id, &group.name, named)
                 && node.storage.has_members(group)
         })
         .ok_or_else(|| Reply::not_found(noun))

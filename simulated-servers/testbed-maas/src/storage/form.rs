@@ -2,6 +2,7 @@
 
 use super::{FileSystemSlots, Storage, StorageView, Volume};
 use crate::fields::FormValidator;
+use crate::state::is_identified_by;
 
 impl FormValidator<'_> {
     /// Resolves a field's IDs or names to disks or partitions that satisfy `may_be_chosen`.
@@ -58,9 +59,8 @@ impl FormValidator<'_> {
 impl StorageView<'_> {
     /// The block device with this ID or name.
     pub(crate) fn find_device(&self, value: &str) -> Option<Volume> {
-        let number = value.parse::<u64>().ok();
         let mut devices = self.storage.devices.iter();
-        let found = devices.find(|device| number == Some(device.id) || device.name == value)?;
+        let found = devices.find(|device| is_identified_by(device.id, &device.name, value))?;
         Some(Volume::Device(found.id))
     }
 

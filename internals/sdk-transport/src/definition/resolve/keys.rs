@@ -92,6 +92,13 @@ pub(super) fn has_key_format<A: Api>(field: &Field, text: &str) -> bool {
     }
 }
 
+/// Returns whether the text is a name that the server is asked to find by itself.
+pub(super) fn is_sent_as_name(field: &Field, text: &str) -> bool {
+    matches!(field.kind.element_type(), Type::Key)
+        && !requires_numeric_key(field)
+        && text.trim().parse::<i64>().is_err()
+}
+
 /// Returns whether the text has the form of an ID that the server generates, such as a number or a UID.
 pub(super) fn looks_like_id<A: Api>(field: &Field, text: &str) -> bool {
     match field.kind.element_type() {

@@ -148,6 +148,11 @@ impl ListCall {
     }
 }
 
+/// Returns whether only the objects of the call's parent are listed.
+pub(super) fn is_listed_within_parent<A: Api>(record: &'static Record, parent: Parent<'_>) -> bool {
+    ListCall::find::<A>(record, parent).is_some_and(|list| !list.keys.is_empty())
+}
+
 /// Returns whether objects of this type have names that no call lists.
 pub(super) fn has_unlisted_names<A: Api>(record: &'static Record, parent: Parent<'_>) -> bool {
     let is_named = |field: &Field| matches!(field.name, "name" | "metadata");
@@ -226,6 +231,9 @@ fn find_parts_call<A: Api>(record: &'static Record, parent: Parent<'_>) -> Optio
 
 /// Returns the arguments that are these keys, unless a key is missing.
 pub(super) fn select_keys(keys: &[Field], args: &Map<String, Value>) -> Option<Map<String, Value>> {
-    let entry = |key: &Field| Some((key.name.to_owned(), args.get(key.name)?.clone()));
+    let entry = |key: &Field| {
+        let value = args.get(key.name).filter(|value| !value.is_null())?;
+        Some((key.name.to_owned(), value.clone()))
+    };
     keys.iter().map(entry).collect()
 }

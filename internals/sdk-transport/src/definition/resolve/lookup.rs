@@ -11,13 +11,14 @@ use std::{
 use serde_json::{Map, Value};
 
 use super::listing::{
-    PagesToRead, Parent, has_unlisted_names, list_objects, object_names, tag_names,
+    PagesToRead, Parent, has_unlisted_names, is_listed_within_parent, list_objects, object_names,
+    tag_names,
 };
 use crate::definition::{
     block::Api,
     reference::objects_to_keys,
     request::{ArgPath, to_parameter_text},
-    schema::{Field, Record, RecordOf},
+    schema::{Field, Record, RecordOf, Type},
 };
 use crate::{Error, ErrorKind, input};
 
@@ -53,7 +54,23 @@ pub(super) async fn find_keys<A: Api>(
             break;
         }
 
-        let objects = find_named(client, field, record, &missing, parent).await?;
+        let mut objects = find_named(client, field, record, &missing, parent).await?;
+        if is_found_in_any_parent::<A>(field, record, parent) {
+            let is_found = |name: &&String| objects.iter().any(|object| object.name == **name);
+            let others: Vec<String> = missing
+                .iter()
+                .filter(|name| !is_found(name))
+                .cloned()
+                .collect();
+            if !others.is_empty() {
+                let everywhere = Parent {
+                    class: "",
+                    keys: &Map::new(),
+                };
+                objects.extend(find_named(client, field, record, &others, everywhere).await?);
+            }
+        }
+
         for name in &missing {
             let matches = Vec::from_iter(objects.iter().filter(|object| object.name == *name));
             match *matches {
@@ -67,6 +84,18 @@ pub(super) async fn find_keys<A: Api>(
         }
     }
     Ok(found)
+}
+
+/// Returns whether a name that the call's parent lacks may be that of another parent's object, such as the VLAN of
+/// another fabric. An ID is unique among all parents, whereas a tag is not.
+fn is_found_in_any_parent<A: Api>(
+    field: &Field,
+    record: &'static Record,
+    parent: Parent<'_>,
+) -> bool {
+    record.tag.is_some()
+        && !matches!(field.kind.element_type(), Type::Key)
+        && is_listed_within_parent::<A>(record, parent)
 }
 
 /// Finds objects by name, in the client's own way or else by listing all objects of the type.

@@ -9,6 +9,7 @@ use super::keys::{
 };
 use super::listing::{PagesToRead, Parent, list_objects, object_names, select_keys};
 use super::lookup::Unknown;
+use super::resolver::reject_name_like_id;
 use super::source::{Source, find_keys_once};
 use crate::definition::{
     arguments::CallArgs,
@@ -150,6 +151,7 @@ pub(super) async fn resolve_names<A: Api>(
     args: &mut CallArgs,
 ) -> Result<Vec<Unknown>, Error> {
     reject_numeric_names(client, class, definition, args).await?;
+    Box::pin(convert_numeric_text(client, class, keys, definition, args)).await?;
 
     let names = References::find(keys, definition, args, &|field, value, source| {
         value.as_str().is_some_and(|text| {
@@ -176,6 +178,41 @@ pub(super) async fn resolve_names<A: Api>(
         return Err(unsendable.add_similar_names_hint(client, error).await);
     }
     Ok(unknown)
+}
+
+/// Converts text such as `"12"` to a number in a field that takes a numeric ID, unless it is only an object's name.
+async fn convert_numeric_text<A: Api>(
+    client: &A,
+    class: &'static str,
+    keys: &'static [Field],
+    definition: &'static Definition,
+    args: &mut CallArgs,
+) -> Result<(), Error> {
+    let number_of = |text: &str| text.parse::<i64>().ok();
+    let all = References::find(keys, definition, args, &|field, value, _| {
+        matches!(field.kind.element_type(), Type::Integer | Type::Count)
+            && value.as_str().and_then(number_of).is_some()
+    });
+
+    for ids in all {
+        let parent = Parent {
+            class,
+            keys: args.values(),
+        };
+        let found = find_keys_once(client, ids.field, &ids.texts, parent, ids.source).await;
+        let mut found = found.map_err(|error| error.with_operation(definition.name))?;
+        for (name, key) in &found {
+            reject_name_like_id::<A>(definition, ids.field, name, key)?;
+        }
+
+        for text in &ids.texts {
+            found
+                .entry(text.clone())
+                .or_insert_with(|| number_of(text).into());
+        }
+        ids.replace::<A>(class, args, &found);
+    }
+    Ok(())
 }
 
 /// Rejects a number in a field that takes a name. The hint names the object that has this ID.

@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use super::keys::{class_of, handle_keys, key_text, looks_like_id, may_be_tag};
+use super::keys::{class_of, handle_keys, is_sent_as_name, key_text, looks_like_id, may_be_tag};
 use super::listing::Parent;
 use super::lookup::{Unknown, find_keys};
 use super::names::{References, resolve_names};
@@ -11,7 +11,7 @@ use crate::definition::{
     arguments::CallArgs,
     block::{Api, Definition},
     request::to_parameter_text,
-    schema::{Field, Type},
+    schema::{Field, RecordOf, Type},
 };
 use crate::{Error, ErrorKind};
 
@@ -21,28 +21,73 @@ fn is_deletion(definition: &Definition) -> bool {
     })
 }
 
-/// Returns whether a key that has the form of an ID is looked up as a name, if the server does not find it.
+/// Returns the part of the call's path that follows a key. It is empty for the last key, and for a key in the body.
+fn path_after<'a>(definition: &'a Definition, field: &Field) -> &'a str {
+    let path = definition
+        .operation
+        .as_ref()
+        .map_or("", |operation| operation.path);
+    let path = path.split('?').next().unwrap_or(path);
+    let rest = [
+        format!("{{{}}}", field.name),
+        format!("{{+{}}}", field.name),
+    ]
+    .iter()
+    .find_map(|placeholder| Some(path.split_once(placeholder.as_str())?.1));
+    rest.unwrap_or_default().trim_matches('/')
+}
+
+/// Returns whether a key that is sent unchanged is looked up as a name, if the server does not find it.
 fn may_also_be_name<A: Api>(
     client: &A,
     definition: &Definition,
     field: &Field,
     value: &Value,
 ) -> bool {
-    let Some(text) = key_text(value).filter(|text| looks_like_id::<A>(field, text)) else {
+    let Some(text) = key_text(value) else {
         return false;
     };
+    // MAAS does not find every name that it lists, such as that of a logical volume or one with a slash.
+    if is_sent_as_name(field, &text) {
+        return true;
+    }
+    if !looks_like_id::<A>(field, &text) {
+        return false;
+    }
     if is_usual_name::<A>(field, &text) {
         return true;
     }
+    if !matches!(field.kind.element_type(), Type::Text) {
+        return value.is_string() || client.numbers_may_be_names();
+    }
 
-    // In a path that continues after the key, a not-found error is normally about a part of the object.
-    let has_subpath = definition.operation.as_ref().is_some_and(|operation| {
+    // Few names have the form of a UID. With any other key in the path, a not-found error is normally about that key.
+    let is_subject = definition.operation.as_ref().is_none_or(|operation| {
         let path = operation.path.trim_end_matches('/');
-        path.contains('{') && !path.ends_with(&format!("{{{}}}", field.name))
+        !path.contains('{') || path.ends_with(&format!("{{{}}}", field.name))
     });
     let is_list = matches!(field.kind.required().0, Type::List(_));
-    let is_text = value.is_string() || client.numbers_may_be_names();
-    is_text && !is_list && (is_deletion(definition) || !has_subpath)
+    !is_list && (is_deletion(definition) || is_subject)
+}
+
+/// Returns whether a not-found error may mean that the server has not found this key.
+fn may_concern_key<A: Api>(
+    definition: &Definition,
+    field: &Field,
+    text: &str,
+    error: &Error,
+) -> bool {
+    let rest = path_after(definition, field);
+    if A::reads_like_name(text) {
+        // MAAS finds a disk and its machine in one query, and blames the disk for either.
+        return A::is_about_key(error) || is_invalid_choice(error) || rest.contains('{');
+    }
+
+    let is_blamed = |record: &RecordOf| error.message().contains(record().name);
+    rest.is_empty()
+        || is_deletion(definition)
+        || is_sent_as_name(field, text)
+        || field.of.iter().any(is_blamed)
 }
 
 /// Returns whether users ordinarily identify an object by such text, although it has the form of an ID.
@@ -51,14 +96,15 @@ fn is_usual_name<A: Api>(field: &Field, text: &str) -> bool {
 }
 
 /// Rejects a name that looks like an ID. A repeated call could otherwise act on a different object.
-fn reject_name_like_id<A: Api>(
+pub(super) fn reject_name_like_id<A: Api>(
     definition: &Definition,
     field: &Field,
     name: &str,
     key: &Value,
 ) -> Result<(), Error> {
     let (key, is_deletion) = (to_parameter_text(key), is_deletion(definition));
-    if key == name || is_usual_name::<A>(field, name) && !is_deletion {
+    let is_plain_name = is_sent_as_name(field, name);
+    if key == name || is_plain_name || is_usual_name::<A>(field, name) && !is_deletion {
         return Ok(());
     }
 
@@ -150,8 +196,8 @@ impl NameResolver {
     }
 
     async fn look_up_ids<A: Api>(&mut self, client: &A, error: &Error) -> Result<bool, Error> {
-        let is_about_key = A::is_about_key(error) || is_invalid_choice(error);
-        let is_missing = is_about_key || error.status() == Some(404);
+        let is_missing =
+            A::is_about_key(error) || is_invalid_choice(error) || error.status() == Some(404);
         let (Some((unconfirmed, mut args)), true) = (self.unconfirmed.take(), is_missing) else {
             return Ok(false);
         };
@@ -160,7 +206,7 @@ impl NameResolver {
         let mut is_changed = false;
         for mut ids in unconfirmed {
             ids.texts
-                .retain(|text| is_about_key || !A::reads_like_name(text));
+                .retain(|text| may_concern_key::<A>(definition, ids.field, text, error));
             let parent = Parent {
                 class,
                 keys: args.values(),

@@ -1,0 +1,106 @@
+//! Every name that `-o name` prints works as an argument.
+
+use serde_json::Value;
+
+use self::awkward_names::{Call, FrontEnd, run_round_trip};
+use crate::support::{Shell, cli_for, run};
+
+#[path = "../../../../tests/support/awkward_names.rs"]
+mod awkward_names;
+
+async fn print(shell: &Shell, call: &Call, format: &str) -> Result<String, String> {
+    let text = |value: &Value| {
+        value
+            .as_str()
+            .map_or_else(|| value.to_string(), str::to_owned)
+    };
+    let mut words = vec![
+        call.on[0].clone(),
+        call.on[1].replace('_', "-"),
+        call.call.replace('_', "-"),
+    ];
+    words.extend(
+        call.on[2..]
+            .iter()
+            .cloned()
+            .chain(call.arguments.iter().map(text)),
+    );
+    let options = call.options.iter();
+    words.extend(
+        options.map(|(name, value)| format!("--{}={}", name.replace('_', "-"), text(value))),
+    );
+
+    let mut command = cli_for(&shell.testbed, shell.folder.path(), &[]);
+    command.args(words).args(["-o", format]);
+    if call.call == "delete" {
+        command.arg("--yes");
+    }
+    let (code, out, err) = run(command).await;
+    if code == 0 { Ok(out) } else { Err(err + &out) }
+}
+
+impl FrontEnd for Shell {
+    async fn json(&self, call: &Call) -> Result<Value, String> {
+        Ok(serde_json::from_str(&print(self, call, "json").await?).unwrap_or_default())
+    }
+
+    async fn names(&self, call: &Call) -> Result<Vec<String>, String> {
+        Ok(print(self, call, "name")
+            .await?
+            .lines()
+            .map(str::to_owned)
+            .collect())
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn printed_names_work_in_every_command() {
+    let shell = Shell::start().await;
+    run_round_trip(&shell.testbed, &shell).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn release_many_accepts_a_machine_that_is_ready() {
+    let shell = Shell::start().await;
+    shell
+        .succeed("maas machines allocate --hostname node05")
+        .await;
+    shell
+        .succeed("maas machines release-many node05 node06 --wait --yes")
+        .await;
+    shell
+        .fail("maas machines release-many node05 missing --yes")
+        .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn power_parameters_in_json_read_the_environment() {
+    let shell = Shell::start().await;
+    for reference in [r#""env:BMC""#, r#"{"env":"BMC"}"#] {
+        let line = format!(
+            r#"maas machine update node10 --power-type ipmi --power-parameters {{"power_pass":{reference}}}"#
+        );
+        assert!(shell.fail(&line).await.contains("BMC is not set"));
+
+        let mut command = shell.command(&line);
+        command.env("BMC", "example-value");
+        let (code, _, error) = run(command).await;
+        assert_eq!(code, 0, "{error}");
+        let stored = shell
+            .succeed("maas machine power-parameters node10 --show-secrets -o json")
+            .await;
+        assert!(stored.contains("example-value"), "{stored}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn matching_description_says_that_nothing_changes() {
+    let shell = Shell::start().await;
+    shell.write("machine.yaml", "hostname: node10\n");
+    for command in ["plan", "apply"] {
+        let output = shell
+            .succeed(&format!("maas machine {command} node10 -f machine.yaml"))
+            .await;
+        assert!(output.contains("No changes"), "{output}");
+    }
+}

@@ -1,0 +1,165 @@
+//! The settings that a description states, omits or spells in another tool's way.
+
+use std::collections::BTreeMap;
+
+use maas_client::{Client, CreatePhysical, Error, ErrorKind, MachineDescription, UpdateInterface};
+use sdk_transport::Environment;
+use serde_json::{Value, json};
+
+use crate::operations::start_testbed;
+
+const MACHINE: &str = "node02";
+
+/// Applies a description, and checks that no step is left.
+async fn apply(client: &Client, description: Value) -> Result<Vec<String>, Error> {
+    let description: MachineDescription = serde_json::from_value(description).unwrap();
+    let machine = client.machine(MACHINE);
+    let steps = machine.apply(&description).await?;
+    assert_eq!(machine.plan(&description).await?, []);
+    Ok(steps)
+}
+
+async fn describe(client: &Client) -> Value {
+    client.machine(MACHINE).describe().await.unwrap().into()
+}
+
+#[tokio::test(start_paused = true)]
+async fn recreated_bond_and_its_children_keep_what_the_description_omits() {
+    let (_testbed, client) = start_testbed().await;
+    let link = json!({"mode": "auto", "subnet": "10.10.0.0/24", "default_gateway": true});
+    let bond = json!({
+        "name": "bond0", "parents": ["eth0", "eth1"], "mode": "802.3ad", "xmit_hash_policy": "layer3+4",
+        "lacp_rate": "fast", "updelay": 200, "tags": ["uplink"], "mac_address": "02:00:00:00:00:07",
+    });
+    let bridge = json!({"name": "br0", "parent": "bond0", "kind": "ovs", "stp": true, "fd": 4, "links": [link]});
+    apply(&client, json!({"bonds": [bond], "bridges": [bridge]}))
+        .await
+        .unwrap();
+
+    let interfaces = client.interfaces(MACHINE);
+    let nic = CreatePhysical::new().name("eth2").vlan(5001);
+    interfaces
+        .create_physical("52:54:00:aa:00:03", &nic)
+        .await
+        .unwrap();
+    let mut expected = describe(&client).await;
+    assert_eq!(expected["bonds"][0]["xmit_hash_policy"], "layer3+4");
+    assert_eq!(expected["bridges"][0]["links"], json!([link]));
+
+    let parents = json!(["eth0", "eth1", "eth2"]);
+    let larger = json!({"bonds": [{"name": "bond0", "parents": parents}], "bridges": [{"name": "br0", "parent": "bond0"}]});
+    let steps = apply(&client, larger).await.unwrap();
+    assert!(steps.contains(&"delete bond0".to_owned()), "{steps:?}");
+
+    expected["bonds"][0]["parents"] = parents;
+    let described = describe(&client).await;
+    assert_eq!(described["bonds"], expected["bonds"]);
+    assert_eq!(described["bridges"], expected["bridges"]);
+    let bond = interfaces.get("bond0").await.unwrap();
+    assert_eq!(bond.mac_address.as_deref(), Some("02:00:00:00:00:07"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn changed_parameter_does_not_recreate_the_bond() {
+    let (_testbed, client) = start_testbed().await;
+    let bond = |miimon: u32| json!({"bonds": [{"name": "bond0", "parents": ["eth0", "eth1"], "miimon": miimon}]});
+    apply(&client, bond(100)).await.unwrap();
+    let update = UpdateInterface::new().bond_downdelay(300_u32);
+    client
+        .interfaces(MACHINE)
+        .update("bond0", &update)
+        .await
+        .unwrap();
+
+    assert_eq!(
+        apply(&client, bond(50)).await.unwrap(),
+        ["set on bond0: miimon 50"]
+    );
+    assert_eq!(describe(&client).await["bonds"][0]["downdelay"], 300);
+}
+
+#[tokio::test(start_paused = true)]
+async fn recreated_devices_keep_their_filesystems_cache_modes_and_tags() {
+    let (_testbed, client) = start_testbed().await;
+    let filesystem = json!({"fstype": "xfs", "label": "data", "mount_point": "/srv", "mount_options": "noatime"});
+    let layout = |size: &str| {
+        json!({
+            "disks": [{"name": "sdb", "partitions": [{"size": "2G"}, {"size": size}]}],
+            "bcaches": [{"name": "fast", "cache_device": "sdb-part1", "backing_device": "sdb-part2"}],
+        })
+    };
+    let mut first = layout("10G");
+    first["bcaches"][0]["cache_mode"] = "writearound".into();
+    first["bcaches"][0]["filesystem"] = filesystem.clone();
+    apply(&client, first).await.unwrap();
+    let devices = client.block_devices(MACHINE);
+    devices.add_tag("fast", "database").await.unwrap();
+
+    let steps = apply(&client, layout("20G")).await.unwrap();
+    assert!(steps.contains(&"delete fast".to_owned()), "{steps:?}");
+    let bcache = &describe(&client).await["bcaches"][0];
+    assert_eq!(bcache["cache_mode"], "writearound");
+    assert_eq!(bcache["filesystem"], filesystem);
+    assert_eq!(devices.get("fast").await.unwrap().tags, ["database"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn spellings_of_maas_and_terraform_are_accepted() {
+    for level in [json!("1"), json!(1), json!("RAID-1")] {
+        let (_testbed, client) = start_testbed().await;
+        let description = json!({
+            "interfaces": [{"name": "eth0", "links": [{"mode": "AUTO", "subnet": "10.10.0.0/24"}]}],
+            "disks": [{"name": "sdb", "partitions": [{"size": "500M"}, {"size": "500M"}]}],
+            "raids": [{"name": "md0", "level": level, "devices": ["sdb-part1", "sdb-part2"]}],
+        });
+        apply(&client, description).await.unwrap();
+        assert_eq!(describe(&client).await["raids"][0]["level"], "raid-1");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn plan_rejects_every_unknown_value() {
+    let (_testbed, client) = start_testbed().await;
+    let bond =
+        |field: &str| json!({"bonds": [{"name": "bond0", "parents": ["eth0"], field: "other"}]});
+    for description in [
+        json!({"interfaces": [{"name": "eth0", "links": [{"mode": "other", "subnet": "10.10.0.0/24"}]}]}),
+        json!({"raids": [{"name": "md0", "level": "other", "devices": ["sda", "sdb"]}]}),
+        json!({"bcaches": [{"name": "b", "backing_device": "sda", "cache_device": "sdb", "cache_mode": "other"}]}),
+        json!({"bridges": [{"name": "br0", "parent": "eth0", "kind": "other"}]}),
+        bond("mode"),
+        bond("lacp_rate"),
+        bond("xmit_hash_policy"),
+    ] {
+        let description = serde_json::from_value(description).unwrap();
+        let error = client
+            .machine(MACHINE)
+            .plan(&description)
+            .await
+            .unwrap_err();
+        assert!(error.message().ends_with("\"other\""), "{error}");
+        assert!(error.hint().unwrap().starts_with("use one of"), "{error}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn power_password_is_read_from_the_environment_before_any_write() {
+    for reference in [json!("env:BMC"), json!({"env": "BMC"})] {
+        let (_testbed, client) = start_testbed().await;
+        let description =
+            json!({"description": "changed", "power_parameters": {"power_pass": reference}});
+
+        let unset =
+            Environment::new(BTreeMap::new()).during(Box::pin(apply(&client, description.clone())));
+        assert_eq!(unset.await.unwrap_err().kind(), ErrorKind::InvalidInput);
+        assert_ne!(describe(&client).await["description"], "changed");
+
+        let variables = BTreeMap::from([("BMC".to_owned(), "example-value".to_owned())]);
+        Environment::new(variables)
+            .during(Box::pin(apply(&client, description)))
+            .await
+            .unwrap();
+        let stored = client.machine(MACHINE).power_parameters().await.unwrap();
+        assert_eq!(stored.expose("power_pass"), Some("example-value"));
+    }
+}
