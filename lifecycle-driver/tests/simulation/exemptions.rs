@@ -1,5 +1,5 @@
-//! The only cases in which a check lets a promise be broken. Each quotes the sentence of `docs/guarantees.md` that
-//! allows it.
+//! The only cases in which a check lets a promise be broken. Each quotes the text of `docs/guarantees.md` that allows
+//! it.
 
 use crate::checks::Check::{self, *};
 
@@ -24,56 +24,64 @@ macro_rules! exemptions {
 
 exemptions! {
     DiskGivenUp: [KeptDisksSurvive],
-        "You have removed the disk from the document, or released the machine yourself.";
+        "A disk is no longer protected after you remove it from `keep_disks` in the document. \
+         - A machine's disks are no longer protected after you release the machine yourself.";
     OwnShutdown: [Locked, Maintenance],
-        "A machine that palette-maas has powered off may be powered on again.";
+        "If palette-maas has powered a machine off, palette-maas may power that machine on again.";
     UpdateOnlyWarns: [Maintenance],
-        "The SDK methods `update` and `install_gateway` only warn about maintenance.";
+        "The SDK methods `update` and `install_gateway` only warn about a machine in maintenance mode.";
     ClientCall: [Maintenance, ReadBeforeWrite],
-        "Calls of the MAAS and Palette clients, such as `borrow`, ignore maintenance, and do not read a machine again \
-         before each request.";
+        "Calls of the MAAS and Palette clients, such as `borrow`, ignore maintenance mode. Client calls also do not \
+         read a machine again before each request.";
     FailedOrRemoved: [MaxLost],
-        "`max_lost` does not count the machines that have failed or that you have removed.";
+        "`max_lost` does not count machines that have failed, or machines that you have removed from their pool.";
     Deletion: [Availability, ParallelDrains, Pause],
         "`delete` ignores `max_parallel`, `max_lost` and a pause.";
     ApprovalByCall: [Approval],
-        "A call of `update` or `install_gateway`, or accepting a profile update, counts as the approval.";
+        "Calling the SDK method `update` or `install_gateway` counts as your approval to replace nodes. Accepting a \
+         profile update also counts as your approval.";
     ForcedDrain: [Drained],
-        "The pool has `on_drain_deadline: force`";
+        "If the pool has `on_drain_deadline: force`, a node can lose power before its drain has finished.";
     NoKubeconfig: [Drained],
-        "or the command has no kubeconfig.";
+        "If the command has no kubeconfig for the cluster, the node is not drained.";
     FailedTestOrLostAddress: [BackOn],
         "A machine stays off after a failed hardware test, or if MAAS has given its IP address to another machine.";
     OffInMaintenance: [BackOn],
-        "A machine that enters maintenance, or whose node you cordon, while it is off or being tested stays off \
-         until that ends.";
+        "If a machine enters maintenance mode while it is off or being tested, the machine stays off until the \
+         maintenance ends. If you cordon its node during that time, the machine stays off until you uncordon the \
+         node.";
     Unreachable: [BackOn],
-        "If MAAS or the BMC is unreachable, or the machine is locked, a later run powers it on.";
+        "If MAAS or the BMC is unreachable, or the machine is locked, a later run powers the machine on.";
     Interference: [
         BlockedPlan, OneVerdict, FeasiblePlan, PlannedLosses, PlannedAllocations, PlannedSettings, ProfilePlan,
         Describe,
     ],
         "If nothing interferes, a run does what its plan said.";
     UnhealthyOrBudget: [BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, Describe],
-        "A plan cannot know whether an unhealthy machine will recover, or whether a disruption budget will allow an \
-         eviction.";
+        "A plan cannot predict whether an unhealthy machine will recover, or whether a PodDisruptionBudget will allow \
+         an eviction.";
     PaletteKeepsWorkers: [PlannedLosses],
-        "After a change to pack values alone, or when you clear `skip_update`, Palette may keep workers that the plan \
-         replaces.";
+        "Palette may keep worker nodes that the plan shows as replaced, if you change only pack values or turn \
+         `skip_update` off.";
     InterruptedService: [Converges],
-        "An interrupted `service` needs the same command again.";
+        "To finish an interrupted `service` command, you must run the same command again.";
     ForceDelete: [NothingLeaks],
-        "A force delete leaves its machines allocated.";
+        "A force delete leaves the cluster's machines allocated.";
     NewGatewayTags: [MatchesDocument],
-        "gets its machine tags from a second `apply`.";
+        "gets its machine tags only from a second `apply`.";
     DroppedAnnotation: [MatchesDocument],
-        "If Palette drops annotations, an add-on that you remove from the document stays attached.";
+        "If Palette drops a cluster's annotations, an add-on profile that you remove from the document stays \
+         attached.";
     StalledMachine: [MaxParallel],
-        "The repair of an unhealthy machine does not wait for one that you hold, whose BMC has failed, or that has \
-         awaited a spare for 20 minutes.";
+        "When palette-maas repairs an unhealthy machine, these other machines do not count towards `max_parallel`: \
+         - A machine that is in maintenance mode, or whose node you have cordoned or tainted `out-of-service`. \
+         - A machine whose BMC has failed. \
+         - A machine that has waited 20 minutes for a spare machine to replace it.";
     RequestedNow: [Window],
-        "You pass `--ignore-windows`, delete the pools, or request the repair or removal of that machine by name or \
-         with a replace label.";
+        "A command with `--ignore-windows` does not wait for a window. \
+         - Deleting the machine pools does not wait for a window. \
+         - A repair or removal does not wait for a window if you request it by the machine's name or with a replace \
+         label.";
     ChangeBeforeRequest: [
         KeptDisksSurvive, OtherMachines, Locked, Maintenance, MaxParallel, ParallelDrains, Availability, MaxLost,
         SavedPlan, Pause, Approval, Drained, NamedNodesLeave, NamedChanges, UsersCordons, ProfileInUse, Overrides,
@@ -82,9 +90,9 @@ exemptions! {
         "palette-maas reads a machine again directly before it changes the machine, but cannot see a change between \
          that read and its request.";
     FreeForAMoment: [KeptDisksSurvive],
-        "Until palette-maas has hidden its kept disks, another user can allocate the machine.";
+        "Until palette-maas has hidden the kept disks of a released machine, another user can allocate that machine.";
     DeletedRecord: [KeptDisksSurvive, Pause, ScaledSize],
-        "If you delete a tag of palette-maas, what only that tag recorded is lost";
+        "If you delete a MAAS tag that palette-maas created, you lose the information that only this tag recorded";
     OldPowerState: [MaxParallel, Availability],
         "A machine that lost power within the last five minutes may still count as available.";
 }
@@ -95,19 +103,26 @@ impl Exemption {
     }
 }
 
+/// Returns the section of the guarantees whose heading starts with `heading`, as one line.
+fn read_section(heading: &str) -> String {
+    let page = include_str!("../../../docs/guarantees.md");
+    let section = page
+        .split("\n## ")
+        .find(|section| section.starts_with(heading));
+    let section = section.unwrap_or_else(|| panic!("no heading starts with {heading:?}"));
+    section.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 #[test]
 fn every_exemption_quotes_its_promise_or_a_limit_of_all_promises() {
-    let page = include_str!("../../../docs/guarantees.md");
-    let (promises, limits) = page.split_once("## Limits of every promise").unwrap();
-    let limits = Vec::from_iter(limits.split_whitespace()).join(" ");
+    let limits = read_section("Limits of every promise");
 
     for exemption in Exemption::ALL {
         let (checks, sentence) = exemption.row();
         for check in checks {
-            let start = format!("| {} |", check.promise());
-            let row = promises.lines().find(|it| it.starts_with(&start)).unwrap();
+            let promise = read_section(&format!("{}. ", check.promise()));
             assert!(
-                row.contains(sentence) || limits.contains(sentence),
+                promise.contains(sentence) || limits.contains(sentence),
                 "promise {} does not allow {exemption:?}",
                 check.promise()
             );
