@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks the manual's links and captured output, and tests and type-checks the Python tools.
+# Checks the manual's links, source names and captured output, and tests and type-checks the Python tools.
 # Needs Python 3.10 or later, and the CLI that `make lint` builds.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -11,6 +11,7 @@ cp "${CARGO_TARGET_DIR:-target}/debug/palette-maas" "$PALETTE_MAAS_BINARY"
 export PALETTE_MAAS_BINARY PYTHONPATH=tools/manual:tools/packages PYTHONPYCACHEPREFIX=$PWD/target/manual/pycache
 
 "$tools/python" tools/manual/links.py
+"$tools/python" tools/manual/source_names.py
 "$tools/python" -m pytest --quiet --timeout "${TEST_TIME_LIMIT:-1200}" -p no:cacheprovider tools/manual/tests tools/build
 PYTHONPATH='' "$tools/python" -m mypy --strict --cache-dir target/manual/mypy tools/manual tools/packages/set_repository.py tools/build/time_limit.py
 "$tools/python" tools/manual/capture.py --check --binary "$PALETTE_MAAS_BINARY"
