@@ -6,7 +6,7 @@
 # Never write a secret in this file. Name its source instead: {env: NAME}, {file: PATH} or prompt.
 #
 # `apply` accepts but does not use the fields marked "Vendor installer only". To use those settings, install the
-# gateway with Palette's own installer, as docs/guide/gateways.md describes.
+# gateway with Palette's own installer, as docs/reference/gateway-rules.md describes.
 
 # Version of the document format. The only version is 1.
 schema_version: 1

@@ -904,6 +904,8 @@ export interface Machine {
   unchanged: boolean;
   /** The API path of the machine. */
   resource_uri: string;
+  /** The message from MAAS that explains the machine's status, if there is one. This property is not enumerable. */
+  readonly reason: string | null;
   /** Alias of `memory`. This property is not enumerable. */
   readonly memory_mib: number;
   /** Alias of `hardware_info.system_serial`. This property is not enumerable. */

@@ -92,6 +92,8 @@ export interface ClusterOverview {
   spec: ClusterOverviewSpec;
   /** The current status of the cluster. */
   status: ClusterOverviewStatus;
+  /** Whether the cluster is both running and healthy. This property is not enumerable. */
+  readonly is_running_and_healthy: boolean;
   /** The health, such as `Healthy`, if Palette reports it. This property is not enumerable. */
   readonly health: string | null;
   /** The attached cluster profiles. This property is not enumerable. */

@@ -1101,6 +1101,11 @@ class Machine(Model):
         return self._get("resource_uri")
 
     @other_name
+    def reason(self) -> str | None:
+        """The message from MAAS that explains the machine's status, if there is one."""
+        return self._get("reason")
+
+    @other_name
     def memory_mib(self) -> int:
         """The same as `memory`."""
         return self.memory

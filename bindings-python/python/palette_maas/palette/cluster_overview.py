@@ -171,6 +171,11 @@ class ClusterOverview(Model):
         return self._get("status")
 
     @other_name
+    def is_running_and_healthy(self) -> bool:
+        """Whether the cluster is both running and healthy."""
+        return self._get("is_running_and_healthy")
+
+    @other_name
     def health(self) -> str | None:
         """The health, such as `Healthy`, if Palette reports it."""
         return self._get("health")
