@@ -41,7 +41,10 @@ def server():
 
 @pytest.mark.parametrize(
     ("position", "pages"),
-    [(0, 1), (49, 1), (50, 2), (-1, 3), (slice(3), 1), (slice(40, 60, 5), 2), (slice(-2, None), 3), (slice(5, 1, -1), 3), (slice(0), 0)],
+    [
+        *[(0, 1), (49, 1), (50, 2), (-1, 3)],
+        *[(slice(3), 1), (slice(40, 60, 5), 2), (slice(-2, None), 3), (slice(5, 1, -1), 3), (slice(0), 0)],
+    ],
 )
 def test_index_fetches_only_the_pages_that_it_needs(server, position, pages):
     client, queries = server

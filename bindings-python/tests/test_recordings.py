@@ -11,7 +11,7 @@ from palette_maas import _native, maas
 
 RECORDINGS = Path(__file__).parents[2] / "tests/recordings"
 EXPORTS = {name.lower(): getattr(maas, name) for name in maas.__all__}
-MODELS = {name: model for name, model in EXPORTS.items() if isinstance(model, type) and issubclass(model, _native.Model)}
+MODELS = {name: cls for name, cls in EXPORTS.items() if isinstance(cls, type) and issubclass(cls, _native.Model)}
 # The last word of a `resource_uri`, where it is not the name of the model.
 WORDS = {
     "bcache-cache-set": "CacheSet",
