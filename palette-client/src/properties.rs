@@ -9,7 +9,7 @@ use crate::{
     ClusterProfileSummary, ClusterProfileTemplate, ClusterState, ClusterSummary, Gateway, Machine,
     MachineState, Metadata, Pack, PackLayer, PackVersion, ProfileName, ProfileSummary, Project,
 };
-use crate::{Condition, Health, Repave, RepaveState};
+use crate::{Condition, Health};
 
 /// Finds a property of a model.
 pub fn find(model: &str, name: &str) -> Option<&'static Property> {
@@ -58,8 +58,6 @@ sdk_transport::properties! {
     created_at: Option<Timestamp> = Project, ProfileName;
     /// The state that Palette reports.
     state: Option<String> = CloudAccount;
-    /// The state that Palette reports.
-    state: Option<RepaveState> = Repave;
     /// The UID of the gateway that the resource belongs to.
     gateway_uid: Option<String> = CloudAccount, Metadata;
     /// The UID of the project that the resource belongs to.
@@ -80,8 +78,6 @@ sdk_transport::properties! {
     conditions: Vec<Condition> = Cluster;
     /// The UID of the cluster's cloud configuration.
     cloud_config_uid: Option<String> = Cluster;
-    /// When the cluster's deletion was requested, if it is Deleting or Deleted.
-    deleted_at: Option<Timestamp> = Cluster;
     /// The version that the pack's tag stands for.
     resolved_version: String = Pack;
     /// The health, such as `Healthy`, if Palette reports it.

@@ -59,21 +59,3 @@ pub(super) fn equivalent_path(name: &str, known: &[&str]) -> Option<&'static str
     }
     Some(path)
 }
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn path_starts_at_the_mapping_that_has_the_unknown_field() {
-        assert_eq!(
-            equivalent_path("azs", &["size", "machines"]),
-            Some("machines.availability_zones")
-        );
-        assert_eq!(
-            equivalent_path("azs", &["availability_zones"]),
-            Some("availability_zones")
-        );
-        assert_eq!(equivalent_path("azs", &["name"]), None);
-    }
-}

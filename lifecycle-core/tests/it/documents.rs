@@ -50,6 +50,19 @@ fn name_suggestion_matches_only_likely_typos() {
 }
 
 #[test]
+fn terraform_field_is_answered_with_the_path_from_its_mapping() {
+    let outside = read_changed_gateway(|document| document["azs"] = 1.into()).unwrap_err();
+    assert!(
+        outside[0].contains("`machines.availability_zones`"),
+        "{outside:?}"
+    );
+
+    let inside =
+        read_changed_gateway(|document| document["machines"]["azs"] = 1.into()).unwrap_err();
+    assert!(inside[0].contains("`availability_zones`"), "{inside:?}");
+}
+
+#[test]
 fn no_proxy_matches_hosts_and_ranges() {
     for (url, is_direct) in [
         ("http://10.1.2.3:5240/MAAS", true),

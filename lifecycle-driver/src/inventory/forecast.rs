@@ -10,7 +10,7 @@ use maas_client::{Client, Machine, MachineFilter, NodeStatus, RESERVING_TAG};
 use sdk_transport::{Error, ReadCache};
 
 use super::cache::restrict_filter;
-use super::to_engine_machine;
+use super::conversion::to_engine_machine;
 
 /// The statuses of the machines that are free, or soon will be.
 pub(crate) const UNHELD_STATUSES: [NodeStatus; 3] = [

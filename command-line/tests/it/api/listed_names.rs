@@ -32,9 +32,6 @@ async fn print(shell: &Shell, call: &Call, format: &str) -> Result<String, Strin
 
     let mut command = cli_for(&shell.testbed, shell.folder.path(), &[]);
     command.args(words).args(["-o", format]);
-    if call.call == "delete" {
-        command.arg("--yes");
-    }
     let (code, out, err) = run(command).await;
     if code == 0 { Ok(out) } else { Err(err + &out) }
 }
@@ -66,10 +63,10 @@ async fn release_many_accepts_a_machine_that_is_ready() {
         .succeed("maas machines allocate --hostname node05")
         .await;
     shell
-        .succeed("maas machines release-many node05 node06 --wait --yes")
+        .succeed("maas machines release-many node05 node06 --wait")
         .await;
     shell
-        .fail("maas machines release-many node05 missing --yes")
+        .fail("maas machines release-many node05 missing")
         .await;
 }
 

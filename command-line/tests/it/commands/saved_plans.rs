@@ -194,7 +194,7 @@ async fn cluster_does_not_move_to_a_withdrawn_profile_version() {
         base_profile("1.0.0", "1.32.8", "1.17.6")
     );
     shell.write("main.yaml", &documents);
-    shell.write("withdrawn.yaml", &base_profile("1.1.0", "1.32.8", "1.18.1"));
+    shell.write("withdrawn.yaml", &base_profile("1.1.0", "1.33.4", "1.17.6"));
     shell.succeed("apply main.yaml --yes").await;
     shell.succeed("apply withdrawn.yaml --yes").await;
 

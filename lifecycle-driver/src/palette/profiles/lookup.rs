@@ -169,9 +169,11 @@ fn check_version_is_written(
         return None;
     }
 
+    // A saved plan binds the version, so it refuses the move itself, with `PLAN_CHANGED`.
+    let has_saved_plan = context.limits.agreement.is_some();
     let path = &entry.path;
     Some(match attached {
-        Some(attached) if attached.copy.uid != profile.metadata.uid => {
+        Some(attached) if attached.copy.uid != profile.metadata.uid && !has_saved_plan => {
             unwritten_version_error(path, name, version, latest)
         }
         _ => unwritten_version_warning(path, name, version, latest, attached.is_some()),

@@ -19,6 +19,8 @@ pub(crate) mod shutdown;
 pub(crate) mod state;
 pub(crate) mod sync;
 pub(crate) mod tick;
+#[cfg(test)]
+mod tick_tests;
 
 use sdk_transport::Error;
 

@@ -16,8 +16,6 @@ pub(crate) mod release_limit;
 pub(crate) mod repairs;
 pub(crate) mod saved_plan;
 pub(crate) mod skipped_machines;
-#[cfg(test)]
-mod tests;
 pub(crate) mod user_data;
 pub(crate) mod windows;
 
