@@ -9,7 +9,7 @@ pub(crate) fn to_camel_case(name: &str) -> String {
     let mut camel = String::from_iter(parts.next());
     for part in parts {
         let mut letters = part.chars();
-        camel.extend(letters.next().map(|it| it.to_ascii_uppercase()));
+        camel.extend(letters.next().map(|letter| letter.to_ascii_uppercase()));
         camel.push_str(letters.as_str());
     }
     camel
@@ -36,7 +36,7 @@ fn restore_nested_names(kind: &Type, value: &mut Value) -> Result<(), Error> {
     match (kind.required().0, value) {
         (Type::List(element), Value::Array(values)) => values
             .iter_mut()
-            .try_for_each(|it| restore_nested_names(element, it)),
+            .try_for_each(|value| restore_nested_names(element, value)),
         (Type::List(element), value) => restore_nested_names(element, value),
         (Type::Record(record), Value::Object(given)) => {
             restore_declared_names(record().fields.iter(), given)

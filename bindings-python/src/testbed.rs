@@ -324,7 +324,9 @@ impl Testbed {
     ) -> PyResult<()> {
         let hostname = extract_string("hostname", hostname)?;
         let script = extract_string("script", script)?;
-        let output = output.map(|it| extract_string("output", it)).transpose()?;
+        let output = output
+            .map(|given| extract_string("output", given))
+            .transpose()?;
         let output = output.unwrap_or_default();
         self.with_running(|running| {
             running

@@ -87,7 +87,10 @@ pub(crate) fn update_adopted_objects(
     let mut objects = Vec::with_capacity(desired.len());
     for object in &desired {
         let role = matching_key(object, &desired);
-        let Some(same) = current.iter().find(|it| it.role == role) else {
+        let Some(same) = current
+            .iter()
+            .find(|current_pool| current_pool.role == role)
+        else {
             objects.push(object.clone());
             continue;
         };
@@ -212,7 +215,7 @@ impl AdoptedObject {
                 false => {
                     object["metadata"]
                         .as_object_mut()
-                        .map(|it| it.remove(field));
+                        .map(|metadata| metadata.remove(field));
                 }
             }
         }
@@ -274,10 +277,14 @@ fn merge_lists_by_name(base: &Value, others: &[Value], items: &[Value]) -> Optio
     };
     let (mut merged, items) = (by_name(others)?, by_name(items)?);
     let base = by_name(base.as_array().map_or(&[], Vec::as_slice))?;
-    let is_in = |list: &[(String, Value)], name: &String| list.iter().any(|(it, _)| it == name);
+    let is_in =
+        |list: &[(String, Value)], name: &String| list.iter().any(|(listed, _)| listed == name);
     merged.retain(|(name, _)| is_in(&items, name) || !is_in(&base, name));
     for (name, item) in items {
-        match merged.iter_mut().find(|(it, _)| *it == name) {
+        match merged
+            .iter_mut()
+            .find(|(merged_name, _)| *merged_name == name)
+        {
             Some((_, current)) => *current = item,
             None => merged.push((name, item)),
         }

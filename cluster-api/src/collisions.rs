@@ -28,7 +28,7 @@ fn collision_error(document: &ClusterDocument, earlier: &Value, later: &Value) -
     let index = document
         .workers
         .iter()
-        .position(|it| Some(&*it.name) == pool_of(later));
+        .position(|pool| Some(&*pool.name) == pool_of(later));
     let path = index.map_or_else(
         || "/workers".to_owned(),
         |index| format!("/workers/{index}/name"),

@@ -38,7 +38,9 @@ pub(crate) fn report_unsupported_fields(given: &Value, generated: &Value) -> Vec
     collect_differing_paths(given, Some(generated), "", &mut paths);
     // The document keeps the percentage that a limit of one node stands for.
     let percent = generated["metadata"]["annotations"].get(crate::health_limit::LIMIT_ANNOTATION);
-    paths.retain(|it| !it.ends_with("/unhealthyLessThanOrEqualTo") || given.pointer(it) != percent);
+    paths.retain(|path| {
+        !path.ends_with("/unhealthyLessThanOrEqualTo") || given.pointer(path) != percent
+    });
 
     let finding = |path: String| {
         let field = path

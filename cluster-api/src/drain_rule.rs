@@ -102,14 +102,17 @@ impl LabelSelector {
     pub fn matches(&self, labels: &Labels) -> bool {
         let mut wanted = self.match_labels.iter();
         wanted.all(|(key, value)| labels.get(key) == Some(value))
-            && self.match_expressions.iter().all(|it| it.matches(labels))
+            && self
+                .match_expressions
+                .iter()
+                .all(|expression| expression.matches(labels))
     }
 }
 
 /// An empty list matches everything.
 fn matches_any_selector(any_of: &[ScopedSelector], labels: &Labels, outer: &Labels) -> bool {
     let mut each = any_of.iter();
-    any_of.is_empty() || each.any(|it| it.selector.matches(labels) && it.outer.matches(outer))
+    any_of.is_empty() || each.any(|term| term.selector.matches(labels) && term.outer.matches(outer))
 }
 
 impl DrainRule {

@@ -20,7 +20,7 @@ impl HealthLimit {
         let (Pct::Percent(percent @ 1..), (min, 1..)) = (self.max_unhealthy, self.sizes) else {
             return None;
         };
-        Some(u64::from(percent)).filter(|it| it * u64::from(min.max(1)) < 100)
+        Some(u64::from(percent)).filter(|limit| limit * u64::from(min.max(1)) < 100)
     }
 
     /// Returns whether one node replaces the default. That must not lower the limit of a pool that can grow.

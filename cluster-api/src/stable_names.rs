@@ -29,12 +29,17 @@ pub(crate) fn reuse_or_name_template(
     let objects = flatten_lists(&options.earlier);
     let used = templates_in_use(&objects, kind, cluster, pool);
     // Prefer a template that is in use to the templates of earlier changes.
-    let others = objects.iter().copied().filter(|it| kind_of(it) == kind);
+    let others = objects
+        .iter()
+        .copied()
+        .filter(|object| kind_of(object) == kind);
     for template in used.iter().copied().chain(others) {
         let merged =
             reuse_equivalent_lists(&spec, template.pointer("/spec").unwrap_or(&Value::Null));
         let name = template_name(cluster, pool, &merged);
-        let is_used = used.iter().any(|it| name_of(it) == name_of(template));
+        let is_used = used
+            .iter()
+            .any(|used_template| name_of(used_template) == name_of(template));
         let matches_template = || is_equivalent(&merged, &template["spec"]);
         if name == name_of(template) || (is_used && matches_template()) {
             return (name_of(template).to_owned(), merged);
@@ -66,7 +71,9 @@ fn templates_in_use<'v>(
             .filter_map(|at| owner.pointer(at))
     });
     let references = references.filter(|reference| string_at(reference, "/kind") == Some(kind));
-    let names: BTreeSet<&str> = references.filter_map(|it| string_at(it, "/name")).collect();
+    let names: BTreeSet<&str> = references
+        .filter_map(|reference| string_at(reference, "/name"))
+        .collect();
     let found = names
         .into_iter()
         .filter_map(|name| find_object(objects, kind, name));
@@ -77,7 +84,7 @@ fn templates_in_use<'v>(
 pub(crate) fn reuse_equivalent_spec(mut object: Value, options: &Options) -> Value {
     let objects = flatten_lists(&options.earlier);
     let earlier = find_object(&objects, kind_of(&object), name_of(&object));
-    if let Some(earlier) = earlier.and_then(|it| it.get("spec")) {
+    if let Some(earlier) = earlier.and_then(|object| object.get("spec")) {
         object["spec"] = reuse_equivalent_lists(&object["spec"], earlier);
     }
     object

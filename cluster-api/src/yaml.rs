@@ -14,7 +14,9 @@ use serde_json::ser::{CharEscape, CompactFormatter, Formatter, Serializer};
 #[must_use]
 pub fn to_yaml(objects: &[Value]) -> String {
     // Serializing a JSON value cannot fail.
-    let texts = objects.iter().map(|it| yaml_of(it).unwrap_or_default());
+    let texts = objects
+        .iter()
+        .map(|object| yaml_of(object).unwrap_or_default());
     texts.collect::<Vec<_>>().join("---\n")
 }
 

@@ -256,7 +256,7 @@ impl Metrics {
             for &pool in &pools {
                 let repairs = status.repairs.iter();
                 let count = repairs
-                    .filter(|it| it.pool == *pool && it.state == state)
+                    .filter(|repair| repair.pool == *pool && repair.state == state)
                     .count();
                 let labels = PoolLabels { pool: pool.clone() };
                 gauges

@@ -69,7 +69,7 @@ pub(crate) enum WindowState {
 impl WindowState {
     /// Returns the state for a machine whose drain has not begun.
     pub(crate) fn before_drain(openings: Option<&[Opening]>, now_ms: Millis) -> Self {
-        match openings.map(|it| first_opening_after(it, now_ms)) {
+        match openings.map(|openings| first_opening_after(openings, now_ms)) {
             Some(next_ms) if next_ms.is_none_or(|at_ms| at_ms > now_ms) => Self::Closed(next_ms),
             _ => Self::Open,
         }
@@ -85,7 +85,7 @@ impl WindowState {
         let earliest_ms = now_ms.saturating_sub(deadline_ms);
         // A resumed drain has a new start time, so the window must be recent too.
         let was_open = openings
-            .and_then(|it| first_opening_after(it, earliest_ms))
+            .and_then(|openings| first_opening_after(openings, earliest_ms))
             .is_some_and(|at_ms| at_ms <= now_ms);
         match Self::before_drain(openings, now_ms) {
             Self::Closed(_) if was_open && since_ms > earliest_ms => Self::Overrun,
@@ -107,8 +107,8 @@ impl WindowState {
 
 /// Returns the start of the first window that has not ended at `at_ms`.
 fn first_opening_after(openings: &[Opening], at_ms: Millis) -> Option<Millis> {
-    let index = openings.partition_point(|it| it.end_ms <= at_ms);
-    openings.get(index).map(|it| it.start_ms)
+    let index = openings.partition_point(|opening| opening.end_ms <= at_ms);
+    openings.get(index).map(|opening| opening.start_ms)
 }
 
 /// The capacity that must remain when a working machine is taken out of service.

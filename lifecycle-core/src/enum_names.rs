@@ -12,7 +12,7 @@ use crate::spec::{Arch, IncludeClusterResources, ProfileScope, ProfileType, Repa
 
 /// Ignores case and separators, so that `expand-first` and `Expand First` both mean `expand_first`.
 fn is_same_name(text: &str, name: &str) -> bool {
-    let letters = |it: &str| it.replace(['_', '-', ' '], "").to_ascii_lowercase();
+    let letters = |spelling: &str| spelling.replace(['_', '-', ' '], "").to_ascii_lowercase();
     letters(text) == letters(name)
 }
 
@@ -107,7 +107,7 @@ impl FromStr for Strategy {
         };
         let named = [Self::ExpandFirst, Self::ContractFirst]
             .into_iter()
-            .find(|it| is_same_name(text, &it.to_string()));
+            .find(|strategy| is_same_name(text, &strategy.to_string()));
         named.or_else(custom).ok_or_else(|| ValueError {
             text: text.to_owned(),
             expected: "expand_first, contract_first, or limits such as max_surge=2,max_unavailable=10%",
@@ -123,7 +123,9 @@ fn strategy_parses_its_own_text_and_other_spellings() {
         "max_surge=2,max_unavailable=10%",
     ] {
         assert_eq!(
-            text.parse::<Strategy>().map(|it| it.to_string()).as_deref(),
+            text.parse::<Strategy>()
+                .map(|strategy| strategy.to_string())
+                .as_deref(),
             Ok(text)
         );
     }
@@ -131,6 +133,6 @@ fn strategy_parses_its_own_text_and_other_spellings() {
     assert!(
         "rolling"
             .parse::<Strategy>()
-            .is_err_and(|it| it.to_string().contains("expand_first"))
+            .is_err_and(|error| error.to_string().contains("expand_first"))
     );
 }

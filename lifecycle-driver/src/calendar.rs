@@ -28,10 +28,10 @@ impl<'a> Calendar<'a> {
         let mut openings = Vec::from_iter(
             self.0
                 .iter()
-                .filter_map(|it| occurrences(it, now_ms, days))
+                .filter_map(|window| occurrences(window, now_ms, days))
                 .flatten(),
         );
-        openings.sort_by_key(|it| it.start_ms);
+        openings.sort_by_key(|opening| opening.start_ms);
         openings.dedup_by(|next, earlier| {
             let overlaps = next.start_ms <= earlier.end_ms;
             if overlaps {
@@ -47,7 +47,7 @@ impl<'a> Calendar<'a> {
         let zone = self
             .0
             .first()
-            .and_then(|it| find_zone(&it.time_zone))
+            .and_then(|window| find_zone(&window.time_zone))
             .unwrap_or(TimeZone::UTC);
         Timestamp::from_millisecond(at_ms)
             .unwrap_or_default()
@@ -79,8 +79,8 @@ fn occurrences(
         .saturating_sub((PAST_DAYS as i32).days())
         .series(1.day())
         .take(days);
-    let dates = dates.filter(move |it| {
-        is_open[usize::from(it.weekday().to_monday_zero_offset().unsigned_abs())]
+    let dates = dates.filter(move |date| {
+        is_open[usize::from(date.weekday().to_monday_zero_offset().unsigned_abs())]
     });
 
     Some(dates.filter_map(move |date| {
@@ -100,7 +100,7 @@ fn find_zone(name: &str) -> Option<TimeZone> {
     let bundled = TimeZoneDatabase::bundled()
         .get(name.trim())
         .ok()
-        .filter(|it| !it.is_unknown())?;
+        .filter(|zone| !zone.is_unknown())?;
     Some(TimeZone::get(name.trim()).unwrap_or(bundled))
 }
 

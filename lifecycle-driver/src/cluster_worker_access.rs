@@ -67,7 +67,7 @@ impl ManagedWorkers {
     /// Returns the worker on a machine, unless it is stranded.
     pub(crate) fn find_worker(&self, system_id: &str) -> Option<&ManagedWorker> {
         let mut workers = self.workers.iter();
-        workers.find(|it| it.system_id == system_id && !it.is_stranded)
+        workers.find(|worker| worker.system_id == system_id && !worker.is_stranded)
     }
 }
 

@@ -71,8 +71,8 @@ impl DeletionPreview {
 
     fn new(agreement: SavedPlan, blockers: Vec<Problem>) -> Self {
         let machines = agreement.lost.iter().chain(&agreement.unfinished);
-        let machines = machines.filter(|it| it.kind == ResourceKind::Machine);
-        let mut machines: Vec<String> = machines.map(|it| it.name.clone()).collect();
+        let machines = machines.filter(|resource| resource.kind == ResourceKind::Machine);
+        let mut machines: Vec<String> = machines.map(|resource| resource.name.clone()).collect();
         machines.sort();
         Self {
             name: agreement.name.clone(),
@@ -157,7 +157,10 @@ impl fmt::Display for DeletedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let time = duration_text(self.duration_s);
         write_escaped!(f, "{} was deleted in {time}", self.name)?;
-        let releasing = self.machines.iter().filter(|it| is_machine_releasing(it));
+        let releasing = self
+            .machines
+            .iter()
+            .filter(|machine| is_machine_releasing(machine));
         if let count @ 1.. = releasing.count() {
             write!(
                 f,
@@ -190,7 +193,9 @@ impl Leftover {
     /// Returns the shell command that removes the resource, if its ID is known. First check that nothing uses it.
     #[must_use]
     pub fn command(&self) -> Option<String> {
-        self.resource.cleanup_command().map(|it| it.to_string())
+        self.resource
+            .cleanup_command()
+            .map(|command| command.to_string())
     }
 }
 
@@ -263,7 +268,10 @@ pub(crate) async fn leftover_dns_names(
     let is_node = |ip: &String| nodes.iter().any(|node| node.addresses.contains(ip));
     let is_leftover = |name: &&DnsResource| match hosts {
         [] => {
-            name.ip_addresses.iter().flat_map(|it| &it.ip).all(is_node)
+            name.ip_addresses
+                .iter()
+                .flat_map(|address| &address.ip)
+                .all(is_node)
                 && is_api_server_dns_name(&name.fqdn, cluster)
         }
         hosts => hosts.contains(&name.fqdn),

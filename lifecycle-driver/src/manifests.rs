@@ -118,8 +118,10 @@ pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
             "{file} is {}, not a Kubernetes manifest",
             kind.description()
         );
-        let refused = objects.ok().and_then(|it| cluster_api::document(&it).err());
-        let code = refused.and_then(|it| Some(it.findings.first()?.code));
+        let refused = objects
+            .ok()
+            .and_then(|objects| cluster_api::document(&objects).err());
+        let code = refused.and_then(|refused| Some(refused.findings.first()?.code));
         let problem = Problem::new(code.unwrap_or(Code::Syntax), "", message.clone());
         return Err(Error::invalid_input(message).with_details(json!({ "problems": [problem] })));
     }
@@ -150,6 +152,8 @@ pub fn document_of(text: &str, file: &str) -> Result<(ClusterDocument, Vec<Probl
 
 fn findings_to_input_error(file: &str, refused: Refused, positions: &Positions) -> Error {
     let mut problems = locate_findings(refused.findings, positions);
-    problems.iter_mut().for_each(|it| it.set_file(file));
+    problems
+        .iter_mut()
+        .for_each(|problem| problem.set_file(file));
     problems_to_input_error(&problems)
 }

@@ -101,7 +101,10 @@ impl Problem {
 
     /// Returns `message` or `hint` with its suggestions, unless the field was changed after they were stored.
     pub(crate) fn to_message(&self, text: &str) -> Message {
-        let stored = self.typed_texts.iter().find(|it| it.as_str() == text);
+        let stored = self
+            .typed_texts
+            .iter()
+            .find(|message| message.as_str() == text);
         stored.cloned().unwrap_or_else(|| text.into())
     }
 
@@ -174,8 +177,9 @@ impl Problem {
             let excluded = self.args.read(arg::EXCLUDED_BY);
             let is_limited_by_default = self.path.starts_with("/pools/")
                 && self.args.read(arg::RESOURCE_POOL) == Some("default")
-                && excluded
-                    .is_some_and(|it| it.len() == 1 && it.contains_key(&Constraint::ResourcePool));
+                && excluded.is_some_and(|excluded| {
+                    excluded.len() == 1 && excluded.contains_key(&Constraint::ResourcePool)
+                });
             self.hint = match is_limited_by_default {
                 true => format!("to use any resource pool, set `resource_pool: \"\"` in {field}"),
                 false => format!("add a matching machine, or lower the requirements in {field}"),
@@ -284,7 +288,9 @@ impl fmt::Display for Problem {
 /// Converts findings to problems with their positions in the document.
 pub(crate) fn locate_findings(findings: Vec<Finding>, positions: &Positions) -> Vec<Problem> {
     let problems = findings.into_iter().map(Problem::from);
-    problems.map(|it| it.with_position(positions)).collect()
+    problems
+        .map(|problem| problem.with_position(positions))
+        .collect()
 }
 
 pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
@@ -317,14 +323,14 @@ pub(crate) fn problems_from_error(error: &Error) -> Vec<Problem> {
         let mut problem = Problem::from_error(error);
         let args = error
             .details()
-            .and_then(|it| it.get("args"))
+            .and_then(|details| details.get("args"))
             .cloned()
             .unwrap_or_default();
         problem.args = serde_json::from_value(args).unwrap_or_default();
         return vec![problem];
     };
     for problem in &mut problems {
-        let evidence = problem.evidence.iter().map(|it| &it.value);
+        let evidence = problem.evidence.iter().map(|evidence| &evidence.value);
         let texts = evidence.chain([&problem.message, &problem.hint]);
         let is_own = |typed: &&Message| texts.clone().any(|text| text == typed.as_str());
         let typed_texts = error.detail_messages().iter().filter(is_own);

@@ -285,7 +285,7 @@ impl ProgressLog {
     fn record_status(&mut self, state: &str, health: Option<&str>) -> Tone {
         let state = state.to_lowercase();
         self.is_deleting = state == "deleting" || state == "deleted";
-        let is_unhealthy = health.is_some_and(|it| it.eq_ignore_ascii_case("unhealthy"));
+        let is_unhealthy = health.is_some_and(|health| health.eq_ignore_ascii_case("unhealthy"));
         let is_abnormal =
             !ROUTINE_STATES.contains(&&*state) || (state == "running" && is_unhealthy);
         let was_abnormal = std::mem::replace(&mut self.has_abnormal_status, is_abnormal);
@@ -305,7 +305,7 @@ fn reports_failure(text: &str) -> bool {
 #[must_use]
 pub fn count_planned_replacements(plan: &SavedPlan) -> u32 {
     let unfinished = plan.unfinished.iter();
-    let unfinished = unfinished.filter(|it| !plan.staying.contains(&it.uid));
+    let unfinished = unfinished.filter(|resource| !plan.staying.contains(&resource.uid));
     let mut leaving = plan.chosen.clone();
     for resource in plan.lost.iter().chain(unfinished) {
         if let (ResourceKind::Machine, Some(pool)) = (resource.kind, &resource.pool) {

@@ -97,7 +97,7 @@ async fn read_dns_record(maas: &Client, cluster: &ReportedCluster<'_>) -> Result
         Ok(records)
             if records
                 .iter()
-                .any(|it| it.fqdn.eq_ignore_ascii_case(cluster.api_host)) =>
+                .any(|record| record.fqdn.eq_ignore_ascii_case(cluster.api_host)) =>
         {
             Ok(DnsRecord::Found)
         }
@@ -114,11 +114,11 @@ async fn read_location(
     nodes: &[ObservedNode],
     record: DnsRecord,
 ) -> Result<Location, Error> {
-    let ids = Vec::from_iter(nodes.iter().filter_map(|it| it.system_id.clone()));
+    let ids = Vec::from_iter(nodes.iter().filter_map(|node| node.system_id.clone()));
     let unidentified = nodes
         .iter()
-        .filter(|it| it.system_id.is_none() && !it.name.is_empty());
-    let names = Vec::from_iter(unidentified.map(|it| it.name.clone()));
+        .filter(|node| node.system_id.is_none() && !node.name.is_empty());
+    let names = Vec::from_iter(unidentified.map(|node| node.name.clone()));
     let mut machines = list_machines_by_filter(MachineFilter::system_id, &ids, maas).await?;
     machines.extend(list_machines_by_filter(MachineFilter::hostname, &names, maas).await?);
 
@@ -154,7 +154,7 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
     let pairs = nodes.iter().zip(&matched).filter_map(|(node, matched)| {
         let machine = machines
             .iter()
-            .find(|it| Some(&it.system_id) == matched.system_id.as_ref())?;
+            .find(|machine| Some(&machine.system_id) == matched.system_id.as_ref())?;
         Some((node, machine))
     });
     let pairs = Vec::from_iter(pairs);
@@ -166,7 +166,10 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
             record != DnsRecord::Missing || machine.owner.is_some() && is_providers(machine);
         node.system_id.is_some() && is_plausible
     });
-    let addressed = nodes.iter().filter(|it| !it.addresses.is_empty()).count();
+    let addressed = nodes
+        .iter()
+        .filter(|node| !node.addresses.is_empty())
+        .count();
     let alike = pairs.iter().filter(|(node, machine)| {
         is_providers(machine) && MachineIdentity::from(*machine).has_address_of(node)
     });
@@ -174,7 +177,7 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
         DnsRecord::Found => alike.count() > 0,
         DnsRecord::Missing => false,
         DnsRecord::Inconclusive => {
-            2 * alike.filter(|(_, it)| it.owner.is_some()).count() > addressed
+            2 * alike.filter(|(_, machine)| machine.owner.is_some()).count() > addressed
         }
     };
     if has_known_id || has_enough_alike {
@@ -187,9 +190,9 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
         DnsRecord::Missing => addressed > 0 || !pairs.is_empty(),
         DnsRecord::Inconclusive => pairs
             .iter()
-            .any(|(_, it)| !is_providers(it) && it.status != NodeStatus::Allocated),
+            .any(|(_, machine)| !is_providers(machine) && machine.status != NodeStatus::Allocated),
     };
-    match is_contradicted || nodes.iter().any(|it| it.ready) {
+    match is_contradicted || nodes.iter().any(|node| node.ready) {
         true => Location::Elsewhere,
         false => Location::Undecided,
     }

@@ -116,7 +116,9 @@ fn write_sibling_temp_file(
     readers: Readers,
     existing: Option<&Metadata>,
 ) -> io::Result<NamedTempFile> {
-    let folder = file.parent().filter(|it| !it.as_os_str().is_empty());
+    let folder = file
+        .parent()
+        .filter(|folder| !folder.as_os_str().is_empty());
     #[cfg_attr(not(unix), allow(unused_mut))]
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]

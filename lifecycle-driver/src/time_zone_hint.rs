@@ -18,12 +18,12 @@ static PLACES: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
     let names = Vec::from_iter(
         TimeZoneDatabase::bundled()
             .available()
-            .map(|it| it.to_string()),
+            .map(|name| name.to_string()),
     );
     let places = names
         .into_iter()
-        .filter(|it| it.contains('/') && !it.starts_with("Etc/"));
-    places.map(|it| (it.to_lowercase(), it)).collect()
+        .filter(|name| name.contains('/') && !name.starts_with("Etc/"));
+    places.map(|name| (name.to_lowercase(), name)).collect()
 });
 
 pub(crate) fn time_zone_hint(name: &str) -> String {
@@ -59,7 +59,7 @@ fn zone_of_place(name: &str) -> Option<&'static str> {
             let is_long = zone
                 .rsplit('/')
                 .next()
-                .is_some_and(|it| it.len() >= MIN_MISTYPED_BYTES);
+                .is_some_and(|city| city.len() >= MIN_MISTYPED_BYTES);
             is_long && zone.len().abs_diff(name.len()) <= 1 && strsim::osa_distance(zone, name) == 1
         }
     };

@@ -446,7 +446,7 @@ impl Client {
         given: CallArgs,
     ) -> Result<Box<RawValue>, Error> {
         let mut raw = Box::default();
-        let mut read = |text: &[u8]| lenient::decode(text).map(|it| raw = it);
+        let mut read = |text: &[u8]| lenient::decode(text).map(|decoded| raw = decoded);
         self.send_and_parse(definition, given, &mut read).await?;
         Ok(raw)
     }

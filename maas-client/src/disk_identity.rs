@@ -64,7 +64,7 @@ impl DiskIdentity {
         ["wwn-0x", "scsi-3", "nvme-eui."]
             .iter()
             .find_map(|beginning| path.strip_prefix(beginning))
-            .filter(|digits| digits.bytes().all(|it| it.is_ascii_hexdigit()))
+            .filter(|digits| digits.bytes().all(|byte| byte.is_ascii_hexdigit()))
     }
 
     /// Returns whether two identities refer to the same disk.
@@ -87,7 +87,10 @@ impl DiskIdentity {
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) if more than one disk matches.
     pub fn find<'a>(&self, disks: &'a [BlockDevice]) -> Result<Option<&'a BlockDevice>, Error> {
-        let is_it = |disk: &&BlockDevice| disk.identity().is_some_and(|it| self.is_same(&it));
+        let is_it = |disk: &&BlockDevice| {
+            disk.identity()
+                .is_some_and(|identity| self.is_same(&identity))
+        };
         let found: Vec<_> = disks.iter().filter(is_it).collect();
         match found[..] {
             [] => Ok(None),

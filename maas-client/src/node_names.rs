@@ -89,11 +89,11 @@ pub(crate) async fn look_up_hostnames(
     let mut named = Vec::from_iter(named);
 
     // A node's system ID cannot be taken over by giving it to another node as a hostname.
-    let ids = named.iter().map(|it| it.name.clone());
+    let ids = named.iter().map(|found| found.name.clone());
     let ids = Vec::from_iter(ids.filter(|name| may_be_system_id(name)));
     let identified =
         list_matching_nodes(client, &ids, |ids| MachineFilter::new().system_id(ids)).await?;
-    named.retain(|it| identified.iter().all(|node| node.system_id != it.name));
+    named.retain(|found| identified.iter().all(|node| node.system_id != found.name));
     Ok(named)
 }
 
@@ -125,17 +125,21 @@ pub async fn find_machines(
 }
 
 fn select_machine<'a>(machines: &'a [Machine], name: &str) -> Result<Option<&'a Machine>, Error> {
-    if let Some(machine) = machines.iter().find(|it| it.system_id == name) {
+    if let Some(machine) = machines.iter().find(|machine| machine.system_id == name) {
         return Ok(Some(machine));
     }
     let named = Vec::from_iter(
         machines
             .iter()
-            .filter(|it| matches_name(&it.hostname, &it.fqdn, name)),
+            .filter(|machine| matches_name(&machine.hostname, &machine.fqdn, name)),
     );
     match *named {
         [] | [_] => Ok(named.first().copied()),
-        _ => Err(ambiguous("Machine", name, named.iter().map(|it| &*it.fqdn))),
+        _ => Err(ambiguous(
+            "Machine",
+            name,
+            named.iter().map(|machine| &*machine.fqdn),
+        )),
     }
 }
 

@@ -123,7 +123,7 @@ fn incomplete_file<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a Boot
 /// Whether MAAS's `BootResourceFileUploadHandler` reported that the stored file differs from the uploaded data.
 fn is_content_mismatch(error: &Error) -> bool {
     let words = ["Too much data received", "does not match given SHA256"];
-    error.kind() == ErrorKind::BadRequest && words.iter().any(|it| error.message().contains(it))
+    error.kind() == ErrorKind::BadRequest && words.iter().any(|word| error.message().contains(word))
 }
 
 /// The meaning of a file's `progress` value.

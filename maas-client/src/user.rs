@@ -44,7 +44,7 @@ impl Client {
             && self
                 .known_version()
                 .await
-                .is_none_or(|it| it < ENTITLEMENTS_MIN_VERSION)
+                .is_none_or(|version| version < ENTITLEMENTS_MIN_VERSION)
     }
 }
 

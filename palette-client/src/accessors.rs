@@ -22,7 +22,10 @@ impl Cluster {
 
     /// Returns the packs of all attached profiles.
     pub fn packs(&self) -> Vec<&Pack> {
-        self.profiles().iter().flat_map(|it| &it.packs).collect()
+        self.profiles()
+            .iter()
+            .flat_map(|profile| &profile.packs)
+            .collect()
     }
 
     /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
@@ -54,7 +57,10 @@ impl ClusterSummary {
 
     /// Returns the packs of all attached profiles.
     pub fn packs(&self) -> Vec<&Pack> {
-        self.profiles().iter().flat_map(|it| &it.packs).collect()
+        self.profiles()
+            .iter()
+            .flat_map(|profile| &profile.packs)
+            .collect()
     }
 
     /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
@@ -86,7 +92,10 @@ impl ClusterOverview {
 
     /// Returns the packs of all attached profiles.
     pub fn packs(&self) -> Vec<&Pack> {
-        self.profiles().iter().flat_map(|it| &it.packs).collect()
+        self.profiles()
+            .iter()
+            .flat_map(|profile| &profile.packs)
+            .collect()
     }
 
     /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
@@ -132,7 +141,7 @@ impl ClusterProfileSummary {
 impl AttachedProfile {
     /// Returns the profile's packs, with the cluster's values.
     pub fn packs(&self) -> Vec<&Pack> {
-        self.spec.packs.iter().map(|it| &it.spec).collect()
+        self.spec.packs.iter().map(|pack| &pack.spec).collect()
     }
 
     /// Returns the version of the Kubernetes pack, such as `1.33.4`, if there is such a pack.
@@ -228,13 +237,13 @@ impl Machine {
         // The API specification has no system ID, but a response may have the fields of the provider's MaasMachine.
         let field = |name: &str| self.spec.extra.get(name)?.as_str();
         let in_provider_id = field("providerID")
-            .and_then(|it| it.strip_prefix("maas://")?.rsplit_once('/'))
+            .and_then(|provider_id| provider_id.strip_prefix("maas://")?.rsplit_once('/'))
             .map(|(_zone, system_id)| system_id);
 
         [field("systemID"), in_provider_id]
             .into_iter()
             .flatten()
-            .find(|it| !it.is_empty())
+            .find(|system_id| !system_id.is_empty())
     }
 
     /// Returns the state that Palette reports.
@@ -288,16 +297,16 @@ fn creation_time(metadata: &Reference) -> Option<Timestamp> {
 fn profile_packs(spec: &ClusterProfileSpec) -> &[Pack] {
     let mut templates = spec.published.iter().chain(&spec.draft);
     templates
-        .find(|it| !it.packs.is_empty())
-        .map_or(&[], |it| &it.packs)
+        .find(|template| !template.packs.is_empty())
+        .map_or(&[], |template| &template.packs)
 }
 
 /// A pack has only a tag, such as `1.33.x`, until Palette has resolved it.
 fn kubernetes_version<'a>(packs: impl IntoIterator<Item = &'a Pack>) -> Option<&'a str> {
     let pack = packs
         .into_iter()
-        .find(|it| it.layer == Some(PackLayer::Kubernetes))?;
+        .find(|pack| pack.layer == Some(PackLayer::Kubernetes))?;
     [&*pack.version, &pack.tag]
         .into_iter()
-        .find(|it| !it.is_empty())
+        .find(|version| !version.is_empty())
 }

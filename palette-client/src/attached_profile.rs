@@ -167,7 +167,11 @@ impl ClusterHandle {
         // That response has only revision counters.
         let cluster = self.get().await?;
         for profile in &mut profiles {
-            if let Some(copy) = cluster.profiles().iter().find(|it| it.uid == profile.uid()) {
+            if let Some(copy) = cluster
+                .profiles()
+                .iter()
+                .find(|copy| copy.uid == profile.uid())
+            {
                 profile.profile_version.clone_from(&copy.profile_version);
             }
         }

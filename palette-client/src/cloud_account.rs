@@ -103,7 +103,7 @@ pub(crate) fn require_credentials(
     given: &Map<String, Value>,
     _body: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
-    let value = |name: &str| given.get(name).filter(|it| !it.is_null());
+    let value = |name: &str| given.get(name).filter(|value| !value.is_null());
     for name in ["endpoint", "api_key"] {
         match value(name) {
             Some(text) if text == "" => return Err(Problem::new(name, "must not be empty")),

@@ -388,7 +388,7 @@ fn build_search_filter(
         conditions.extend(
             filter
                 .get(field)
-                .map(|it| string_condition(property, operator, json!([it]))),
+                .map(|value| string_condition(property, operator, json!([value]))),
         );
     }
     if let Some(is_nested) = filter["nested"].as_bool() {
@@ -400,7 +400,7 @@ fn build_search_filter(
     conditions.extend(
         filter
             .get("state")
-            .map(|it| string_condition("clusterState", "eq", it.clone())),
+            .map(|states| string_condition("clusterState", "eq", states.clone())),
     );
     for tag in filter["tags"].as_array().into_iter().flatten() {
         conditions.push(string_condition("tags", "eq", json!([tag])));
@@ -412,7 +412,7 @@ fn build_search_filter(
     let mut groups = vec![json!({"conjunction": "and", "filters": conditions})];
     let wants_deleted = filter["state"]
         .as_array()
-        .is_some_and(|it| it.contains(&json!("Deleted")));
+        .is_some_and(|states| states.contains(&json!("Deleted")));
     if wants_deleted && filter["deleted"].is_null() {
         // A search that does not mention `isDeleted` may omit deleted clusters.
         let either = [true, false].map(deleted_condition);

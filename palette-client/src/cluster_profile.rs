@@ -267,7 +267,9 @@ fn add_scope_and_check_version(
     args: &Map<String, Value>,
     body: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
-    let target = body.get_mut("metadata").and_then(|it| it.get_mut("target"));
+    let target = body
+        .get_mut("metadata")
+        .and_then(|metadata| metadata.get_mut("target"));
     if let Some(Value::Object(target)) = target {
         target.entry("scope").or_insert_with(|| "project".into());
     }
@@ -741,11 +743,11 @@ impl ClusterProfileHandle {
         let spec = self.get().await?.spec;
         let profile = spec
             .draft
-            .filter(|it| !it.packs.is_empty())
+            .filter(|draft| !draft.packs.is_empty())
             .or(spec.published)
             .unwrap_or_default();
         let current = require_found(
-            profile.packs.iter().find(|it| it.name == pack),
+            profile.packs.iter().find(|stored| stored.name == pack),
             "pack",
             pack,
         )?;
@@ -755,8 +757,8 @@ impl ClusterProfileHandle {
         let request = PackRequest {
             name: edited.name,
             pack_uid: edited.pack_uid,
-            layer: edited.layer.map(|it| it.to_string()),
-            tag: Some(edited.tag).filter(|it| !it.is_empty()),
+            layer: edited.layer.map(|layer| layer.to_string()),
+            tag: Some(edited.tag).filter(|tag| !tag.is_empty()),
             kind: edited.kind,
             values: Some(edited.values),
             extra: options.extra.clone(),

@@ -411,7 +411,11 @@ impl ClusterHandle {
             return Ok(());
         }
         let mut stored = self.fetch_metadata_options().await?;
-        match stored.annotations.as_mut().and_then(|it| it.get_mut(name)) {
+        match stored
+            .annotations
+            .as_mut()
+            .and_then(|annotations| annotations.get_mut(name))
+        {
             Some(kept) if !kept.is_empty() => kept.clear(),
             _ => return Ok(()),
         }
@@ -426,7 +430,7 @@ impl ClusterHandle {
         Ok(ClusterMetadataOptions {
             name: current.name,
             labels: Some(current.labels),
-            annotations: Some(annotations).filter(|it| !it.is_empty()),
+            annotations: Some(annotations).filter(|annotations| !annotations.is_empty()),
             ..ClusterMetadataOptions::default()
         })
     }

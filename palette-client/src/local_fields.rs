@@ -23,7 +23,7 @@ pub(crate) struct LocalFields {
 impl LocalFields {
     pub(crate) fn of_call(definition: &Definition, args: &CallArgs) -> Self {
         let mut local = Self::default();
-        for field in definition.fields().filter(|it| it.is_local()) {
+        for field in definition.fields().filter(|field| field.is_local()) {
             let mut values = texts(args.values().get(field.name));
             match field.name {
                 "name" => local.name = values.pop(),
@@ -39,11 +39,11 @@ impl LocalFields {
 
         // An item's local field repeats the argument of the same name, such as a machine's `pool`.
         if let Type::Pages(Type::Record(item)) = definition.answer {
-            for field in item().fields.iter().filter(|it| it.is_local()) {
+            for field in item().fields.iter().filter(|field| field.is_local()) {
                 let value = args.values().get(field.name);
                 local
                     .additions
-                    .extend(value.map(|it| (field.name.to_owned(), it.clone())));
+                    .extend(value.map(|value| (field.name.to_owned(), value.clone())));
             }
         }
         local
@@ -63,11 +63,11 @@ impl LocalFields {
         }
 
         let Some(name) = &self.name else { return };
-        let has_expressions = definition.fields().any(|it| it.name == "filters");
+        let has_expressions = definition.fields().any(|field| field.name == "filters");
         // An expression has no escapes for its operators, which include `AND` and `OR`.
         let is_plain = name
             .chars()
-            .all(|it| matches!(it, 'a'..='z' | '0'..='9' | '-'));
+            .all(|letter| matches!(letter, 'a'..='z' | '0'..='9' | '-'));
         if !has_expressions {
             args.query.push(("name".to_owned(), name.clone()));
         } else if is_plain && !args.values().contains_key("filters") {
@@ -109,9 +109,15 @@ impl LocalFields {
             found => found == Some(&value),
         };
 
-        let has_name = self.name.as_ref().is_none_or(|it| metadata["name"] == **it);
-        let has_state =
-            self.states.is_empty() || self.states.iter().any(|it| it.eq_ignore_ascii_case(state));
+        let has_name = self
+            .name
+            .as_ref()
+            .is_none_or(|name| metadata["name"] == **name);
+        let has_state = self.states.is_empty()
+            || self
+                .states
+                .iter()
+                .any(|wanted| wanted.eq_ignore_ascii_case(state));
         let has_tags = self
             .tags
             .iter()
@@ -157,7 +163,10 @@ pub(crate) fn unknown_state_warnings<'a>(
 fn texts(value: Option<&Value>) -> Vec<String> {
     match value {
         Some(Value::String(text)) => vec![text.clone()],
-        Some(Value::Array(values)) => values.iter().flat_map(|it| texts(Some(it))).collect(),
+        Some(Value::Array(values)) => values
+            .iter()
+            .flat_map(|element| texts(Some(element)))
+            .collect(),
         _ => Vec::new(),
     }
 }

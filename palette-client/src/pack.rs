@@ -133,7 +133,10 @@ impl Pack {
     #[doc(hidden)]
     pub fn helm_scope(&self, values: &Values<'_>) -> HelmScope {
         // An OCI registry holds both charts and packs in Palette's format.
-        let is_addon = self.layer.as_ref().is_none_or(|it| *it == PackLayer::AddOn);
+        let is_addon = self
+            .layer
+            .as_ref()
+            .is_none_or(|layer| *layer == PackLayer::AddOn);
         let is_chart = match self.kind {
             Some(PackType::Helm) => true,
             Some(PackType::Oci) => is_addon && !values.has_key("manifests"),

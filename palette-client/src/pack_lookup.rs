@@ -31,12 +31,17 @@ impl Client {
             .complete()?;
 
         let mut filter = PackVersionFilter::new();
-        filter.cloud = Some(cloud.to_owned()).filter(|it| !matches!(&**it, "" | "all"));
+        filter.cloud = Some(cloud.to_owned()).filter(|cloud| !matches!(&**cloud, "" | "all"));
         let (mut found, mut known_tags) = (Vec::<(&str, Pack)>::new(), Vec::new());
-        for family in families.iter().filter(|it| it.spec.name == registry_name) {
+        for family in families
+            .iter()
+            .filter(|family| family.spec.name == registry_name)
+        {
             for registry in &family.spec.registries {
-                if registry_uid.is_some_and(|it| it != registry.uid)
-                    || found.iter().any(|(_, it)| it.registry_uid == registry.uid)
+                if registry_uid.is_some_and(|uid| uid != registry.uid)
+                    || found
+                        .iter()
+                        .any(|(_, pack)| pack.registry_uid == registry.uid)
                 {
                     continue;
                 }
@@ -45,7 +50,7 @@ impl Client {
                     packs.versions(registry_name, &registry.uid, &filter).await,
                 )?
                 .unwrap_or_default();
-                known_tags.extend(versions.tags.iter().map(|it| it.tag.clone()));
+                known_tags.extend(versions.tags.iter().map(|version| version.tag.clone()));
                 found.extend(find_tag(&versions, tag).map(|version| {
                     let pack = Pack {
                         name: name.to_owned(),
@@ -69,7 +74,7 @@ impl Client {
             found.retain(|(_, pack)| {
                 registries
                     .iter()
-                    .any(|it| it.is_default && it.uid == pack.registry_uid)
+                    .any(|registry| registry.is_default && registry.uid == pack.registry_uid)
             });
             if found.len() != 1 {
                 let error =
@@ -94,7 +99,7 @@ impl Client {
         }
         let versions = ignore_permanent_error(self.packs().get(pack_uid).await)?;
         Ok(versions
-            .map(|it| pack_values_by_uid(&it, pack_uid))
+            .map(|versions| pack_values_by_uid(&versions, pack_uid))
             .unwrap_or_default())
     }
 
@@ -108,9 +113,11 @@ impl Client {
         let versions = ignore_permanent_error(self.packs().get(&pack.pack_uid).await)?;
         let version = versions
             .into_iter()
-            .flat_map(|it| it.pack_values)
-            .find(|it| it.pack_uid == pack.pack_uid);
-        let listed = version.map(|it| it.presets).filter(|it| !it.is_empty());
+            .flat_map(|versions| versions.pack_values)
+            .find(|version| version.pack_uid == pack.pack_uid);
+        let listed = version
+            .map(|version| version.presets)
+            .filter(|presets| !presets.is_empty());
         Ok(listed.unwrap_or_else(|| pack.presets.clone()))
     }
 
@@ -143,7 +150,7 @@ impl Client {
             .packs()
             .versions(name, uid, &PackVersionFilter::new())
             .await;
-        Ok(ignore_permanent_error(versions)?.is_some_and(|it| !it.tags.is_empty()))
+        Ok(ignore_permanent_error(versions)?.is_some_and(|versions| !versions.tags.is_empty()))
     }
 
     /// Adds the UID and the values that the options omit. Palette does not add them itself.
@@ -159,7 +166,7 @@ impl Client {
             }
             (Some(uid), _) if pack.values.is_none() => {
                 pack.values =
-                    Some(self.default_pack_values(uid).await?).filter(|it| !it.is_empty());
+                    Some(self.default_pack_values(uid).await?).filter(|values| !values.is_empty());
             }
             (None, Some(tag)) if !is_chart_with_values => {
                 let found = match self
@@ -178,7 +185,10 @@ impl Client {
                 pack.pack_uid = Some(found.pack_uid);
                 pack.registry_uid = Some(found.registry_uid);
                 pack.kind = pack.kind.take().or(found.kind);
-                pack.layer = pack.layer.take().or(found.layer.map(|it| it.to_string()));
+                pack.layer = pack
+                    .layer
+                    .take()
+                    .or(found.layer.map(|layer| layer.to_string()));
                 pack.values.get_or_insert(found.values);
             }
             _ => {}
@@ -203,16 +213,21 @@ pub(crate) fn ignore_permanent_error<T>(result: Result<T, Error>) -> Result<Opti
 
 fn find_tag<'a>(versions: &'a PackVersions, tag: &str) -> Option<&'a PackTag> {
     let mut tags = versions.tags.iter();
-    let exact = tags.clone().find(|it| it.tag == tag || it.version == tag);
-    exact.or_else(|| tags.find(|it| it.parent_tags.iter().any(|parent| parent == tag)))
+    let exact = tags
+        .clone()
+        .find(|candidate| candidate.tag == tag || candidate.version == tag);
+    exact
+        .or_else(|| tags.find(|candidate| candidate.parent_tags.iter().any(|parent| parent == tag)))
 }
 
 fn pack_values_by_uid(versions: &PackVersions, pack_uid: &str) -> String {
     let version = versions
         .pack_values
         .iter()
-        .find(|it| it.pack_uid == pack_uid);
-    version.map(|it| it.values.clone()).unwrap_or_default()
+        .find(|version| version.pack_uid == pack_uid);
+    version
+        .map(|version| version.values.clone())
+        .unwrap_or_default()
 }
 
 fn missing_pack_error(name: &str, tag: &str, mut known_tags: Vec<String>) -> Error {
@@ -231,7 +246,8 @@ fn missing_pack_error(name: &str, tag: &str, mut known_tags: Vec<String>) -> Err
             .take_while(|(a, b)| a == b)
             .count()
     };
-    known_tags.sort_unstable_by_key(|it| (std::cmp::Reverse(shared_prefix(it)), it.clone()));
+    known_tags
+        .sort_unstable_by_key(|known| (std::cmp::Reverse(shared_prefix(known)), known.clone()));
     known_tags.dedup();
     known_tags.truncate(MAX_LISTED_VERSIONS);
     Error::new(

@@ -54,7 +54,7 @@ impl DeletionPrompt {
         let url = format_url_without_credentials(palette.base_url());
         let project = palette
             .project_name_or_uid()
-            .map(|it| format!(", project {it}"));
+            .map(|name| format!(", project {name}"));
         let project = project.unwrap_or_default();
         prompt_for_confirmation(&format!("{} (Palette {url}{project})?", self.0)).await
     }

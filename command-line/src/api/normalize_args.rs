@@ -157,8 +157,10 @@ pub(crate) fn canonicalize_subcommand_names(
         && !third.contains('=')
         && words
             .get(2)
-            .is_some_and(|it| !it.to_string_lossy().starts_with('-'));
-    let wants_help = words.get(2).is_some_and(|it| it == "--help" || it == "-h");
+            .is_some_and(|word| !word.to_string_lossy().starts_with('-'));
+    let wants_help = words
+        .get(2)
+        .is_some_and(|word| word == "--help" || word == "-h");
     if first == "files" && second == "read" && (has_operand || wants_help) {
         named.call = second;
     }

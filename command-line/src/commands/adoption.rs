@@ -111,7 +111,7 @@ pub(crate) async fn adopt(
         );
         view.problems_mut()
             .iter_mut()
-            .for_each(|it| it.set_file(&file));
+            .for_each(|problem| problem.set_file(&file));
         return print_plan(invocation, preview, view, code);
     }
     invocation

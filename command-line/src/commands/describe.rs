@@ -54,7 +54,10 @@ async fn fetch_document(
         return describe_profile(name.into()).await;
     }
     let (name, document) = read_name_or_document(operand)?;
-    if let Some(profile) = document.as_ref().and_then(|it| it.profile().ok()) {
+    if let Some(profile) = document
+        .as_ref()
+        .and_then(|document| document.profile().ok())
+    {
         return describe_profile((&profile).into()).await;
     }
 

@@ -140,7 +140,7 @@ fn log_summary(servers: &[CheckedServer]) {
 fn describe_route(proxy: Option<&ProxyServer>) -> String {
     proxy.map_or_else(
         || "direct".to_owned(),
-        |it| format!("through the proxy {it}"),
+        |url| format!("through the proxy {url}"),
     )
 }
 

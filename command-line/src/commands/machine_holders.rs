@@ -45,7 +45,7 @@ pub(crate) async fn run(
         && holders
             .machines
             .iter()
-            .any(|it| it.holder == HolderKind::Unknown)
+            .any(|machine| machine.holder == HolderKind::Unknown)
     {
         log!(
             "Machines with an unknown holder are not listed. To see them, run `{}`.",
@@ -53,7 +53,9 @@ pub(crate) async fn run(
         );
     }
 
-    holders.machines.retain(|it| it.orphan || !only_orphans);
+    holders
+        .machines
+        .retain(|machine| machine.orphan || !only_orphans);
     let is_table = is_human_readable_format(invocation);
     if holders.machines.is_empty() && is_table {
         log!(

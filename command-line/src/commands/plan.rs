@@ -230,7 +230,7 @@ async fn plan_offline(
     }
 
     let versions = arguments.files.read_versions(from)?;
-    for it in versions.iter().filter(|it| !it.is_removed) {
+    for it in versions.iter().filter(|version| !version.is_removed) {
         log_document_warnings(&it.document, &[]);
     }
 
@@ -250,15 +250,15 @@ async fn plan_offline(
     let (mut planned, mut views) = (Vec::new(), Vec::new());
     let (mut is_feasible, mut has_work) = (true, false);
     for (Versions { document, .. }, preview) in versions.iter().zip(previews) {
-        is_feasible &= preview.as_ref().is_ok_and(|it| it.feasible);
+        is_feasible &= preview.as_ref().is_ok_and(|preview| preview.feasible);
         if let Ok(preview) = &preview {
             has_work |= preview.has_work();
             let mut view = preview.view(shows_all(invocation));
             view.kind = document.kind().title();
-            view.problems_mut().iter_mut().for_each(|it| {
-                it.set_file(&document.file);
-                if it.path.starts_with('/') {
-                    it.position = document.positions.locate(&it.path);
+            view.problems_mut().iter_mut().for_each(|problem| {
+                problem.set_file(&document.file);
+                if problem.path.starts_with('/') {
+                    problem.position = document.positions.locate(&problem.path);
                 }
             });
             views.push(view);

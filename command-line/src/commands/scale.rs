@@ -145,10 +145,14 @@ fn resized_document(
     let pools: Vec<_> = cluster
         .workers
         .iter()
-        .map(|it| (&*it.name, it.bounds().is_some()))
+        .map(|pool| (&*pool.name, pool.bounds().is_some()))
         .collect();
     let selected = select_pool_to_scale(&cluster.name, &pools, pool)?;
-    for pool in cluster.workers.iter_mut().filter(|it| it.name == selected) {
+    for pool in cluster
+        .workers
+        .iter_mut()
+        .filter(|pool| pool.name == selected)
+    {
         pool.size = size;
     }
     AnyDocument::parse_all(&write(&cluster)?, &cluster.name)

@@ -126,7 +126,7 @@ impl ApiConfig {
         let is_missing = |name: &&str| {
             !self
                 .read_variable_from_profile_or_env(name)
-                .is_some_and(|it| is_non_blank(&it))
+                .is_some_and(|value| is_non_blank(&value))
         };
         let missing: Vec<&str> = variables.into_iter().filter(is_missing).collect();
         if missing.is_empty() {

@@ -82,8 +82,9 @@ impl ServerOptions {
 fn has_backend_options(command: &str) -> bool {
     let root = help::build_cli();
     let command = root.find_subcommand(command);
-    command.is_some_and(|it| {
-        it.get_arguments()
+    command.is_some_and(|command| {
+        command
+            .get_arguments()
             .any(|option| option.get_id() == "through")
     })
 }

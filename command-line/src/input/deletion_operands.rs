@@ -84,7 +84,9 @@ pub(crate) fn read_leading_kind(
     is_name: bool,
     rest: &[String],
 ) -> Result<Option<DocumentKind>, Error> {
-    let name = rest.first().filter(|it| is_resource_name_not_file_path(it));
+    let name = rest
+        .first()
+        .filter(|operand| is_resource_name_not_file_path(operand));
     let name = name.map_or("NAME", String::as_str);
     match (DocumentKind::from_word(word), is_name) {
         (Some(kind), false) => Ok(Some(kind)),
@@ -133,7 +135,7 @@ fn is_name_of_kind(kind: Option<DocumentKind>, operand: &str) -> bool {
     let has_version = operand.contains('@') && !Path::new(operand).exists();
     let unscoped = ["project/", "tenant/", "system/"]
         .iter()
-        .find_map(|it| operand.strip_prefix(it));
+        .find_map(|scope| operand.strip_prefix(scope));
     is_resource_name_not_file_path(operand)
         || kind == Some(DocumentKind::Profile)
             && (has_version || unscoped.is_some_and(is_resource_name_not_file_path))
@@ -158,7 +160,7 @@ pub(crate) fn read_requested_deletions(
         };
         if !requested
             .iter()
-            .any(|it| it.kind == kind && it.name == name)
+            .any(|earlier| earlier.kind == kind && earlier.name == name)
         {
             requested.push(RequestedDeletion {
                 name: name.to_owned(),
@@ -195,7 +197,11 @@ pub(crate) fn read_requested_deletions(
         }
     }
 
-    requested
-        .sort_by_key(|it| matches!(it.kind, Some(DocumentKind::Gateway | DocumentKind::Profile)));
+    requested.sort_by_key(|operand| {
+        matches!(
+            operand.kind,
+            Some(DocumentKind::Gateway | DocumentKind::Profile)
+        )
+    });
     Ok(requested)
 }

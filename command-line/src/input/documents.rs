@@ -57,12 +57,12 @@ impl DocumentArgs {
             true => Vec::new(),
             false => read_with_unused_patterns(&[from.to_owned()], options.clone())?.0,
         };
-        let documents = match !earlier.is_empty() && paths.iter().all(|it| is_empty(it)) {
+        let documents = match !earlier.is_empty() && paths.iter().all(|path| is_empty(path)) {
             true => Vec::new(),
             false => self.read_documents()?,
         };
         // Single files say nothing about the other documents of the earlier folder.
-        let is_complete = !from.is_dir() || paths.iter().any(|it| it.is_dir());
+        let is_complete = !from.is_dir() || paths.iter().any(|path| path.is_dir());
         Ok(pair_versions(&earlier, documents, is_complete))
     }
 
@@ -87,8 +87,15 @@ fn read_documents(paths: &[PathBuf], options: ReadOptions) -> Result<Vec<AnyDocu
 
 /// Logs the warnings of a document, except those that a plan or a list of checks is about to show.
 pub(crate) fn log_document_warnings(document: &AnyDocument, shown: &[Problem]) {
-    let is_shown = |warning: &Problem| shown.iter().any(|it| it.message == warning.message);
-    let others = document.warnings.iter().filter(|it| !is_shown(it));
+    let is_shown = |warning: &Problem| {
+        shown
+            .iter()
+            .any(|earlier| earlier.message == warning.message)
+    };
+    let others = document
+        .warnings
+        .iter()
+        .filter(|warning| !is_shown(warning));
     log_validation_problems(&document.file, others.cloned());
 }
 
@@ -155,7 +162,10 @@ pub(crate) fn parse_name_or_document_file_argument(
     argument: &str,
 ) -> Result<(String, Option<AnyDocument>), Error> {
     let (name, document) = read_name_or_document(argument)?;
-    if document.as_ref().is_some_and(|it| it.profile().is_ok()) {
+    if document
+        .as_ref()
+        .is_some_and(|document| document.profile().is_ok())
+    {
         let error = Error::invalid_input(format!(
             "{argument} describes a cluster profile, which has no nodes"
         ));
@@ -189,7 +199,7 @@ pub(crate) fn is_resource_name_not_file_path(name: &str) -> bool {
 pub(crate) fn may_be_hostname(name: &str) -> bool {
     let is_document = [".yaml", ".yml", ".json"]
         .iter()
-        .any(|it| name.ends_with(it));
+        .any(|extension| name.ends_with(extension));
     let is_path = name == "-" || name.contains(std::path::is_separator) || Path::new(name).exists();
     is_resource_name_not_file_path(name) || !is_document && !is_path
 }

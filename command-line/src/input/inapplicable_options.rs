@@ -42,7 +42,7 @@ pub(crate) fn reject_inapplicable_options<'a>(
     // A name without a document refers to a cluster.
     let kinds = documents
         .into_iter()
-        .map(|it| it.map_or(DocumentKind::Cluster, |it| it.kind().into()));
+        .map(|document| document.map_or(DocumentKind::Cluster, |read| read.kind().into()));
     reject_options_of_other_kinds(options, &Vec::from_iter(kinds))
 }
 

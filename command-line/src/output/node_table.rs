@@ -42,7 +42,7 @@ impl NodeTable {
             true if !snapshot.is("Paused") => snapshot
                 .conditions
                 .first()
-                .map(|it| format!("{name}: {}", it.message)),
+                .map(|condition| format!("{name}: {}", condition.message)),
             true => Some(format!(
                 "{name} is paused. To allow changes again, run `{}`.",
                 command!("pools", "resume", name)
@@ -113,7 +113,7 @@ fn render_packs(packs: &[UnreadyPack]) -> String {
         .into_iter()
         .chain(rows);
     let lines: Vec<Vec<String>> = lines
-        .map(|cells| cells.map(|it| into_one_line(it.to_owned())).to_vec())
+        .map(|cells| cells.map(|cell| into_one_line(cell.to_owned())).to_vec())
         .collect();
     align_columns(&lines, &mut Vec::new())
 }

@@ -45,15 +45,15 @@ pub(crate) fn format_comment(
     });
     let combined = |items| {
         let views = Vec::from_iter(plans.iter().flatten().copied().cloned());
-        let failures = plans.iter().filter_map(|it| it.err());
+        let failures = plans.iter().filter_map(|plan| plan.err());
 
         format_plan(&PlanView::combined(&views, &Vec::from_iter(failures)).shortened(0, items))
     };
     let mut texts = separate
         .chain([500, 100, 20, 1].into_iter().map(combined))
-        .map(|it| mask_secrets(&it));
+        .map(|text| mask_secrets(&text));
     let text = texts
-        .find(|it| it.len() <= MAX_BYTES)
+        .find(|text| text.len() <= MAX_BYTES)
         .unwrap_or_else(|| combined(0));
     if totals.is_empty() {
         return text;
@@ -75,7 +75,7 @@ fn shorten_line(line: &mut Line) {
     let text = mask_secrets(&line.text);
     let boundary = |from: usize| {
         (from..text.len())
-            .find(|it| text.is_char_boundary(*it))
+            .find(|offset| text.is_char_boundary(*offset))
             .unwrap_or(text.len())
     };
     if text.len() > MAX_LINE_BYTES {

@@ -35,7 +35,8 @@ pub(super) fn wrap_for(stream: &Term, text: String) -> String {
 
 fn wrap_line(line: &str, width: usize) -> String {
     let text = line.trim_start_matches(' ');
-    if measure_text_width(line) <= width || PROGRAMS.iter().any(|it| text.starts_with(it)) {
+    if measure_text_width(line) <= width || PROGRAMS.iter().any(|program| text.starts_with(program))
+    {
         return line.to_owned();
     }
     let margin = line.len() - text.len();
@@ -74,7 +75,7 @@ fn split_at_line_breaks(mut text: &str) -> impl Iterator<Item = &str> {
             [b'(', ..] => text
                 .bytes()
                 .take(MAX_REMARK_BYTES + 1)
-                .position(|it| it == b')'),
+                .position(|byte| byte == b')'),
             _ => None,
         };
         let start = group_end.unwrap_or(0);

@@ -327,7 +327,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
 
 /// Generates the flat accessors of a Palette object that has metadata.
 fn metadata_accessors(ident: &Ident, fields: &[ParsedField]) -> Option<TokenStream> {
-    let metadata = fields.iter().find(|it| it.name == "metadata")?;
+    let metadata = fields.iter().find(|field| field.name == "metadata")?;
     let kind = metadata.field.ty.to_token_stream().to_string();
     let kind = kind.rsplit(' ').next()?;
 

@@ -44,8 +44,9 @@ fn syntax_error_path(text: &str, error: &Error) -> Option<Path> {
 /// Finds the last token that the deserializer needed in order to fail.
 pub(crate) fn locate(text: &str, error: &Error, check: Check) -> Place {
     let message = message_without_position(error);
-    let repeats =
-        |end: usize| check(&text[..end]).is_some_and(|it| message_without_position(&it) == message);
+    let repeats = |end: usize| {
+        check(&text[..end]).is_some_and(|error| message_without_position(&error) == message)
+    };
 
     // The reported position is at the invalid token, or shortly after it.
     let reported = reported_offset(text, error);
@@ -76,5 +77,5 @@ fn reported_offset(text: &str, error: &Error) -> usize {
 /// Whether the value after `prefix` is an enum. Only there does `serde_json` report a number as a syntax error.
 pub(crate) fn expects_enum(prefix: &str, check: Check) -> bool {
     let error = check(&format!("{prefix}0"));
-    error.is_some_and(|it| message_without_position(&it) == "expected value")
+    error.is_some_and(|error| message_without_position(&error) == "expected value")
 }

@@ -15,7 +15,7 @@ pub(crate) fn tokens(text: &str) -> impl Iterator<Item = Range<usize>> {
         let start = end
             + bytes[end..]
                 .iter()
-                .position(|it| !it.is_ascii_whitespace())?;
+                .position(|byte| !byte.is_ascii_whitespace())?;
         let rest = &bytes[start..];
         let length = match rest[0] {
             b'"' => string_length(rest),
@@ -59,13 +59,13 @@ impl Place {
         for range in tokens(prefix) {
             (value_start, last) = (Some(range.start), &prefix[range.clone()]);
             let start = range.start;
-            match (last, open.last_mut().map(|it| &mut it.entry)) {
+            match (last, open.last_mut().map(|container| &mut container.entry)) {
                 ("{", _) => open.push(Container { start, entry: None }),
                 ("[", _) => open.push(Container {
                     start,
                     entry: Some(Segment::Index(0)),
                 }),
-                ("}" | "]", _) => value_start = open.pop().map(|it| it.start),
+                ("}" | "]", _) => value_start = open.pop().map(|container| container.start),
                 (",", Some(Some(Segment::Index(index)))) => *index += 1,
                 (",", Some(entry)) => *entry = None,
                 (_, Some(entry @ None)) => {
@@ -78,11 +78,19 @@ impl Place {
 
         // These tokens belong to the container itself, and not to one of its entries.
         if matches!(last, "{" | "[" | ",") {
-            value_start = open.pop().map(|it| it.start);
+            value_start = open.pop().map(|container| container.start);
         }
         Self {
-            starts: open.iter().map(|it| it.start).chain(value_start).collect(),
-            path: Path(open.into_iter().filter_map(|it| it.entry).collect()),
+            starts: open
+                .iter()
+                .map(|container| container.start)
+                .chain(value_start)
+                .collect(),
+            path: Path(
+                open.into_iter()
+                    .filter_map(|container| container.entry)
+                    .collect(),
+            ),
         }
     }
 

@@ -39,7 +39,8 @@ fn explain(document: &Value, text: &str, error: &Error, check: Check) -> ValueEr
     for (depth, start) in place.starts.iter().enumerate() {
         let path = Path(place.path.0.iter().take(depth).cloned().collect());
         let value = document.pointer(&path.to_pointer()).unwrap_or(document);
-        let has_enum_shape = value.is_string() || value.as_object().is_some_and(|it| it.len() == 1);
+        let has_enum_shape =
+            value.is_string() || value.as_object().is_some_and(|fields| fields.len() == 1);
         if !has_enum_shape && expects_enum(&text[..*start], check) {
             let Err(error) = AnyEnum::deserialize(value);
             let message = error.to_string();

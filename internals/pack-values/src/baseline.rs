@@ -38,7 +38,7 @@ impl Deviations {
     #[must_use]
     pub fn parse(text: &str) -> Self {
         let number = |digits| u32::from_str_radix(digits, 16).ok();
-        let pairs = text.split(' ').filter_map(|it| it.split_at_checked(8));
+        let pairs = text.split(' ').filter_map(|word| word.split_at_checked(8));
         Self(
             pairs
                 .filter_map(|(path, value)| number(path).zip(number(value)))
@@ -126,11 +126,11 @@ impl<'a> Baseline<'a> {
     #[must_use]
     pub fn unwanted_overrides(&self, current: &Values<'_>, wanted: &Values<'_>) -> Vec<Path> {
         let changes = diff_leaves(&current.root, &wanted.root).into_iter();
-        let overrides = changes.filter(|it| {
-            !it.differs_only_in_masks()
-                && !self.had_value_at(&it.path, it.path.find_value(&current.root))
+        let overrides = changes.filter(|change| {
+            !change.differs_only_in_masks()
+                && !self.had_value_at(&change.path, change.path.find_value(&current.root))
         });
-        overrides.map(|it| it.path).collect()
+        overrides.map(|change| change.path).collect()
     }
 
     /// Whether `values` agree with the baseline at a path.

@@ -24,10 +24,10 @@ impl Path {
     pub fn of_patch(patch: &crate::Patch) -> Vec<Self> {
         let values = patch
             .iter()
-            .map(|(key, it)| (key.clone(), Value::from_json(it)));
+            .map(|(key, value)| (key.clone(), Value::from_json(value)));
         let mut changes = diff_leaves(&Map::new(), &values.collect());
         mask_password_fragments(&mut changes);
-        changes.into_iter().map(|it| it.path).collect()
+        changes.into_iter().map(|change| change.path).collect()
     }
 
     /// Formats the first few paths, and counts the others.
@@ -38,7 +38,7 @@ impl Path {
             paths
                 .iter()
                 .take(MAX_LISTED_PATHS)
-                .map(|it| format!("`{it}`")),
+                .map(|path| format!("`{path}`")),
         )
         .join(", ");
         match paths.len().saturating_sub(MAX_LISTED_PATHS) {
@@ -143,7 +143,7 @@ impl fmt::Display for Change {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let [old, new] = self
             .displayed_values()
-            .map(|it| it.unwrap_or_else(|| "(not set)".to_owned()));
+            .map(|value| value.unwrap_or_else(|| "(not set)".to_owned()));
         write!(f, "{}: {old} → {new}", self.path)
     }
 }
@@ -206,7 +206,7 @@ pub(crate) fn mask_password_fragments(changes: &mut [Change]) {
     written.retain(|parent, entries| may_split_password(parent, entries.iter().copied()));
     let parents = BTreeSet::from_iter(written.into_keys());
 
-    for change in changes.iter_mut().filter(|it| it.adds_null()) {
+    for change in changes.iter_mut().filter(|change| change.adds_null()) {
         if let Some((key, parent)) = change.path.0.split_last_mut()
             && parents.contains(&*parent)
         {

@@ -28,7 +28,7 @@ pub(crate) fn format_redacted(keys: &[String], value: &Value, other: Option<&Val
     };
 
     let entries = format_entries(keys, items);
-    if !entries.is_empty() && entries.iter().all(|it| it == HIDDEN) {
+    if !entries.is_empty() && entries.iter().all(|entry| entry == HIDDEN) {
         return HIDDEN.to_owned();
     }
 
@@ -80,7 +80,7 @@ fn is_secret(keys: &[String], value: &Value) -> bool {
 
 fn format_entries(keys: &[String], items: &[Value]) -> Vec<String> {
     let key = keys.last().map_or("", String::as_str);
-    let holds_credentials = keys.iter().any(|it| is_credential_name(it));
+    let holds_credentials = keys.iter().any(|key| is_credential_name(key));
     // `command` lists a program and its arguments, and `preKubeadmCommands` lists command lines.
     let starts_command = |index: usize| {
         is_command_name(key) && (index == 0 || key.to_lowercase().ends_with("commands"))
@@ -103,7 +103,7 @@ fn format_entries(keys: &[String], items: &[Value]) -> Vec<String> {
 /// Shows a program and its leading options. Any other argument may be a password.
 fn format_command(line: &str) -> String {
     let mut words = Vec::from_iter(line.split_whitespace());
-    if !words.first().is_some_and(|it| is_plain_name(it)) {
+    if !words.first().is_some_and(|word| is_plain_name(word)) {
         return HIDDEN.to_owned();
     }
 
@@ -119,14 +119,16 @@ fn format_command(line: &str) -> String {
 /// Returns whether a word is an option without its argument, such as `-v` or `--system`.
 fn is_option(word: &str) -> bool {
     match word.strip_prefix("--") {
-        Some(name) => name.chars().all(|it| it.is_ascii_lowercase() || it == '-'),
+        Some(name) => name
+            .chars()
+            .all(|letter| letter.is_ascii_lowercase() || letter == '-'),
         None => word.starts_with('-') && word.len() == 2,
     }
 }
 
 fn is_plain_name(text: &str) -> bool {
     text.chars()
-        .all(|it| it.is_ascii_alphanumeric() || "-_./".contains(it))
+        .all(|letter| letter.is_ascii_alphanumeric() || "-_./".contains(letter))
         && !has_token(text)
 }
 

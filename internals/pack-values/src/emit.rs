@@ -7,10 +7,10 @@ fn quote(text: &str) -> String {
     let mut macros = text
         .split("{{")
         .skip(1)
-        .filter_map(|it| Some(it.split_once("}}")?.0))
+        .filter_map(|rest| Some(rest.split_once("}}")?.0))
         .peekable();
     let suits_single_quotes = macros.peek().is_some()
-        && macros.all(|it| !it.contains('\''))
+        && macros.all(|expression| !expression.contains('\''))
         && !text.contains(needs_escape);
     if suits_single_quotes {
         format!("'{}'", text.replace('\'', "''"))
@@ -50,12 +50,13 @@ pub(crate) fn block_value(value: &Value, indent: &str) -> String {
         Value::Map(map) if !map.is_empty() => (
             "",
             map.iter()
-                .map(|(key, it)| block_entry(key, it, indent))
+                .map(|(key, value)| block_entry(key, value, indent))
                 .collect(),
         ),
-        Value::List(items) if !items.is_empty() => {
-            ("", items.iter().map(|it| block_item(it, indent)).collect())
-        }
+        Value::List(items) if !items.is_empty() => (
+            "",
+            items.iter().map(|item| block_item(item, indent)).collect(),
+        ),
         Value::Text(text) if suits_block_scalar(text) => {
             let header = if text.ends_with('\n') { " |" } else { " |-" };
             (
@@ -74,5 +75,5 @@ fn suits_block_scalar(text: &str) -> bool {
     let has_plain_ends = !text.starts_with(char::is_whitespace) && !text.ends_with("\n\n");
     text.contains('\n')
         && has_plain_ends
-        && !text.contains(|it| !matches!(it, '\n' | '\t') && needs_escape(it))
+        && !text.contains(|letter| !matches!(letter, '\n' | '\t') && needs_escape(letter))
 }

@@ -37,19 +37,19 @@ pub(crate) fn locate_root(text: &str) -> Option<Node> {
         offsets: offsets.collect(),
         position: 0,
     };
-    std::iter::from_fn(|| locator.next_node()).find(|it| matches!(it.content, Content::Map(_)))
+    std::iter::from_fn(|| locator.next_node()).find(|node| matches!(node.content, Content::Map(_)))
 }
 
 /// Returns the start of the line that contains `offset`.
 pub(crate) fn line_start(text: &str, offset: usize) -> usize {
-    text[..offset].rfind('\n').map_or(0, |it| it + 1)
+    text[..offset].rfind('\n').map_or(0, |newline| newline + 1)
 }
 
 /// Returns the start of the line after the one that contains `offset`.
 pub(crate) fn next_line(text: &str, offset: usize) -> usize {
     text[offset..]
         .find('\n')
-        .map_or(text.len(), |it| offset + it + 1)
+        .map_or(text.len(), |newline| offset + newline + 1)
 }
 
 /// Returns the first offset from `offset` that is neither white space nor in a comment.
@@ -68,11 +68,11 @@ pub(crate) fn skip_indicator(text: &str, offset: usize) -> usize {
     let Some(rest) = text[next_token(text, offset)..].strip_prefix([':', '-']) else {
         return offset;
     };
-    let is_in_name = |it: char| !it.is_whitespace() && !",]}".contains(it);
+    let is_in_name = |letter: char| !letter.is_whitespace() && !",]}".contains(letter);
     let anchor = rest.trim_start_matches(' ').strip_prefix('&');
     text.len()
         - anchor
-            .map_or(rest, |it| it.trim_start_matches(is_in_name))
+            .map_or(rest, |anchor| anchor.trim_start_matches(is_in_name))
             .len()
 }
 

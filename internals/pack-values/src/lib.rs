@@ -126,7 +126,7 @@ impl<'a> Values<'a> {
     #[must_use]
     pub fn changes_to(&self, target: &Values<'_>) -> Vec<Change> {
         let mut changes = change::diff_leaves(&self.root, &target.root);
-        changes.retain(|it| !it.differs_only_in_masks());
+        changes.retain(|change| !change.differs_only_in_masks());
         change::mask_password_fragments(&mut changes);
         changes
     }
@@ -136,8 +136,8 @@ impl<'a> Values<'a> {
     pub fn keys_missing_from(&self, target: &Values<'_>) -> Vec<Path> {
         let changes = change::diff_subtrees(&self.root, &target.root).into_iter();
         changes
-            .filter(|it| it.new.is_none())
-            .map(|it| it.path)
+            .filter(|change| change.new.is_none())
+            .map(|change| change.path)
             .collect()
     }
 
@@ -145,9 +145,10 @@ impl<'a> Values<'a> {
     #[must_use]
     pub fn outdated_paths(&self, old: &Values<'_>, new: &Values<'_>) -> Vec<Path> {
         let changes = old.changes_to(new).into_iter();
-        let outdated = changes
-            .filter(|it| it.old.is_some() && it.path.find_value(&self.root) == it.old.as_ref());
-        outdated.map(|it| it.path).collect()
+        let outdated = changes.filter(|change| {
+            change.old.is_some() && change.path.find_value(&self.root) == change.old.as_ref()
+        });
+        outdated.map(|change| change.path).collect()
     }
 }
 
@@ -155,7 +156,7 @@ impl<'a> Values<'a> {
 #[must_use]
 pub fn changed_credentials(old: &str, new: &str) -> Vec<String> {
     let (Ok(old), Ok(new)) = (Values::parse(old), Values::parse(new)) else {
-        return differing_credentials([old, new].map(|it| split_credentials(it).1));
+        return differing_credentials([old, new].map(|text| split_credentials(text).1));
     };
 
     let changed = old.changes_to(&new).into_iter().flat_map(|change| {

@@ -62,8 +62,8 @@ fn lines_without_comments(text: &str) -> impl Iterator<Item = &str> {
     let lines = text
         .lines()
         .map(str::trim_start)
-        .filter(|it| !it.starts_with('#'));
-    lines.filter_map(|it| it.split(" #").next())
+        .filter(|line| !line.starts_with('#'));
+    lines.filter_map(|line| line.split(" #").next())
 }
 
 /// Returns whether macros decide the structure of the text, and not only single values.
@@ -79,12 +79,13 @@ pub(crate) fn is_template(text: &str) -> bool {
 /// Returns the names of the profile variables that the macros of a text refer to.
 #[must_use]
 pub fn referenced_variables(text: &str) -> BTreeSet<&str> {
-    let macros = lines_without_comments(text).flat_map(|it| it.split("{{").skip(1));
-    let macros = macros.filter_map(|it| Some(it.split_once("}}")?.0));
-    let references = macros.flat_map(|it| it.split(".spectro.var.").skip(1));
+    let macros = lines_without_comments(text).flat_map(|line| line.split("{{").skip(1));
+    let macros = macros.filter_map(|rest| Some(rest.split_once("}}")?.0));
+    let references = macros.flat_map(|expression| expression.split(".spectro.var.").skip(1));
     references
-        .filter_map(|it| {
-            it.split(|it: char| !it.is_alphanumeric() && !"_-".contains(it))
+        .filter_map(|reference| {
+            reference
+                .split(|letter: char| !letter.is_alphanumeric() && !"_-".contains(letter))
                 .next()
         })
         .collect()

@@ -11,15 +11,16 @@ pub const NUMBER_KEY: &str = "$number";
 #[must_use]
 pub fn is_respelled_by_json(text: &str) -> bool {
     is_number(text)
-        && !serde_json::from_str::<serde_json::Number>(text).is_ok_and(|it| it.to_string() == text)
+        && !serde_json::from_str::<serde_json::Number>(text)
+            .is_ok_and(|number| number.to_string() == text)
 }
 
 fn is_number(text: &str) -> bool {
     text.trim_start_matches(['-', '+'])
-        .starts_with(|it: char| it.is_ascii_digit() || it == '.')
+        .starts_with(|letter: char| letter.is_ascii_digit() || letter == '.')
         && text
             .chars()
-            .all(|it| it.is_ascii_hexdigit() || "+-._xoinIN".contains(it))
+            .all(|letter| letter.is_ascii_hexdigit() || "+-._xoinIN".contains(letter))
         && matches!(Value::from_unquoted(text.to_owned()), Value::Literal(_))
 }
 
@@ -43,6 +44,6 @@ pub(crate) fn is_same_number(one: &str, other: &str) -> bool {
             .then(|| text.parse().ok().map(f64::to_bits))?
     };
 
-    integer(one).is_some_and(|it| Some(it) == integer(other))
-        || decimal(one).is_some_and(|it| Some(it) == decimal(other))
+    integer(one).is_some_and(|number| Some(number) == integer(other))
+        || decimal(one).is_some_and(|number| Some(number) == decimal(other))
 }

@@ -93,7 +93,7 @@ impl<'a> Reader<'a> {
                 self.bytes += text.len();
                 (
                     anchor,
-                    parse_scalar(&text, style, tag.is_some_and(|it| it.suffix == "str")),
+                    parse_scalar(&text, style, tag.is_some_and(|tag| tag.suffix == "str")),
                 )
             }
             Event::SequenceStart(anchor, _) => {

@@ -45,7 +45,7 @@ pub struct Overrides {
 pub(crate) fn to_tree(patch: &Patch) -> Map {
     patch
         .iter()
-        .map(|(key, it)| (key.clone(), Value::from_json(it)))
+        .map(|(key, value)| (key.clone(), Value::from_json(value)))
         .collect()
 }
 
@@ -69,7 +69,10 @@ pub(crate) fn apply(parent: &Path, map: &mut Map, patch: Map, helm: HelmScope) {
 }
 
 pub(crate) fn append(parent: &Path, map: &mut Map, additions: Map) -> Result<(), Error> {
-    for (key, added) in additions.into_iter().filter(|(_, it)| !adds_nothing(it)) {
+    for (key, added) in additions
+        .into_iter()
+        .filter(|(_, addition)| !adds_nothing(addition))
+    {
         let path = parent.join(&key);
         let value = map.entry(key).or_insert(Value::Null);
         match (&*value, &added) {
@@ -97,7 +100,11 @@ fn adds_nothing(value: &Value) -> bool {
 
 fn add_missing(items: &mut Vec<Value>, added: Vec<Value>) {
     let mut present = BTreeSet::from_iter(items.clone());
-    items.extend(added.into_iter().filter(|it| present.insert(it.clone())));
+    items.extend(
+        added
+            .into_iter()
+            .filter(|item| present.insert(item.clone())),
+    );
 }
 
 /// Returns whether appending to `old` can give `new`.
@@ -120,7 +127,8 @@ pub(crate) fn overrides_between(old: &Map, new: &Map) -> Option<Overrides> {
         match (old.get(key), value) {
             (Some(Value::Map(old)), Value::Map(new)) => {
                 let nested = overrides_between(old, new)?;
-                let entry = |it: Patch| (!it.is_empty()).then(|| (key.clone(), Json::Object(it)));
+                let entry =
+                    |patch: Patch| (!patch.is_empty()).then(|| (key.clone(), Json::Object(patch)));
                 patch.extend(entry(nested.patch));
                 append.extend(entry(nested.append));
             }

@@ -47,7 +47,7 @@ impl Preset<'_> {
         let is_replaced = |(group, name): (&str, &str)| {
             group == self.group && (!group.is_empty() || name == self.name)
         };
-        match selected.iter_mut().find(|it| is_replaced(**it)) {
+        match selected.iter_mut().find(|earlier| is_replaced(**earlier)) {
             Some((_, name)) => *name = self.name,
             None => selected.push((self.group, self.name)),
         }
@@ -59,7 +59,10 @@ impl Preset<'_> {
         );
         let comment = format!("{SELECTION_COMMENT} {}", pairs.join(","))
             .replace(crate::value::needs_escape, " ");
-        match text.lines().find(|it| it.starts_with(SELECTION_COMMENT)) {
+        match text
+            .lines()
+            .find(|line| line.starts_with(SELECTION_COMMENT))
+        {
             Some(old) => text.replacen(old, &comment, 1),
             None => format!("{comment}\n{text}"),
         }
@@ -70,11 +73,11 @@ impl Preset<'_> {
 fn selection(text: &str) -> Vec<(&str, &str)> {
     let pairs = text
         .lines()
-        .find_map(|it| it.strip_prefix(SELECTION_COMMENT))
+        .find_map(|line| line.strip_prefix(SELECTION_COMMENT))
         .unwrap_or_default();
     pairs
         .split(',')
-        .filter_map(|it| it.trim().rsplit_once(':'))
+        .filter_map(|pair| pair.trim().rsplit_once(':'))
         .collect()
 }
 
@@ -108,7 +111,7 @@ fn remove_below(value: &mut Value, path: &str) {
                 .trim_end_matches(']')
                 .parse()
                 .ok()
-                .filter(|it| *it < items.len())
+                .filter(|index| *index < items.len())
             {
                 Some(index) if rest.is_empty() => drop(items.remove(index)),
                 Some(index) => remove_below(&mut items[index], rest),

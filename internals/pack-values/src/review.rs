@@ -86,7 +86,7 @@ impl Review {
         let entries = old.iter().zip(name_entries(&path.0, old));
         let names = Vec::from_iter(
             entries
-                .filter(|(it, _)| !kept.contains(it))
+                .filter(|(name, _)| !kept.contains(name))
                 .map(|(_, name)| name),
         );
         if !names.is_empty() {
@@ -100,16 +100,16 @@ fn nearest_path(root: &Map, parent: &Path, map: &Map, key: &str) -> Option<Path>
         .split('.')
         .fold(parent.clone(), |path, key| path.join(key));
     Some(dotted)
-        .filter(|it| it.find_value(root).is_some())
+        .filter(|path| path.find_value(root).is_some())
         .or_else(|| Some(parent.join(most_similar_key(map, key)?)))
         .or_else(|| shallowest_path_with_key(&Path::default(), root, key))
 }
 
 fn most_similar_key<'m>(map: &'m Map, key: &str) -> Option<&'m String> {
-    let scored = map.keys().map(|it| {
+    let scored = map.keys().map(|candidate| {
         (
-            normalized_damerau_levenshtein(&it.to_lowercase(), &key.to_lowercase()),
-            it,
+            normalized_damerau_levenshtein(&candidate.to_lowercase(), &key.to_lowercase()),
+            candidate,
         )
     });
     Some(
@@ -125,8 +125,8 @@ fn shallowest_path_with_key(parent: &Path, map: &Map, key: &str) -> Option<Path>
     if map.contains_key(key) {
         return Some(parent.join(key));
     }
-    let nested = map
-        .iter()
-        .filter_map(|(name, it)| shallowest_path_with_key(&parent.join(name), it.as_map()?, key));
+    let nested = map.iter().filter_map(|(name, value)| {
+        shallowest_path_with_key(&parent.join(name), value.as_map()?, key)
+    });
     nested.min_by_key(|path| path.0.len())
 }

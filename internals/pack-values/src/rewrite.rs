@@ -118,13 +118,16 @@ impl<'a> Editor<'a> {
                 },
             ) => self.edit_map(node, entries, current, target),
             _ => {
-                let lines =
-                    String::from_iter(target.iter().map(|(key, it)| block_entry(key, it, "")));
+                let lines = String::from_iter(
+                    target
+                        .iter()
+                        .map(|(key, value)| block_entry(key, value, "")),
+                );
                 self.insert_lines(self.text.len(), &lines, "");
             }
         }
         // An empty text would stand for the default values.
-        if target.is_empty() && root.is_some_and(|it| !it.is_flow) {
+        if target.is_empty() && root.is_some_and(|root| !root.is_flow) {
             self.insert(self.copied, "{}\n");
         }
     }
@@ -134,7 +137,7 @@ impl<'a> Editor<'a> {
             entries
                 .iter()
                 .enumerate()
-                .map(|(index, it)| (&it.key, index)),
+                .map(|(index, entry)| (&entry.key, index)),
         );
         let edits = Vec::from_iter(entries.iter().enumerate().map(|(index, entry)| {
             let edit = match (current.get(&entry.key), target.get(&entry.key)) {
@@ -147,15 +150,19 @@ impl<'a> Editor<'a> {
             };
             (entry, edit)
         }));
-        let added = target
-            .iter()
-            .filter(|(key, it)| !last_index.contains_key(key) && current.get(*key) != Some(it));
+        let added = target.iter().filter(|(key, value)| {
+            !last_index.contains_key(key) && current.get(*key) != Some(value)
+        });
 
         if node.is_flow {
-            return self.edit_flow_map(node, &edits, added.map(|(key, it)| flow_entry(key, it)));
+            return self.edit_flow_map(
+                node,
+                &edits,
+                added.map(|(key, value)| flow_entry(key, value)),
+            );
         }
 
-        let indent = self.indent_at(entries.first().map_or(node.start, |it| it.start));
+        let indent = self.indent_at(entries.first().map_or(node.start, |entry| entry.start));
         for (entry, edit) in edits {
             match edit {
                 EntryEdit::Keep => {}
@@ -167,7 +174,7 @@ impl<'a> Editor<'a> {
                 }
             }
         }
-        let lines = String::from_iter(added.map(|(key, it)| block_entry(key, it, indent)));
+        let lines = String::from_iter(added.map(|(key, entry)| block_entry(key, entry, indent)));
         self.insert_lines(node.end, &lines, indent);
     }
 
@@ -233,15 +240,15 @@ impl<'a> Editor<'a> {
                 if !old.is_empty() && new.starts_with(old) =>
             {
                 let added = new[old.len()..].iter();
-                let end = items.last().map_or(node.end, |it| it.end);
+                let end = items.last().map_or(node.end, |item| item.end);
                 if node.is_flow {
-                    added.for_each(|it| self.insert(end, &format!(", {}", flow_value(it))));
+                    added.for_each(|item| self.insert(end, &format!(", {}", flow_value(item))));
                 } else {
                     let indent =
                         self.indent_at(next_token(self.text, next_line(self.text, entry.key_end)));
                     self.insert_lines(
                         end,
-                        &String::from_iter(added.map(|it| block_item(it, indent))),
+                        &String::from_iter(added.map(|item| block_item(item, indent))),
                         indent,
                     );
                 }

@@ -52,17 +52,19 @@ fn has_word(name: &str, matches: impl Fn(&str) -> bool) -> bool {
     }
     spaced
         .to_lowercase()
-        .split(|it: char| !it.is_alphabetic())
+        .split(|letter: char| !letter.is_alphabetic())
         .any(|word| matches(word.trim_end_matches('s')))
 }
 
 pub(crate) fn is_credential_name(name: &str) -> bool {
     let rest = HARMLESS_PARTS
         .iter()
-        .fold(name.to_lowercase(), |name, it| name.replace(it, " "));
-    CREDENTIAL_PARTS.iter().any(|it| rest.contains(it))
+        .fold(name.to_lowercase(), |name, part| name.replace(part, " "));
+    CREDENTIAL_PARTS.iter().any(|part| rest.contains(part))
         || has_word(name, |word| {
-            CREDENTIAL_ENDINGS.iter().any(|it| word.ends_with(it))
+            CREDENTIAL_ENDINGS
+                .iter()
+                .any(|ending| word.ends_with(ending))
         })
 }
 
@@ -91,10 +93,12 @@ pub(crate) fn has_token(text: &str) -> bool {
             && (run.contains(char::is_numeric) || run.len() >= 2 * MIN_TOKEN_CHARS)
     };
     let is_uuid = text.len() >= 2 * MIN_TOKEN_CHARS
-        && text.chars().all(|it| it.is_ascii_hexdigit() || it == '-');
+        && text
+            .chars()
+            .all(|letter| letter.is_ascii_hexdigit() || letter == '-');
     is_uuid
         || text
-            .split(|it: char| !it.is_ascii_alphanumeric())
+            .split(|letter: char| !letter.is_ascii_alphanumeric())
             .any(is_token)
 }
 
@@ -102,8 +106,11 @@ pub(crate) fn may_contain_secret(value: &Value) -> bool {
     match value {
         Value::Null => false,
         Value::Literal(text) | Value::Text(text) => {
-            let is_password_option =
-                |word: &str| PASSWORD_OPTIONS.iter().any(|it| word.starts_with(it));
+            let is_password_option = |word: &str| {
+                PASSWORD_OPTIONS
+                    .iter()
+                    .any(|option| word.starts_with(option))
+            };
             text.contains(['\n', '@', '?'])
                 || text.starts_with("Basic ")
                 || is_secret_name(text)
@@ -111,8 +118,8 @@ pub(crate) fn may_contain_secret(value: &Value) -> bool {
                 || text.split_whitespace().any(is_password_option)
         }
         Value::List(items) => items.iter().any(may_contain_secret),
-        Value::Map(map) => map.iter().any(|(key, it)| {
-            is_secret_name(key) || redact_key(key) != *key || may_contain_secret(it)
+        Value::Map(map) => map.iter().any(|(key, value)| {
+            is_secret_name(key) || redact_key(key) != *key || may_contain_secret(value)
         }),
     }
 }
@@ -147,9 +154,9 @@ pub(crate) fn may_split_password<'a>(
     let is_password = |key: &String| {
         ["password", "pass", "pw", "token", "key"]
             .iter()
-            .any(|it| key.to_lowercase().ends_with(it))
+            .any(|ending| key.to_lowercase().ends_with(ending))
     };
-    parent.last().is_some_and(is_password) || entries.any(|(key, it)| is_credential(key, it))
+    parent.last().is_some_and(is_password) || entries.any(|(key, value)| is_credential(key, value))
 }
 
 pub(crate) fn is_credential(key: &str, value: &Value) -> bool {

@@ -76,7 +76,7 @@ impl Value {
                 None => Self::Map(
                     fields
                         .iter()
-                        .map(|(key, it)| (key.clone(), Self::from_json(it)))
+                        .map(|(key, value)| (key.clone(), Self::from_json(value)))
                         .collect(),
                 ),
             },
@@ -92,7 +92,7 @@ impl Value {
             Self::List(items) => items.iter().map(Self::to_json).collect(),
             Self::Map(map) => map
                 .iter()
-                .map(|(key, it)| Some((key, it.to_json()?)))
+                .map(|(key, value)| Some((key, value.to_json()?)))
                 .collect(),
         }
     }
@@ -129,7 +129,7 @@ impl Value {
     }
 
     pub(crate) fn to_flow_yaml_with(&self, quote: fn(&str) -> String) -> String {
-        let format = |it: &Self| it.to_flow_yaml_with(quote);
+        let format = |value: &Self| value.to_flow_yaml_with(quote);
         match self {
             Self::Null => "null".to_owned(),
             Self::Literal(text) => text.clone(),
@@ -140,7 +140,7 @@ impl Value {
             Self::Map(map) => {
                 let entries = map
                     .iter()
-                    .map(|(key, it)| format!("{}: {}", quote(key), format(it)));
+                    .map(|(key, value)| format!("{}: {}", quote(key), format(value)));
                 format!("{{{}}}", Vec::from_iter(entries).join(", "))
             }
         }
@@ -157,10 +157,10 @@ pub(crate) fn needs_escape(character: char) -> bool {
 
 /// Quotes a string unless every YAML parser reads it as a string.
 pub(crate) fn quote_if_needed(text: &str) -> String {
-    let is_word = text.starts_with(|it: char| it.is_ascii_alphabetic() || it == '/')
+    let is_word = text.starts_with(|letter: char| letter.is_ascii_alphabetic() || letter == '/')
         && text
             .chars()
-            .all(|it| it.is_ascii_alphanumeric() || "-_./".contains(it));
+            .all(|letter| letter.is_ascii_alphanumeric() || "-_./".contains(letter));
     if is_word && matches!(Value::from_unquoted(text.to_owned()), Value::Text(_)) {
         return text.to_owned();
     }
@@ -168,11 +168,11 @@ pub(crate) fn quote_if_needed(text: &str) -> String {
     if text.contains(['"', '\\']) && !text.contains(needs_escape) {
         return format!("'{}'", text.replace('\'', "''"));
     }
-    let escape = |it: char| {
-        if needs_escape(it) {
-            format!("\\u{:04x}", u32::from(it))
+    let escape = |letter: char| {
+        if needs_escape(letter) {
+            format!("\\u{:04x}", u32::from(letter))
         } else {
-            it.to_string()
+            letter.to_string()
         }
     };
     Json::from(text).to_string().chars().map(escape).collect()

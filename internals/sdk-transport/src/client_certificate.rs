@@ -48,7 +48,7 @@ pub(crate) fn load(pem: &[u8], provider: &CryptoProvider) -> Result<CertifiedKey
     // version contains its public key in this encoding.
     if key
         .public_key()
-        .is_some_and(|it| !contains(certificate, &it))
+        .is_some_and(|public_key| !contains(certificate, &public_key))
     {
         return Err(Error::new(ErrorKind::Tls, "the private key does not match the client certificate")
             .with_hint("use the key that the certificate was issued for, and put the certificate before those of its CAs"));

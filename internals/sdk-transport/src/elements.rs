@@ -177,7 +177,10 @@ impl ElementSplitter {
 fn count_leading_whitespace(text: &[u8]) -> usize {
     let line = usize::from(text.first() == Some(&b'\n'));
     let (eights, _) = text[line..].as_chunks::<8>();
-    let eights = eights.iter().take_while(|it| *it == b"        ").count();
+    let eights = eights
+        .iter()
+        .take_while(|chunk| *chunk == b"        ")
+        .count();
     let counted = line + 8 * eights;
     let rest = text[counted..].iter();
     counted + rest.take_while(|byte| byte.is_ascii_whitespace()).count()

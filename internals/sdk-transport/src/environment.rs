@@ -37,7 +37,10 @@ impl Environment {
 ///
 /// Pass them to child processes explicitly, because child processes do not inherit them.
 pub fn of_call() -> Option<Arc<BTreeMap<String, String>>> {
-    CALL_ENVIRONMENT.try_with(|it| it.0.clone()).ok().flatten()
+    CALL_ENVIRONMENT
+        .try_with(|environment| environment.0.clone())
+        .ok()
+        .flatten()
 }
 
 /// Returns the value of an environment variable.

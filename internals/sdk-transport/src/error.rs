@@ -213,7 +213,11 @@ impl Error {
     /// Names the file that the line numbers in [`report`](Self::report) refer to, unless they already have one.
     #[must_use]
     pub fn in_file(mut self, file: &str) -> Self {
-        self.0.problems = self.0.problems.take().map(|it| it.in_file(file));
+        self.0.problems = self
+            .0
+            .problems
+            .take()
+            .map(|problems| problems.in_file(file));
         self
     }
 
@@ -398,7 +402,11 @@ impl Error {
     /// Returns the calls, options and other actions that the message and the hint refer to.
     pub fn suggestions(&self) -> impl Iterator<Item = &Suggestion> {
         let hint = self.0.hint.iter().flat_map(Message::suggestions);
-        let evidence = self.0.evidence.iter().flat_map(|(_, it)| it.suggestions());
+        let evidence = self
+            .0
+            .evidence
+            .iter()
+            .flat_map(|(_, message)| message.suggestions());
         self.0.message.suggestions().chain(evidence).chain(hint)
     }
 

@@ -48,7 +48,8 @@ pub struct InProcessConnection {
 
 impl Drop for InProcessConnection {
     fn drop(&mut self) {
-        SERVERS.with_borrow_mut(|servers| servers.retain(|it| !Arc::ptr_eq(it, &self.server)));
+        SERVERS
+            .with_borrow_mut(|servers| servers.retain(|server| !Arc::ptr_eq(server, &self.server)));
     }
 }
 
@@ -68,7 +69,7 @@ pub fn connect(origin: String, clock: Clock, respond: Box<Respond>) -> InProcess
 
 /// Changes the options of a new client of `base`, unless the client has its own transport.
 pub(crate) fn apply(base: &Url, options: &mut ClientOptions) {
-    let serves_base = |it: &&Arc<Server>| it.origin == base.origin().ascii_serialization();
+    let serves_base = |server: &&Arc<Server>| server.origin == base.origin().ascii_serialization();
     let server = SERVERS.with_borrow(|servers| servers.iter().rfind(serves_base).cloned());
     if let (Some(server), None) = (server, &options.transport) {
         options.clock = server.clock.clone();

@@ -51,7 +51,7 @@ impl Report {
 
     /// Starts the report of a warning. The code of an error is omitted, so that a search of the log finds only failures.
     pub fn warning(code: impl Into<String>, message: impl Into<Message>) -> Self {
-        let code = Some(code.into()).filter(|it| it.starts_with("W_"));
+        let code = Some(code.into()).filter(|code| code.starts_with("W_"));
         Self {
             severity: "warning",
             ..Self::error(code.unwrap_or_default(), message)
@@ -78,7 +78,11 @@ impl Report {
         if self.location.is_empty() && !self.position.is_empty() && !file.is_empty() {
             self.location = format!("{file}:{}", self.position);
         }
-        self.others = self.others.into_iter().map(|it| it.in_file(file)).collect();
+        self.others = self
+            .others
+            .into_iter()
+            .map(|other| other.in_file(file))
+            .collect();
         self
     }
 
@@ -161,7 +165,9 @@ impl fmt::Display for Report {
                 write_escaped!(f, "{label}: {value}")?;
             }
         }
-        self.others.iter().try_for_each(|it| write!(f, "\n\n{it}"))
+        self.others
+            .iter()
+            .try_for_each(|other| write!(f, "\n\n{other}"))
     }
 }
 

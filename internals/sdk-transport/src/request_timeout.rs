@@ -12,5 +12,5 @@ pub fn scope<F: Future>(timeout: Option<Duration>, work: F) -> impl Future<Outpu
 }
 
 pub(crate) fn current() -> Option<Duration> {
-    TIMEOUT.try_with(|it| *it).ok().flatten()
+    TIMEOUT.try_with(|timeout| *timeout).ok().flatten()
 }

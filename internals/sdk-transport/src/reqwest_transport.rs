@@ -43,7 +43,7 @@ impl ReqwestTransport {
 
         let proxy = options
             .proxy
-            .map(|it| parse_proxy(it.expose_url().as_str()))
+            .map(|proxy| parse_proxy(proxy.expose_url().as_str()))
             .transpose()?;
 
         let tls = options.tls;

@@ -60,8 +60,8 @@ impl ProxyServer {
         let no_proxy = BYPASS_VARIABLES
             .into_iter()
             .filter_map(environment::text)
-            .find(|it| !it.is_empty());
-        if is_cgi || no_proxy.is_some_and(|it| bypasses_proxy(origin, &it)) {
+            .find(|value| !value.is_empty());
+        if is_cgi || no_proxy.is_some_and(|hosts| bypasses_proxy(origin, &hosts)) {
             return Ok(None);
         }
 
@@ -158,7 +158,7 @@ fn parse_url(text: &str) -> Option<Url> {
     let (credentials, address) = rest.rsplit_once('@').unwrap_or(("", rest));
     let mut url = Url::parse(&format!("{scheme}://{address}")).ok()?;
 
-    let is_in_host = |it: char| it.is_ascii_alphanumeric() || "-._[]:".contains(it);
+    let is_in_host = |letter: char| letter.is_ascii_alphanumeric() || "-._[]:".contains(letter);
     let host = url.host_str()?;
     // `http:/proxy` and `http//proxy` would otherwise name the host "http".
     let is_valid_host = !SCHEMES.contains(&host) && host.chars().all(is_in_host);

@@ -194,12 +194,12 @@ impl Suggestion {
 
 /// Joins words with spaces, and quotes each word that a POSIX shell would split or expand.
 pub fn shell_words(words: &[impl AsRef<str>]) -> String {
-    let is_plain = |it: char| it.is_alphanumeric() || "-_./:=@,+".contains(it);
+    let is_plain = |letter: char| letter.is_alphanumeric() || "-_./:=@,+".contains(letter);
     let quote = |word: &str| match !word.is_empty() && word.chars().all(is_plain) {
         true => word.to_owned(),
         false => format!("'{}'", word.replace('\'', r"'\''")),
     };
-    Vec::from_iter(words.iter().map(|it| quote(it.as_ref()))).join(" ")
+    Vec::from_iter(words.iter().map(|word| quote(word.as_ref()))).join(" ")
 }
 
 /// Writes the text of the current front end, or else the default text. Control characters are escaped.

@@ -99,7 +99,8 @@ impl TlsOptions {
     }
 
     pub(crate) fn has_own_ca(&self) -> bool {
-        let is_set = |name: &&str| environment::variable(name).is_some_and(|it| !it.is_empty());
+        let is_set =
+            |name: &&str| environment::variable(name).is_some_and(|value| !value.is_empty());
         !self.ca_pem.is_empty()
             || self
                 .ca_variables
@@ -287,8 +288,9 @@ fn load_certificates(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>
     let mut found = Vec::new();
     for file in files {
         let pem = crate::file::read(file)?;
-        let readable =
-            |it: &CertificateDer<'static>| RootCertStore::empty().add(it.clone()).is_ok();
+        let readable = |certificate: &CertificateDer<'static>| {
+            RootCertStore::empty().add(certificate.clone()).is_ok()
+        };
         found.extend(
             CertificateDer::pem_slice_iter(strip_bom(&pem))
                 .flatten()

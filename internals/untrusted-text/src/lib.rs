@@ -45,7 +45,7 @@ pub fn shorten(text: String, max_bytes: usize) -> String {
 
     let boundary = |offset: usize| {
         (0..=offset)
-            .rfind(|it| text.is_char_boundary(*it))
+            .rfind(|index| text.is_char_boundary(*index))
             .unwrap_or(0)
     };
     format!(

@@ -257,7 +257,10 @@ pub fn format_problem<P: Platform>(data: &[u8]) -> Option<&'static str> {
     }
 
     // The `base64` command wraps its output.
-    let unwrapped = text.iter().copied().filter(|it| !it.is_ascii_whitespace());
+    let unwrapped = text
+        .iter()
+        .copied()
+        .filter(|byte| !byte.is_ascii_whitespace());
     Some(match STANDARD.decode(Vec::from_iter(unwrapped)) {
         Ok(inner) if has_known_format(&inner) => {
             "is already base64-encoded, so cloud-init will ignore it; pass the decoded text"
@@ -274,7 +277,9 @@ fn has_cloud_config_line(text: &str) -> bool {
     text.lines().any(|line| {
         let line = line.trim_start_matches('\u{feff}');
         let line = line.strip_prefix("---").map_or(line, str::trim_start);
-        let word = line.strip_prefix('#').and_then(|it| it.split('#').next());
+        let word = line
+            .strip_prefix('#')
+            .and_then(|rest| rest.split('#').next());
         let word = word.map(|word| word.trim().to_ascii_lowercase());
         word.is_some_and(|word| ["cloud-config", "cloud-config-archive"].contains(&&*word))
     })

@@ -151,9 +151,18 @@ impl<'a> ClusterBuilder<'_, 'a> {
         specs.retain(|p| Some(p.id.as_str()) != cp_id);
 
         let mut returning: BTreeMap<Option<&str>, Vec<&Machine>> = BTreeMap::new();
-        for machine in self.machines.iter().filter(|it| it.status.is_returning()) {
+        for machine in self
+            .machines
+            .iter()
+            .filter(|machine| machine.status.is_returning())
+        {
             returning
-                .entry(machine.owner.as_ref().and_then(|it| it.pool.as_deref()))
+                .entry(
+                    machine
+                        .owner
+                        .as_ref()
+                        .and_then(|owner| owner.pool.as_deref()),
+                )
                 .or_default()
                 .push(machine);
         }

@@ -251,8 +251,8 @@ impl<'a> Fleet<'a> {
         // The sorted views are faster to search, but also have synthetic specs of size 0 for the removed pools.
         let workers = cluster.spec.workers.as_ptr_range();
         let is_declared =
-            |it: &&PoolSpec| it.size > 0 || workers.contains(&core::ptr::from_ref(*it));
-        let indexed = cluster.pool(name).map(|it| it.spec).filter(is_declared);
+            |pool: &&PoolSpec| pool.size > 0 || workers.contains(&core::ptr::from_ref(*pool));
+        let indexed = cluster.pool(name).map(|pool| pool.spec).filter(is_declared);
         indexed.or_else(|| cluster.spec.pool(name))
     }
 

@@ -562,10 +562,14 @@ impl Decision {
     /// Returns when the next maintenance window opens, if a pool is waiting for it.
     #[must_use]
     pub fn awaited_window_ms(&self) -> Option<Millis> {
-        let conditions = self.status.clusters.values().flat_map(|it| &it.conditions);
+        let conditions = self
+            .status
+            .clusters
+            .values()
+            .flat_map(|cluster| &cluster.conditions);
         conditions
-            .filter(|it| it.code == ConditionCode::OutsideWindow)
-            .filter_map(|it| it.args.read(arg::AT_MS))
+            .filter(|condition| condition.code == ConditionCode::OutsideWindow)
+            .filter_map(|condition| condition.args.read(arg::AT_MS))
             .min()
     }
 }

@@ -767,7 +767,7 @@ impl Taint {
     ) -> Self {
         Self {
             key: key.into(),
-            value: Some(value.into()).filter(|it| !it.is_empty()),
+            value: Some(value.into()).filter(|value| !value.is_empty()),
             effect: effect.into(),
         }
     }

@@ -147,9 +147,9 @@ impl Machine {
     #[doc(hidden)]
     #[must_use]
     pub fn unmet_constraint(&self, pool: &PoolSpec) -> Option<String> {
-        let mut unmet = self
-            .unmet_constraints(pool)
-            .filter(|it| !matches!(it, Constraint::Excluded | Constraint::Reservation));
+        let mut unmet = self.unmet_constraints(pool).filter(|constraint| {
+            !matches!(constraint, Constraint::Excluded | Constraint::Reservation)
+        });
         let (has, _, needs, _) = unmet.next()?.actual_and_required(self, pool);
         Some(format!("has {has}, but the pool requires {needs}"))
     }

@@ -46,18 +46,19 @@ impl Memory {
     #[doc(hidden)]
     #[must_use]
     pub fn to_persistent(&self) -> Self {
-        let machines = self.machines.iter().filter_map(|(id, it)| {
+        let machines = self.machines.iter().filter_map(|(id, machine)| {
             let persistent = MachineMemory {
-                failures: it.failures.clone(),
-                quarantined_until_ms: it.quarantined_until_ms,
-                excluded: it.excluded.clone(),
+                failures: machine.failures.clone(),
+                quarantined_until_ms: machine.quarantined_until_ms,
+                excluded: machine.excluded.clone(),
                 ..MachineMemory::default()
             };
             (persistent != MachineMemory::default()).then(|| (id.clone(), persistent))
         });
 
         let pools = self.pools.iter().filter_map(|(key, pool)| {
-            let fails = |it: &&RolloutMemory| it.failures > 0 || it.frozen_ms.is_some();
+            let fails =
+                |rollout: &&RolloutMemory| rollout.failures > 0 || rollout.frozen_ms.is_some();
             let rollout = pool.rollout.as_ref().filter(fails)?;
             let rollout = RolloutMemory {
                 last_progress_ms: 0,
@@ -90,8 +91,12 @@ impl Memory {
         }
         for (key, theirs) in theirs.pools {
             let own = self.pools.entry(key).or_default();
-            let known = own.rollout.as_ref().map(|it| (it.frozen_ms, it.failures));
-            let is_newer = |it: &RolloutMemory| Some((it.frozen_ms, it.failures)) > known;
+            let known = own
+                .rollout
+                .as_ref()
+                .map(|rollout| (rollout.frozen_ms, rollout.failures));
+            let is_newer =
+                |rollout: &RolloutMemory| Some((rollout.frozen_ms, rollout.failures)) > known;
             if let Some(rollout) = theirs.rollout.filter(is_newer) {
                 own.rollout = Some(RolloutMemory {
                     // Time without a running controller does not count as a lack of progress.

@@ -57,7 +57,7 @@ impl PreviewOptions {
         };
         let pools = world.desired.pools().map(|(_, pool)| pool);
         let sizes = pools
-            .chain(requested.into_iter().flat_map(|it| it.pools()))
+            .chain(requested.into_iter().flat_map(|cluster| cluster.pools()))
             .map(|pool| pool.size);
         let nodes = sizes.fold(to_u32(world.observed.nodes.len()), u32::saturating_add);
         let defaults = Self::default();

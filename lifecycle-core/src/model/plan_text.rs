@@ -32,7 +32,7 @@ fn find_repeating_steps<T: PartialEq>(steps: &[T]) -> Option<(usize, usize)> {
         .map(|length| {
             let repeats = steps[length..]
                 .chunks(length)
-                .take_while(|it| **it == steps[..length]);
+                .take_while(|chunk| **chunk == steps[..length]);
             (length, repeats.count())
         });
     cycles
@@ -59,7 +59,10 @@ fn describe_action(action: &Action, plan: &Plan) -> String {
 
     match (
         &action.verb,
-        action.verb.system_id().filter(|it| !it.is_empty()),
+        action
+            .verb
+            .system_id()
+            .filter(|system_id| !system_id.is_empty()),
     ) {
         (Verb::Allocate { .. }, Some(machine)) => format!("allocate {machine} for {node}"),
         (Verb::Deploy { .. }, Some(machine)) => format!("deploy {node} on {machine}"),
@@ -200,7 +203,7 @@ impl Plan {
     /// Removes the cluster's name from a path such as `edge/workers`, unless the plan has several clusters.
     fn short_path<'p>(&self, path: &'p str) -> &'p str {
         let [first, last] =
-            [self.pools.first(), self.pools.last()].map(|pool| pool.map(|it| &it.cluster));
+            [self.pools.first(), self.pools.last()].map(|pool| pool.map(|pool| &pool.cluster));
         match first == last && !path.starts_with('/') {
             true => SubjectPath::parse(path).without_cluster().unwrap_or(""),
             false => path,
@@ -229,7 +232,7 @@ impl Plan {
     }
 
     fn write_steps(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let start_ms = self.steps.first().map_or(0, |it| it.at_ms);
+        let start_ms = self.steps.first().map_or(0, |step| step.at_ms);
         let time = |step: &Step| {
             format!(
                 "+{}",
@@ -242,9 +245,9 @@ impl Plan {
         // With many pools, a cycle may continue in the next pool.
         let has_many_pools = self.pools.len() > MAX_LISTED_ITEMS;
         let shapes = Vec::from_iter(self.steps.iter().map(|step| {
-            let actions = step.actions.iter().map(|it| {
-                let pool = if has_many_pools { None } else { it.pool() };
-                (it.verb.name(), pool)
+            let actions = step.actions.iter().map(|action| {
+                let pool = if has_many_pools { None } else { action.pool() };
+                (action.verb.name(), pool)
             });
             BTreeSet::from_iter(actions)
         }));
@@ -254,8 +257,11 @@ impl Plan {
             let (length, repeats) = find_repeating_steps(&shapes[index..]).unwrap_or((1, 0));
             let (first, last) = (index + 1, index + length);
             for (step, number) in self.steps[index..last].iter().zip(first..) {
-                let actions =
-                    join_shortened(step.actions.iter().map(|it| describe_action(it, self)));
+                let actions = join_shortened(
+                    step.actions
+                        .iter()
+                        .map(|action| describe_action(action, self)),
+                );
                 write_line!(f, "  {number:>4}  {:>9}  {actions}", time(step))?;
             }
 

@@ -450,7 +450,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
     ) -> Option<usize> {
         let spec = at.pool.spec;
         let own = self.reserves.get(&at.cluster.number);
-        let is_own = |i: &usize| own.is_some_and(|it| it.values().any(|set| set.contains(i)));
+        let is_own =
+            |i: &usize| own.is_some_and(|reserved| reserved.values().any(|set| set.contains(i)));
         let is_available = |i: &usize| {
             let claims = self.claims[*i];
             let is_reserved_for_other = respects_reservations && claims.reserved && !is_own(i);

@@ -20,7 +20,7 @@ pub(super) fn power_on_joining_nodes(
             if out
                 .current_cluster_actions()
                 .iter()
-                .any(|it| it.node() == Some(node.id))
+                .any(|action| action.node() == Some(node.id))
             {
                 continue;
             }
@@ -70,14 +70,14 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
             return true;
         };
 
-        let has_claim = || at.pool.nodes.iter().any(|it| it.facts().claimed);
+        let has_claim = || at.pool.nodes.iter().any(|node| node.facts().claimed);
         let is_pool_claimed = || {
             *claimed_pools
                 .entry(at.pool.number)
                 .or_insert_with(has_claim)
         };
         let deferral = find_deferral(&at, node, action, is_pool_claimed);
-        deferred.extend(deferral.map(|it| (at, node, it)));
+        deferred.extend(deferral.map(|deferral| (at, node, deferral)));
         deferral.is_none()
     });
     if deferred.is_empty() {
@@ -85,8 +85,9 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
     }
 
     let subjects = BTreeSet::from_iter(deferred.iter().map(|(at, node, _)| at.node_path(node.id)));
-    out.explain
-        .retain(|it| it.verdict != Verdict::Did || !subjects.contains(&it.subject));
+    out.explain.retain(|explanation| {
+        explanation.verdict != Verdict::Did || !subjects.contains(&explanation.subject)
+    });
 
     for (at, node, deferral) in deferred {
         let about = at
@@ -98,7 +99,9 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
                 out.explain_waiting(about, "{node} is waiting: {cause}", facts, node);
             }
             Deferral::Held => {
-                let cause = node.observed.and_then(|it| it.must_stay.as_deref());
+                let cause = node
+                    .observed
+                    .and_then(|observed| observed.must_stay.as_deref());
                 let facts = facts! {NODE: node.id, "cause": cause.unwrap_or("held")};
                 let todo = "resolve the reason why the node is being kept";
                 out.explain_needs_operator(

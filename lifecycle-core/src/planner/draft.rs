@@ -72,7 +72,7 @@ impl<'a> DecisionDraft<'a> {
     pub(crate) fn drained_nodes(&self, pool: &str) -> impl Iterator<Item = &str> {
         let drains = self.drains.range((pool.to_owned(), String::new())..);
         drains
-            .take_while(move |(it, _)| it == pool)
+            .take_while(move |(drained_pool, _)| drained_pool == pool)
             .map(|(_, node)| &**node)
     }
 

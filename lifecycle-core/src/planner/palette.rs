@@ -33,7 +33,7 @@ pub(crate) fn report_palette_state(
         true => index.observed.pcgs.get(cluster.id),
         false => None,
     };
-    let reported = gateway.map_or(&cluster.record.state, |it| &it.state);
+    let reported = gateway.map_or(&cluster.record.state, |gateway| &gateway.state);
     let word = reported.as_deref().unwrap_or("").to_ascii_lowercase();
     let (about, at) = ((cluster.id, Rule::FollowLifeCycle), index.next_poll_ms());
 

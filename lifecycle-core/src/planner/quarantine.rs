@@ -70,7 +70,7 @@ pub(crate) fn record_failed_machines(fleet: &Fleet<'_>, out: &mut DecisionDraft<
 /// Remembers a caller's exclusion, which the caller may stop reporting once the machine is free.
 pub(super) fn remember_exclusion(fleet: &Fleet<'_>, m: &Machine, out: &mut DecisionDraft<'_>) {
     let excluded = m.excluded.as_ref();
-    let Some(excluded) = excluded.filter(|it| fleet.index.now < it.until_ms) else {
+    let Some(excluded) = excluded.filter(|exclusion| fleet.index.now < exclusion.until_ms) else {
         return;
     };
     let mem = machine_memory_mut(&fleet.index, &m.system_id, out);

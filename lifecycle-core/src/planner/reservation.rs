@@ -25,11 +25,15 @@ pub fn reserve_own_machines(
     };
 
     let is_excluded =
-        |it: &Machine| active_exclusion_reason(&world.memory, it, world.now_ms).is_some();
+        |machine: &Machine| active_exclusion_reason(&world.memory, machine, world.now_ms).is_some();
     let machines = world.observed.machines.iter();
-    let machines = machines.filter(|it| own.contains(&it.system_id) && !is_excluded(it));
+    let machines =
+        machines.filter(|machine| own.contains(&machine.system_id) && !is_excluded(machine));
     let machines: Vec<&Machine> = machines.collect();
-    let mut staying: BTreeSet<String> = machines.iter().map(|it| it.system_id.clone()).collect();
+    let mut staying: BTreeSet<String> = machines
+        .iter()
+        .map(|machine| machine.system_id.clone())
+        .collect();
 
     let size = to_usize(spec.size);
     let mut added = Vec::new();
@@ -45,7 +49,7 @@ pub fn reserve_own_machines(
         (added, missing) = choose_free_machines(world, pool, &machines);
         // With too few free machines, none can displace a machine that the pool already has. A reservation would only
         // obscure the shortage.
-        if added.len() < missing && machines.iter().all(|it| it.fits(spec)) {
+        if added.len() < missing && machines.iter().all(|machine| machine.fits(spec)) {
             return staying;
         }
     }
@@ -69,12 +73,16 @@ pub fn reserve_own_machines(
 }
 
 fn find_spec<'w>(world: &'w World, pool: &str) -> Option<&'w PoolSpec> {
-    world.desired.clusters.iter().find_map(|it| it.pool(pool))
+    world
+        .desired
+        .clusters
+        .iter()
+        .find_map(|cluster| cluster.pool(pool))
 }
 
 fn find_pool<'f, 'a>(fleet: &'f Fleet<'a>, pool: &str) -> Option<&'f Pool<'a>> {
     let mut pools = fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
-    pools.find(|it| it.spec.id == pool)
+    pools.find(|candidate| candidate.spec.id == pool)
 }
 
 /// Returns the free machines that the allocator would choose beside the pool's own, and how many the pool needs.
@@ -89,14 +97,19 @@ fn choose_free_machines(world: &World, pool: &str, own: &[&Machine]) -> (Vec<Str
     let skipped = filter_nodes(&pool.nodes, |node| {
         node.left_alone.is_some()
             && node.phase.is_live_and_not_draining()
-            && own.iter().all(|it| node.system_id() != Some(&it.system_id))
+            && own
+                .iter()
+                .all(|machine| node.system_id() != Some(&machine.system_id))
     });
     let count = to_usize(pool.size).saturating_sub(own.len() + skipped.len());
     let mut draft = DecisionDraft::new(world.now_ms, 0, world.names());
     draft.memory = world.memory.clone();
     let chosen = Allocator::new(&fleet, &draft).choose_for_spread(pool, own, count);
     (
-        chosen.into_iter().map(|it| it.system_id.clone()).collect(),
+        chosen
+            .into_iter()
+            .map(|machine| machine.system_id.clone())
+            .collect(),
         count,
     )
 }
@@ -134,17 +147,17 @@ fn choose_surplus(world: &World, pool: &str, own: &[&Machine], count: usize) -> 
     let (draining, idle): (Vec<_>, Vec<_>) = victims.partition(|id| draining.contains(id));
 
     let with_status = |matches: fn(MachineStatus) -> bool| {
-        let machines = own.iter().filter(move |it| matches(it.status));
-        machines.map(|it| it.system_id.clone())
+        let machines = own.iter().filter(move |machine| matches(machine.status));
+        machines.map(|machine| machine.system_id.clone())
     };
 
     let order = draining
         .into_iter()
-        .chain(with_status(|it| it == MachineStatus::Ready))
+        .chain(with_status(|status| status == MachineStatus::Ready))
         .chain(with_status(MachineStatus::is_returning))
         .chain(ids(discarded))
         .chain(ids(unfinished))
         .chain(idle);
-    let own: BTreeSet<&String> = own.iter().map(|it| &it.system_id).collect();
+    let own: BTreeSet<&String> = own.iter().map(|machine| &machine.system_id).collect();
     order.filter(|id| own.contains(id)).take(count).collect()
 }

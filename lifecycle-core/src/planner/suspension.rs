@@ -222,7 +222,7 @@ pub(crate) fn majority_revision<'p>(
 ) -> Option<&'p str> {
     let mut by: BTreeMap<&str, u32> = BTreeMap::new();
     for node in pool.nodes_in_phase(Phase::Active) {
-        if let Some(revision) = node.revision().filter(|it| counts(it)) {
+        if let Some(revision) = node.revision().filter(|revision| counts(revision)) {
             *by.entry(revision).or_insert(0) += node.represented_node_count();
         }
     }

@@ -35,7 +35,7 @@ impl RuleContext<'_, '_> {
     pub(crate) fn check_window(&self, node: &NodeView<'_>) -> Result<(), DisruptionDenial> {
         let is_working = node.avail
             || node.phase.is_draining() && node.ready().is_true()
-            || node.observed.is_some_and(|it| it.rejoining);
+            || node.observed.is_some_and(|observed| observed.rejoining);
         self.window_state(node).check_allows_disruption(is_working)
     }
 
@@ -45,11 +45,11 @@ impl RuleContext<'_, '_> {
             .pool
             .nodes
             .iter()
-            .filter(|it| it.outdated && it.phase.is_live())
+            .filter(|node| node.outdated && node.phase.is_live())
             .peekable();
         self.cluster.spec.maintenance_windows.is_some()
             && outdated.peek().is_some()
-            && outdated.all(|it| self.waits_for_window(it))
+            && outdated.all(|node| self.waits_for_window(node))
     }
 
     /// Explains that the pool waits for the next window, and wakes the caller when it opens.

@@ -67,7 +67,7 @@ impl PoolAvailability {
         let deployments = pool.split_into_deployments(backend);
         let unavailable = deployments
             .iter()
-            .map(|it| it.surge_and_unavailable().1.min(it.size))
+            .map(|deployment| deployment.surge_and_unavailable().1.min(deployment.size))
             .fold(0, u32::saturating_add);
         let may_shrink = planner == Planner::Engine && allows_contract_first_fallback(pool);
         Self {
@@ -109,7 +109,12 @@ fn availability_trackers(w: &World, planner: Planner) -> BTreeMap<String, PoolAv
         let key = cluster_pool_key(&n.cluster, &n.pool);
         *joined.entry(key).or_default() += 1;
     }
-    let backends = BTreeMap::from_iter(w.desired.clusters.iter().map(|it| (&it.id, it.managed_by)));
+    let backends = BTreeMap::from_iter(
+        w.desired
+            .clusters
+            .iter()
+            .map(|cluster| (&cluster.id, cluster.managed_by)),
+    );
     let pools = w.desired.pools().map(|(id, pool)| {
         let key = cluster_pool_key(id, &pool.id);
         let reached = w.memory.pools.get(&key).and_then(|m| m.reached);
@@ -235,7 +240,7 @@ impl PreviewStatistics {
         self.total_peak_machines = self.total_peak_machines.max(held);
         self.total_min_available = Some(
             self.total_min_available
-                .map_or(available, |it| it.min(available)),
+                .map_or(available, |lowest| lowest.min(available)),
         );
 
         for s in &w.observed.subnets {

@@ -79,7 +79,11 @@ pub fn preview_update(world: &World, target: ClusterSpec, is_cancelled: IsCancel
         let options = PreviewOptions::sized_for(world, Some(&request));
         preview_cancellable(world, Some(&request), &options, is_cancelled)
     };
-    let present = world.desired.clusters.iter().flat_map(|it| &it.workers);
+    let present = world
+        .desired
+        .clusters
+        .iter()
+        .flat_map(|cluster| &cluster.workers);
     let removed = Vec::from_iter(
         present
             .filter(|pool| target.pool(&pool.id).is_none())
@@ -292,7 +296,7 @@ impl PreviewInputs {
                 .desired
                 .clusters
                 .iter_mut()
-                .map(|it| it.maintenance_windows.take()),
+                .map(|cluster| cluster.maintenance_windows.take()),
         );
         if self.refused.is_empty()
             && windows.iter().any(Option::is_some)

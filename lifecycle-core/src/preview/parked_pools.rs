@@ -57,9 +57,9 @@ pub(super) fn idle_pools(
     let returning = cluster
         .machines
         .iter()
-        .filter(|it| it.status.is_returning());
+        .filter(|machine| machine.status.is_returning());
     let releasing =
-        BTreeSet::from_iter(returning.filter_map(|it| it.owner.as_ref()?.pool.as_ref()));
+        BTreeSet::from_iter(returning.filter_map(|machine| machine.owner.as_ref()?.pool.as_ref()));
 
     let idle = cluster.workers().iter().filter(|pool| {
         let rollout = fleet
@@ -67,11 +67,11 @@ pub(super) fn idle_pools(
             .memory
             .pools
             .get(&pool.key)
-            .and_then(|it| it.rollout.as_ref());
+            .and_then(|memory| memory.rollout.as_ref());
         pool.size > 0
             && pool.is_full_and_active()
             && pool.hold_off_ms.is_none()
-            && rollout.is_none_or(|it| it.failures == 0 && it.frozen_ms.is_none())
+            && rollout.is_none_or(|rollout| rollout.failures == 0 && rollout.frozen_ms.is_none())
             && !releasing.contains(&pool.spec.id)
             && has_only_idle_nodes(pool)
     });
@@ -95,13 +95,13 @@ fn update_eligibility_key(
     let mut outdated = pool
         .nodes
         .iter()
-        .filter(|it| it.outdated)
-        .filter_map(|it| it.machine);
+        .filter(|node| node.outdated)
+        .filter_map(|node| node.machine);
     (pool.outdated > 0).then(|| UpdateEligibilityKey {
         kind,
         subnet: cluster.subnet_for_pool(pool.spec).map(str::to_owned),
         can_remove_first: (pool.unavailable > 0 || allows_contract_first_fallback(pool.spec))
-            && outdated.any(|it| it.fits(pool.spec)),
+            && outdated.any(|machine| machine.fits(pool.spec)),
     })
 }
 
@@ -118,7 +118,7 @@ impl ParkedPools {
         (
             self.order
                 .iter()
-                .position(|it| it == name)
+                .position(|pool| pool == name)
                 .unwrap_or(self.order.len()),
             name.to_owned(),
         )
@@ -134,7 +134,7 @@ impl ParkedPools {
         }
 
         for IdlePool { name, class } in idle {
-            let Some(index) = cluster.workers.iter().position(|it| it.id == name) else {
+            let Some(index) = cluster.workers.iter().position(|pool| pool.id == name) else {
                 continue;
             };
             let spec = cluster.workers.swap_remove(index);
@@ -151,7 +151,7 @@ impl ParkedPools {
 
         cluster
             .update_order
-            .retain(|it| !self.pools.contains_key(it));
+            .retain(|pool| !self.pools.contains_key(pool));
     }
 
     pub(super) fn unpark(&mut self, world: &mut World, names: &[String]) {
@@ -169,24 +169,23 @@ impl ParkedPools {
             self.returned
                 .extend(self.waiting.remove_entry(&self.update_order_key(name)));
             self.nodes -= spec.size;
-            world
-                .memory
-                .pools
-                .extend(memory.map(|it| (cluster_pool_key(&cluster.id, name), it)));
+            world.memory.pools.extend(
+                memory.map(|pool_memory| (cluster_pool_key(&cluster.id, name), pool_memory)),
+            );
             cluster.workers.push(spec);
         }
 
         cluster.update_order = self
             .order
             .iter()
-            .filter(|it| !self.pools.contains_key(*it))
+            .filter(|pool| !self.pools.contains_key(*pool))
             .cloned()
             .collect();
     }
 
     pub(super) fn record_actions(&mut self, actions: &[Action]) {
         self.returned
-            .retain(|(_, name), _| actions.iter().all(|it| it.pool() != Some(name)));
+            .retain(|(_, name), _| actions.iter().all(|action| action.pool() != Some(name)));
     }
 
     /// Returns parked pools without which the decision may be wrong. `turns` are the pools that had the turn.
@@ -201,15 +200,18 @@ impl ParkedPools {
             .status
             .clusters
             .values()
-            .flat_map(|it| &it.conditions);
-        if conditions.any(|it| {
+            .flat_map(|cluster| &cluster.conditions);
+        if conditions.any(|condition| {
             matches!(
-                it.code,
+                condition.code,
                 ConditionCode::MassFailure
                     | ConditionCode::ObservationStale
                     | ConditionCode::InvalidSpec
             )
-        }) || decision.actions.iter().any(|it| it.pool().is_none())
+        }) || decision
+            .actions
+            .iter()
+            .any(|action| action.pool().is_none())
         {
             return self.pool_names();
         }

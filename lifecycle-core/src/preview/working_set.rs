@@ -45,9 +45,9 @@ impl GroupIndex {
     fn new(world: &World) -> Self {
         let synthetic = SyntheticSpecs::new(world);
         let fleet = Fleet::new(world, &synthetic, Planner::Engine);
-        let pools = fleet.clusters.iter().flat_map(|it| &it.pools);
+        let pools = fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
         let mut groups = Self {
-            kinds: pools.map(|it| (it.key.clone(), it.kind)).collect(),
+            kinds: pools.map(|pool| (pool.key.clone(), pool.kind)).collect(),
             ..Self::default()
         };
 
@@ -173,7 +173,7 @@ impl WorkingSet {
         let mut is_exhausted = false;
         for action in actions
             .iter()
-            .filter(|it| !self.omitted.is_empty() && it.node().is_some())
+            .filter(|action| !self.omitted.is_empty() && action.node().is_some())
         {
             let key = cluster_pool_key(
                 action.cluster().unwrap_or_default(),
@@ -184,7 +184,7 @@ impl WorkingSet {
                 .get_mut(&key)
                 .into_iter()
                 .flat_map(BTreeMap::values_mut);
-            for group in groups.filter(|it| it.representative.as_deref() == action.node()) {
+            for group in groups.filter(|group| group.representative.as_deref() == action.node()) {
                 group.window = 2 * group.window + 1;
                 is_exhausted = true;
             }
@@ -235,14 +235,14 @@ impl WorkingSet {
         let groups = core::mem::take(&mut self.nodes)
             .into_values()
             .flat_map(BTreeMap::into_values);
-        for entry in groups.flat_map(|it| it.by_age.into_values()) {
+        for entry in groups.flat_map(|group| group.by_age.into_values()) {
             observed.nodes.push(entry.0);
             observed.machines.push(entry.1);
         }
         let free = core::mem::take(&mut self.free)
             .into_values()
             .flat_map(BTreeMap::into_values);
-        observed.machines.extend(free.map(|it| *it));
+        observed.machines.extend(free.map(|machine| *machine));
         observed.sort();
     }
 
@@ -258,9 +258,9 @@ impl WorkingSet {
 
         let mut idle = BTreeMap::new();
         // Inconsistent input, such as a duplicate ID, must reach the rules as it is.
-        if fleet.diagnostics.iter().any(|it| {
+        if fleet.diagnostics.iter().any(|diagnostic| {
             matches!(
-                it.code,
+                diagnostic.code,
                 DiagnosticCode::DuplicateId | DiagnosticCode::MachineOwnedTwice
             )
         }) {
@@ -275,12 +275,12 @@ impl WorkingSet {
                 let nodes = pool
                     .nodes
                     .iter()
-                    .filter(|it| has_idle_nodes(cluster) && !self.changed.contains(it.id));
-                idle.extend(nodes.filter_map(|it| {
-                    let group = group_if_idle(&fleet, cluster, pool, it, &self.groups)?;
+                    .filter(|node| has_idle_nodes(cluster) && !self.changed.contains(node.id));
+                idle.extend(nodes.filter_map(|node| {
+                    let group = group_if_idle(&fleet, cluster, pool, node, &self.groups)?;
                     Some((
-                        it.system_id()?.to_owned(),
-                        (group, cluster.id.to_owned(), it.id.to_owned()),
+                        node.system_id()?.to_owned(),
+                        (group, cluster.id.to_owned(), node.id.to_owned()),
                     ))
                 }));
             }
@@ -289,7 +289,7 @@ impl WorkingSet {
         survey.idle_pools = idle_pools(&fleet, &self.groups.kinds, |pool| {
             pool.nodes
                 .iter()
-                .all(|it| it.system_id().is_some_and(|id| idle.contains_key(id)))
+                .all(|node| node.system_id().is_some_and(|id| idle.contains_key(id)))
         });
 
         let referenced = BTreeSet::from_iter(
@@ -297,15 +297,15 @@ impl WorkingSet {
                 .observed
                 .nodes
                 .iter()
-                .filter_map(|it| it.system_id.as_ref()),
+                .filter_map(|node| node.system_id.as_ref()),
         );
-        let free = fleet.index.ready.iter().filter(|it| {
-            is_free(&fleet, &world.memory, it)
-                && has_no_history(&fleet, it)
-                && !referenced.contains(&it.system_id)
+        let free = fleet.index.ready.iter().filter(|machine| {
+            is_free(&fleet, &world.memory, machine)
+                && has_no_history(&fleet, machine)
+                && !referenced.contains(&machine.system_id)
         });
         let free = BTreeMap::from_iter(
-            free.filter_map(|it| self.groups.of_machine.get_key_value(&it.system_id)),
+            free.filter_map(|machine| self.groups.of_machine.get_key_value(&machine.system_id)),
         );
         drop(fleet);
 
@@ -315,8 +315,9 @@ impl WorkingSet {
             entry.is_some_and(|(_, cluster, id)| (cluster, id) == (&node.cluster, &node.id))
         };
         let nodes = observed.nodes.extract_if(.., is_idle);
-        let mut nodes =
-            BTreeMap::from_iter(nodes.filter_map(|it| Some((it.system_id.clone()?, Box::new(it)))));
+        let mut nodes = BTreeMap::from_iter(
+            nodes.filter_map(|node| Some((node.system_id.clone()?, Box::new(node)))),
+        );
 
         for machine in core::mem::take(&mut observed.machines) {
             let id = &machine.system_id;
@@ -380,9 +381,11 @@ impl WorkingSet {
                 } else {
                     observed.nodes.last()
                 };
-                group.representative = last.map(|it| it.id.clone());
+                group.representative = last.map(|node| node.id.clone());
                 self.omitted.extend(
-                    last.and_then(|it| Some((it.system_id.clone()?, to_u32(group.by_age.len())))),
+                    last.and_then(|node| {
+                        Some((node.system_id.clone()?, to_u32(group.by_age.len())))
+                    }),
                 );
             }
         }
@@ -460,9 +463,11 @@ fn free_machines_to_keep(fleet: &Fleet<'_>) -> usize {
     let pools = || fleet.clusters.iter().flat_map(|cluster| &cluster.pools);
     // A new cluster reserves all of its machines. That matters only before it starts, or if anything competes for them.
     let is_alone = fleet.clusters.len() == 1 && fleet.index.subnets.is_empty();
-    let reserves = |it: &Cluster<'_>| {
-        it.provisioned_ms.is_none()
-            && !(is_alone && it.has_started_provisioning() && it.control_plane_pool().is_none())
+    let reserves = |cluster: &Cluster<'_>| {
+        cluster.provisioned_ms.is_none()
+            && !(is_alone
+                && cluster.has_started_provisioning()
+                && cluster.control_plane_pool().is_none())
     };
 
     let mut missing = pools()
@@ -483,11 +488,12 @@ fn free_machines_to_keep(fleet: &Fleet<'_>) -> usize {
 
     // A node that is removed first needs a free machine, unless its own can be deployed again.
     let needs_other_machines = |pool: &&Pool<'_>| {
-        let mut outdated = pool.nodes.iter().filter(|it| it.outdated);
+        let mut outdated = pool.nodes.iter().filter(|node| node.outdated);
         pool.unavailable > 0
             && outdated.any(|node| {
-                node.machine
-                    .is_none_or(|it| !it.fits(pool.spec) || !has_no_history(fleet, it))
+                node.machine.is_none_or(|machine| {
+                    !machine.fits(pool.spec) || !has_no_history(fleet, machine)
+                })
             })
     };
     let replacements = pools()

@@ -360,7 +360,7 @@ impl AttemptRunner<'_, '_> {
             Step::Test => Enter(Phase::StartingTests),
             Step::Redeploy | Step::Replace => self
                 .cancel_reason()
-                .map_or(Enter(Phase::Leaving), |it| cancel_transition(&it)),
+                .map_or(Enter(Phase::Leaving), |reason| cancel_transition(&reason)),
             _ => Enter(Phase::PoweringOn),
         }
     }
@@ -701,12 +701,12 @@ impl AttemptRunner<'_, '_> {
     fn has_outlived_incident(&self) -> bool {
         let incident = &self.decision.incident;
         // A replacement that fences first passes through several phases.
-        let shutdown = incident.shutdown.as_ref().filter(|it| {
+        let shutdown = incident.shutdown.as_ref().filter(|shutdown| {
             self.is_replacement()
-                && it.step == self.attempt.step
+                && shutdown.step == self.attempt.step
                 && matches!(self.attempt.phase, Phase::ShuttingDown | Phase::Fencing)
         });
-        incident.since_ms > Some(shutdown.map_or(self.attempt.phase_ms, |it| it.at_ms))
+        incident.since_ms > Some(shutdown.map_or(self.attempt.phase_ms, |shutdown| shutdown.at_ms))
     }
 
     const fn has_phase_lasted(&self, duration_ms: Millis) -> bool {

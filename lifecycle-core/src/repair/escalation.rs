@@ -40,7 +40,7 @@ pub(super) fn impossible_step_reason(
             let may_cut_power = policy
                 .repair
                 .as_ref()
-                .is_some_and(|it| it.power_cycle_after_s.is_some());
+                .is_some_and(|repair| repair.power_cycle_after_s.is_some());
             let needs_permission =
                 trigger == Trigger::Label && machine.is_healthy() && !machine.can_shut_down;
             power_blocker

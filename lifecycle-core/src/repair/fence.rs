@@ -54,11 +54,10 @@ pub struct FenceRecord {
 pub(super) fn is_required_by_policy(pool: &Pool, machine: &Machine, incident: &Incident) -> bool {
     let policy = &pool.policy;
     // A machine that was healthy until a requested restart has been drained.
-    let was_healthy = incident
-        .shutdown
-        .as_ref()
-        .is_some_and(|it| it.trigger.is_request() && incident.since_ms > Some(it.at_ms));
-    policy.repair.as_ref().is_some_and(|it| it.fence)
+    let was_healthy = incident.shutdown.as_ref().is_some_and(|shutdown| {
+        shutdown.trigger.is_request() && incident.since_ms > Some(shutdown.at_ms)
+    });
+    policy.repair.as_ref().is_some_and(|repair| repair.fence)
         && !policy.is_managed
         && !machine.is_healthy()
         && !machine.is_node_ready
@@ -108,13 +107,13 @@ pub(super) fn update_fence_record(
         incident.fence.is_set = matches!(machine.fence, Fence::Own { .. });
     }
 
-    let is_booting = attempt.is_some_and(|it| it.phase == Phase::Booting);
+    let is_booting = attempt.is_some_and(|attempt| attempt.phase == Phase::Booting);
     if is_required_by_policy(pool, machine, incident) && !incident.fence.is_set {
         if !is_booting {
             incident.fence.blocker = reason_not_to_fence(
                 machine,
                 limits,
-                attempt.map_or(Initiator::Policy, |it| it.trigger.initiator()),
+                attempt.map_or(Initiator::Policy, |attempt| attempt.trigger.initiator()),
             );
         }
     } else if pool.policy.repair.is_some() || machine.is_healthy() {

@@ -246,7 +246,7 @@ impl Incident {
     pub fn service_attempt(&self) -> Option<&Attempt> {
         self.attempt
             .as_ref()
-            .filter(|it| it.trigger == Trigger::Service)
+            .filter(|attempt| attempt.trigger == Trigger::Service)
     }
 
     /// Returns whether the next decision depends on the exact power state. The state that MAAS stores can be five

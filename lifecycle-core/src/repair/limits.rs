@@ -49,8 +49,8 @@ impl<'a> Limits<'a> {
             let id = &*machine.system_id;
             let mut availability = classify_availability(pool, machine);
             let attempt = machine.incident.attempt.as_ref();
-            let claim = attempt.filter(|it| {
-                it.phase == Phase::Claimed
+            let claim = attempt.filter(|attempt| {
+                attempt.phase == Phase::Claimed
                     && machine.membership == Membership::InService
                     && availability == Availability::InProgress
             });
@@ -160,7 +160,7 @@ impl<'a> Limits<'a> {
 
     fn subtract_from_counts(&self, system_id: &str, others: &mut UnavailableCounts) {
         let availability = self.unavailable.get(system_id);
-        if let Some(count) = availability.and_then(|it| others.count_mut(*it)) {
+        if let Some(count) = availability.and_then(|availability| others.count_mut(*availability)) {
             *count = count.saturating_sub(1);
         }
     }
@@ -225,7 +225,7 @@ fn classify_availability(pool: &Pool, machine: &Machine) -> Availability {
         Releasing | Joining if is_being_redeployed(machine) => Availability::InProgress,
         Leaving | FailedToJoin if is_drain_overdue => Availability::Held,
         // Only another rolling restart can resume this step, and the user may never start one.
-        InService if service.is_some_and(|it| !pool.is_leased(it)) => Availability::Held,
+        InService if service.is_some_and(|attempt| !pool.is_leased(attempt)) => Availability::Held,
         InService if machine.protection == Some(Blocker::BeingServiced) => Availability::InProgress,
         InService | FailedToJoin if has_attempt => Availability::InProgress,
         Leaving => Availability::InProgress,
@@ -273,8 +273,12 @@ fn find_too_many_unhealthy(pool: &Pool) -> Vec<&str> {
         return Vec::new();
     };
 
-    let is_member =
-        |it: &&Machine| matches!(it.membership, Membership::InService | Membership::Leaving);
+    let is_member = |machine: &&Machine| {
+        matches!(
+            machine.membership,
+            Membership::InService | Membership::Leaving
+        )
+    };
     let members = pool.machines.iter().filter(is_member);
     let limit = repair
         .max_unhealthy

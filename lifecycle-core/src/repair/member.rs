@@ -55,7 +55,7 @@ pub(super) fn decide_for_member<'a>(
     }
 
     let attempt = decision.incident.attempt.as_ref();
-    let is_in_repair = attempt.is_some_and(|it| it.trigger != Trigger::Service);
+    let is_in_repair = attempt.is_some_and(|attempt| attempt.trigger != Trigger::Service);
     decision.state = match machine.membership {
         _ if is_in_repair => State::InRepair,
         Membership::InService | Membership::Leaving | Membership::ReleaseFailed
@@ -83,10 +83,9 @@ fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
         && stored
             .checked_ms
             .is_none_or(|at_ms| is_old(at_ms, check_interval_ms));
-    let is_renewal_due = stored
-        .attempt
-        .as_ref()
-        .is_some_and(|it| it.phase != Phase::Leaving && is_old(it.renewed_ms, RENEW_INTERVAL_MS));
+    let is_renewal_due = stored.attempt.as_ref().is_some_and(|attempt| {
+        attempt.phase != Phase::Leaving && is_old(attempt.renewed_ms, RENEW_INTERVAL_MS)
+    });
     !updated.differs_only_in_time_from(stored) || is_check_stale || is_renewal_due
 }
 
@@ -128,7 +127,7 @@ impl MemberEvaluator<'_, '_> {
             .drop_expired(machine.installation, pool.now_ms);
 
         let attempt = machine.incident.attempt.as_ref();
-        if attempt.is_some_and(|it| self.is_abandoned_claim(it)) {
+        if attempt.is_some_and(|attempt| self.is_abandoned_claim(attempt)) {
             self.decision.incident.attempt = None;
         }
 
@@ -216,7 +215,7 @@ impl MemberEvaluator<'_, '_> {
         } else if let Some(attempt) = incident
             .attempt
             .as_ref()
-            .filter(|it| it.phase == Phase::Leaving)
+            .filter(|attempt| attempt.phase == Phase::Leaving)
         {
             let outcome = machine.outcome_since(Action::RemoveFromPool, attempt.phase_ms);
             let is_needed = !matches!(outcome, Some(Outcome::Done | Outcome::Running));

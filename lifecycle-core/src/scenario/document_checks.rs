@@ -16,7 +16,8 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
         (WorldSource::Cluster(before), WorldSource::Cluster(after))
             if after.managed_by == ManagedBy::Palette =>
         {
-            let [old, new] = [before, after].map(|it| serde_json::to_value(it).unwrap_or_default());
+            let [old, new] =
+                [before, after].map(|document| serde_json::to_value(document).unwrap_or_default());
             // A new version of the profile may bring the new Kubernetes version.
             let follows_profile = |path| {
                 path == "/kubernetes_version" && before.cluster_profile != after.cluster_profile
@@ -67,7 +68,7 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
             let pools = before
                 .pools
                 .iter()
-                .filter(|old| old.size > 0 && after.pools.iter().all(|it| it.name != old.name));
+                .filter(|old| old.size > 0 && after.pools.iter().all(|new| new.name != old.name));
             let missing = pools.map(|pool| {
                 let message = format!(
                     "pool \"{}\" has machines, but is missing from the new document",
@@ -99,7 +100,7 @@ pub(super) fn add_document_details(
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let lost = to_u32(
         actions
-            .filter(|it| matches!(it.verb, Verb::Release { .. }))
+            .filter(|action| matches!(action.verb, Verb::Release { .. }))
             .count(),
     );
     let in_use = to_u32(world.observed.nodes.len());
@@ -134,8 +135,8 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let deploying = BTreeSet::from_iter(
         actions
-            .filter(|it| matches!(it.verb, Verb::Deploy { .. }))
-            .filter_map(|it| it.pool()),
+            .filter(|action| matches!(action.verb, Verb::Deploy { .. }))
+            .filter_map(|action| action.pool()),
     );
 
     for (index, pool) in document.pools.iter().enumerate() {
@@ -143,7 +144,7 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
         let Some(text) = pool
             .user_data
             .as_deref()
-            .filter(|it| it.contains('\n'))
+            .filter(|text| text.contains('\n'))
             .map(crate::spec::user_data)
         else {
             continue;
@@ -170,8 +171,8 @@ fn add_replacement_causes(
 ) {
     let texts = user_data_by_pool(after);
     for figures in &mut plan.pools {
-        let [Some(old), Some(new)] =
-            [before, after].map(|it| it.pools.iter().find(|pool| pool.name == figures.name))
+        let [Some(old), Some(new)] = [before, after]
+            .map(|document| document.pools.iter().find(|pool| pool.name == figures.name))
         else {
             continue;
         };
@@ -191,7 +192,7 @@ fn add_replacement_causes(
         let causes = BTreeSet::from_iter(
             deployments
                 .iter()
-                .flat_map(|it| replacement_causes(new, texts.get(&new.name), it)),
+                .flat_map(|deployment| replacement_causes(new, texts.get(&new.name), deployment)),
         );
         figures.replaced_because =
             (!causes.is_empty()).then(|| causes.into_iter().map(str::to_owned).collect());

@@ -265,7 +265,7 @@ pub fn check_pool(role: PoolRole, size: u32, strategy: Strategy) -> Result<Eligi
 fn reject_invalid_desired(desired: &Desired) -> Result<(), Refusal> {
     let error = validate(desired)
         .into_iter()
-        .find(|it| it.severity == Severity::Error);
+        .find(|finding| finding.severity == Severity::Error);
     error.map_or(Ok(()), |error| {
         Err(Refusal::new(error.code, error.message).hint(error.hint))
     })

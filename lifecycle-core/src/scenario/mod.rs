@@ -235,7 +235,7 @@ impl RolloutOptions {
             ];
             let found = arguments
                 .into_iter()
-                .find(|(field, _)| path.split('/').any(|it| it == *field));
+                .find(|(field, _)| path.split('/').any(|segment| segment == *field));
             found.map_or(size_argument, |(_, argument)| argument)
         })?;
         Ok(spec)
@@ -363,7 +363,7 @@ impl Scenario {
             .observed
             .machines
             .iter()
-            .filter(|it| it.status == MachineStatus::Ready);
+            .filter(|machine| machine.status == MachineStatus::Ready);
         let spares = count_with_noun(free.count(), "spare machine", "spare machines");
         let mut notes = vec![format!("Assumes {spares} and typical step durations.")];
 
@@ -389,7 +389,7 @@ impl Scenario {
         let shift_ms = self.world.now_ms - now_ms;
         let shifted = openings
             .iter()
-            .map(|it| Opening::new(it.start_ms + shift_ms, it.end_ms + shift_ms));
+            .map(|opening| Opening::new(opening.start_ms + shift_ms, opening.end_ms + shift_ms));
         self.target.maintenance_windows = Some(shifted.collect());
     }
 

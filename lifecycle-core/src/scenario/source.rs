@@ -140,7 +140,7 @@ fn align_cluster_specs(
         }
     }
 
-    let mut causes = rebuilds.iter().flat_map(|it| &it.because);
+    let mut causes = rebuilds.iter().flat_map(|rebuild| &rebuild.because);
     let note = "Assumes that the change to `cluster_profile` affects the OS or Kubernetes pack. Other packs are updated without replacing nodes.";
     Vec::from_iter(
         causes
@@ -153,7 +153,7 @@ fn align_cluster_specs(
 /// compares lists literally.
 fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -> ClusterDocument {
     let keep = |new: &mut Vec<String>, old: &Vec<String>, normalize: fn(&str) -> String| {
-        let set = |list: &[String]| BTreeSet::from_iter(list.iter().map(|it| normalize(it)));
+        let set = |list: &[String]| BTreeSet::from_iter(list.iter().map(|entry| normalize(entry)));
         if set(new) == set(old) {
             new.clone_from(old);
         }
@@ -169,7 +169,7 @@ fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -
     );
 
     for pool in &mut after.workers {
-        if let Some(old) = before.workers.iter().find(|it| it.name == pool.name) {
+        if let Some(old) = before.workers.iter().find(|old| old.name == pool.name) {
             keep(&mut pool.machines.tags, &old.machines.tags, str::to_owned);
             if after.managed_by == ManagedBy::ClusterApi {
                 // Other zones add and remove MachineDeployments, and leave the remaining ones unchanged.

@@ -79,7 +79,7 @@ pub(super) fn world_before_change(
     for pool in placed
         .workers
         .iter_mut()
-        .filter(|it| it.has_deployment_per_zone(current.managed_by))
+        .filter(|pool| pool.has_deployment_per_zone(current.managed_by))
     {
         pool.azs.sort();
     }
@@ -188,11 +188,11 @@ fn split_by_zone(cluster: &ClusterSpec) -> ClusterSpec {
         cluster
             .workers
             .iter()
-            .flat_map(|it| it.split_into_deployments(cluster.managed_by)),
+            .flat_map(|pool| pool.split_into_deployments(cluster.managed_by)),
     );
     for pool in workers
         .iter_mut()
-        .filter(|it| it.has_deployment_per_zone(cluster.managed_by))
+        .filter(|pool| pool.has_deployment_per_zone(cluster.managed_by))
     {
         pool.id = format!("{}/{}", pool.id, pool.azs[0]);
     }

@@ -64,7 +64,7 @@ pub fn replacement_causes(
     let has_revision = |pool: &MachinePool| {
         pool.equivalent_revision_pairs(user_data)
             .iter()
-            .any(|(it, _)| Some(it) == deployed.revision.as_ref())
+            .any(|(revision, _)| Some(revision) == deployed.revision.as_ref())
     };
 
     let zones = &pool.machines.availability_zones;

@@ -278,11 +278,12 @@ impl PoolsDocument {
         findings.extend(
             self.maintenance_windows
                 .iter()
-                .flat_map(|it| maintenance_window::validate_windows(it)),
+                .flat_map(|windows| maintenance_window::validate_windows(windows)),
         );
 
         for (index, pool) in self.pools.iter().enumerate() {
-            if pool.repair.as_ref().is_some_and(|it| it.fence) && self.kubernetes.is_none() {
+            if pool.repair.as_ref().is_some_and(|repair| repair.fence) && self.kubernetes.is_none()
+            {
                 let finding = Finding::new(
                     Code::Invalid,
                     format!("/pools/{index}/repair/fence"),

@@ -40,9 +40,11 @@ impl MaintenanceWindow {
     #[must_use]
     pub fn opens_on(&self, day: usize) -> bool {
         let contains = |(first, last)| (day + 7 - first) % 7 <= (last + 7 - first) % 7;
-        self.days
-            .as_ref()
-            .is_none_or(|days| days.iter().filter_map(|it| parse_days(it)).any(contains))
+        self.days.as_ref().is_none_or(|days| {
+            days.iter()
+                .filter_map(|text| parse_days(text))
+                .any(contains)
+        })
     }
 
     /// Returns the hour, minute and second of `start`, or `None` if it is no time of day.
@@ -57,8 +59,11 @@ impl MaintenanceWindow {
         let mut time = [0; 3];
         for (index, part) in parts.iter().enumerate() {
             let is_number =
-                part.bytes().all(|it| it.is_ascii_digit()) && (index == 0 || part.len() == 2);
-            *time.get_mut(index)? = part.parse().ok().filter(|it| is_number && *it < 60)?;
+                part.bytes().all(|byte| byte.is_ascii_digit()) && (index == 0 || part.len() == 2);
+            *time.get_mut(index)? = part
+                .parse()
+                .ok()
+                .filter(|number| is_number && *number < 60)?;
         }
         time[0] = match half {
             Some((_, hours)) if (1..=12).contains(&time[0]) => time[0] % 12 + hours,
@@ -72,7 +77,7 @@ impl MaintenanceWindow {
 /// Also accepts the list without its brackets, such as `mon-fri` or `sat, sun`.
 fn read_days(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>> {
     match &node.value {
-        Value::String(text) => Some(text.split(',').map(|it| it.trim().to_owned()).collect()),
+        Value::String(text) => Some(text.split(',').map(|day| day.trim().to_owned()).collect()),
         _ => Vec::read(node, path, reader),
     }
 }
@@ -81,8 +86,8 @@ fn read_days(node: &Node, path: &str, reader: &mut Reader) -> Option<Vec<String>
 fn parse_days(text: &str) -> Option<(usize, usize)> {
     let day = |name: &str| {
         let name = name.trim().trim_end_matches('.').to_lowercase();
-        DAYS.iter().position(|it| {
-            name.len() >= 2 && it.starts_with(&name) || name.strip_suffix('s') == Some(it)
+        DAYS.iter().position(|day| {
+            name.len() >= 2 && day.starts_with(&name) || name.strip_suffix('s') == Some(day)
         })
     };
     let (first, last) = text.split_once(['-', '–']).unwrap_or((text, text));

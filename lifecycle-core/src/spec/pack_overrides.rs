@@ -81,8 +81,12 @@ impl PackFields {
             if !presets.is_empty() {
                 fields.presets.insert(name.clone(), presets);
             }
-            fields.patches.extend(patch.map(|it| (name.clone(), it)));
-            fields.appends.extend(append.map(|it| (name.clone(), it)));
+            fields
+                .patches
+                .extend(patch.map(|patch| (name.clone(), patch)));
+            fields
+                .appends
+                .extend(append.map(|additions| (name.clone(), additions)));
             fields.packs.push(PackOverride {
                 name,
                 tag,
@@ -99,7 +103,7 @@ impl PackFields {
             .chain(self.appends.keys())
             .chain(self.presets.keys())
         {
-            if self.packs.iter().all(|it| it.name != *name) {
+            if self.packs.iter().all(|pack| pack.name != *name) {
                 self.packs.push(PackOverride::new(name, ""));
             }
         }
@@ -116,7 +120,8 @@ impl PackFields {
                     name,
                     tag,
                 };
-                entry.values = Some(values).filter(|it| !it.is_empty() || !entry.has_edits());
+                entry.values =
+                    Some(values).filter(|values| !values.is_empty() || !entry.has_edits());
                 entry
             });
         entries.collect()
@@ -126,7 +131,7 @@ impl PackFields {
 fn require_an_override(fields: &mut Fields<'_, '_>) {
     if !["values", "presets", "append"]
         .iter()
-        .any(|it| fields.has_field(it))
+        .any(|field| fields.has_field(field))
     {
         fields.mark_required("patch");
     }
@@ -139,10 +144,10 @@ pub(super) fn read_pack_entries(
     reader: &mut Reader,
 ) -> Option<Vec<PackEntry>> {
     let entries = Vec::<PackEntry>::read(node, path, reader)?;
-    let is_repeated = |name: &str| entries.iter().filter(|it| it.name == name).count() > 1;
+    let is_repeated = |name: &str| entries.iter().filter(|entry| entry.name == name).count() > 1;
     match entries
         .iter()
-        .find(|it| it.has_edits() && is_repeated(&it.name))
+        .find(|entry| entry.has_edits() && is_repeated(&entry.name))
     {
         Some(entry) => reader.report_invalid_value(
             node,
@@ -204,7 +209,7 @@ pub(super) fn read_append(node: &Node, path: &str, reader: &mut Reader) -> Optio
 /// Returns the first scalar that is not in a list.
 fn first_scalar(node: &Node) -> Option<&Node> {
     match &node.value {
-        Value::Map(entries) => entries.iter().find_map(|it| first_scalar(&it.value)),
+        Value::Map(entries) => entries.iter().find_map(|entry| first_scalar(&entry.value)),
         Value::List(_) => None,
         _ => Some(node),
     }

@@ -126,7 +126,7 @@ pub(crate) fn subnet_name(id: &str) -> String {
         .into_iter()
         .map(|separator| format!("{}/{length}", address.replace('-', separator)));
     cidrs
-        .find(|it| it.parse::<IpNet>().is_ok())
+        .find(|cidr| cidr.parse::<IpNet>().is_ok())
         .unwrap_or_else(|| id.to_owned())
 }
 

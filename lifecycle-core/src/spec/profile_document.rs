@@ -152,7 +152,11 @@ fn read_variable_format(node: &Node, path: &str, reader: &mut Reader) -> Option<
     let formats = [
         "string", "number", "boolean", "ipv4", "ipv4cidr", "ipv6", "version", "base64",
     ];
-    reader.one_of(node, path, &formats.map(|it| (it, it.to_owned())))
+    reader.one_of(
+        node,
+        path,
+        &formats.map(|format| (format, format.to_owned())),
+    )
 }
 
 impl ProfileType {
@@ -178,7 +182,7 @@ impl Read for ProfileType {
         reader.one_of(
             node,
             path,
-            &[Self::Cluster, Self::Infra, Self::AddOn].map(|it| (it.as_str(), it)),
+            &[Self::Cluster, Self::Infra, Self::AddOn].map(|kind| (kind.as_str(), kind)),
         )
     }
 }
@@ -212,18 +216,18 @@ impl ProfileDocument {
 
         findings.extend(duplicate_name_findings(
             "/packs",
-            self.packs.iter().map(|it| &it.name),
+            self.packs.iter().map(|pack| &pack.name),
         ));
         findings.extend(duplicate_name_findings(
             "/variables",
-            self.variables.iter().map(|it| &it.name),
+            self.variables.iter().map(|variable| &variable.name),
         ));
 
         for (index, pack) in self.packs.iter().enumerate() {
             let path = format!("/packs/{index}");
             findings.extend(duplicate_name_findings(
                 &format!("{path}/manifests"),
-                pack.manifests.iter().map(|it| &it.name),
+                pack.manifests.iter().map(|manifest| &manifest.name),
             ));
             let is_registry_pack = pack.manifests.is_empty() || pack.registry.is_some();
             if is_registry_pack && pack.version.is_none() {
@@ -237,7 +241,10 @@ impl ProfileDocument {
                 ("option_labels", &variable.option_labels),
                 ("option_descriptions", &variable.option_descriptions),
             ] {
-                if texts.keys().any(|it| !variable.options.contains(it)) {
+                if texts
+                    .keys()
+                    .any(|option| !variable.options.contains(option))
+                {
                     let message = format!("`{field}` has a key that is not in `options`");
                     let finding = Finding::new(
                         Code::Invalid,

@@ -375,7 +375,7 @@ fn read_env_variable_name(node: &Node, path: &str, reader: &mut Reader) -> Optio
     if !name.is_empty()
         && name
             .chars()
-            .all(|it| it.is_ascii_alphanumeric() || it == '_')
+            .all(|letter| letter.is_ascii_alphanumeric() || letter == '_')
     {
         return Some(name);
     }

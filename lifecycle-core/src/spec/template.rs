@@ -40,7 +40,7 @@ fn other_node_replacing_fields(document: &ClusterDocument) -> BTreeMap<&'static 
         field.replaces(document.managed_by) == Replaces::All
             && !ALWAYS_HASHED_FIELDS
                 .iter()
-                .any(|it| field.path.starts_with(it))
+                .any(|prefix| field.path.starts_with(prefix))
     };
     let mut fields = CLUSTER_FIELDS.iter().filter(is_other).peekable();
     if fields.peek().is_none() {

@@ -34,7 +34,7 @@ pub(super) fn diff_documents(
     let mut diffs = diff_fields(&comparable_fields(before)?, &comparable_fields(after)?);
     let mut warnings = Vec::new();
     let mut changes = BTreeMap::new();
-    diffs.retain(|it| !is_same_image(it));
+    diffs.retain(|diff| !is_same_image(diff));
     let entries = added_or_removed_entries(&diffs);
     for diff in &diffs {
         let Some((name, change)) = describe_field(diff, &entries) else {
@@ -68,7 +68,7 @@ fn reason_palette_ignores(diff: &FieldDiff, document: &AnyDocument) -> Option<&'
     let path = match diff
         .path
         .strip_prefix("/workers/")
-        .and_then(|it| it.split_once('/'))
+        .and_then(|rest| rest.split_once('/'))
     {
         Some((_, field)) => format!("/workers/0/{field}"),
         None => diff.path.clone(),
@@ -129,14 +129,16 @@ fn pools_with_defaults(document: &PoolsDocument) -> Value {
 /// Replaces each value of a patch with its JSON text, because a diff takes `false` and `null` for a missing value.
 fn encode_patches(value: &mut Value, is_in_patch: bool) {
     match value {
-        Value::Object(fields) => fields.iter_mut().for_each(|(key, it)| {
+        Value::Object(fields) => fields.iter_mut().for_each(|(key, field)| {
             encode_patches(
-                it,
-                is_in_patch || PACK_EDITS.contains(&key.as_str()) && it.is_object(),
+                field,
+                is_in_patch || PACK_EDITS.contains(&key.as_str()) && field.is_object(),
             );
         }),
         value if is_in_patch => *value = value.to_string().into(),
-        Value::Array(items) => items.iter_mut().for_each(|it| encode_patches(it, false)),
+        Value::Array(items) => items
+            .iter_mut()
+            .for_each(|item| encode_patches(item, false)),
         _ => {}
     }
 }
@@ -156,7 +158,7 @@ fn describe_patch_diff(diff: &FieldDiff) -> Option<(String, String)> {
         _ => "(a map)".to_owned(),
     });
 
-    let shown_keys = Vec::from_iter(keys.iter().map(|it| pack_values::redact_key(it)));
+    let shown_keys = Vec::from_iter(keys.iter().map(|key| pack_values::redact_key(key)));
     let field = unescape_pointer(diff.path.strip_suffix(path)?.trim_start_matches('/'));
     Some((field + &shown_keys.join("/"), format!("{old} → {new}")))
 }
@@ -174,7 +176,7 @@ fn key_by_name(mut fields: Value) -> Value {
         if let Some(Value::Array(items)) = fields.get(key) {
             let named = items
                 .iter()
-                .filter_map(|it| Some((it["name"].as_str()?.to_owned(), it.clone())));
+                .filter_map(|item| Some((item["name"].as_str()?.to_owned(), item.clone())));
             fields[key] = Value::Object(named.collect());
         }
     }
@@ -183,11 +185,11 @@ fn key_by_name(mut fields: Value) -> Value {
 
 /// Returns the paths of the list entries that are added or removed, such as `/pools/web/`.
 fn added_or_removed_entries(diffs: &[FieldDiff]) -> BTreeSet<&str> {
-    let is_added_or_removed = |it: &&FieldDiff| it.current.is_null() || it.desired.is_null();
+    let is_added_or_removed = |diff: &&FieldDiff| diff.current.is_null() || diff.desired.is_null();
     let diffs = diffs.iter().filter(is_added_or_removed);
-    let entries = diffs.filter_map(|it| it.path.strip_suffix("name"));
+    let entries = diffs.filter_map(|diff| diff.path.strip_suffix("name"));
     entries
-        .filter(|it| it.ends_with('/') && !it.starts_with("/control_plane"))
+        .filter(|path| path.ends_with('/') && !path.starts_with("/control_plane"))
         .collect()
 }
 
@@ -195,7 +197,7 @@ fn added_or_removed_entries(diffs: &[FieldDiff]) -> BTreeSet<&str> {
 fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String, String)> {
     let entry = diff.path.match_indices('/').nth(2);
     let entry = entry.map(|(end, _)| &diff.path[..=end]);
-    if let Some(entry) = entry.filter(|it| entries.contains(it)) {
+    if let Some(entry) = entry.filter(|entry| entries.contains(entry)) {
         let change = if diff.current.is_null() {
             "added"
         } else {
@@ -209,7 +211,7 @@ fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String,
         return Some(change);
     }
 
-    let may_be_secret = diff.path.split('/').any(|it| {
+    let may_be_secret = diff.path.split('/').any(|segment| {
         [
             "user_data",
             "values",
@@ -218,7 +220,7 @@ fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String,
             "manifests",
             "proxy",
         ]
-        .contains(&it)
+        .contains(&segment)
     });
     Some((
         diff.name(),

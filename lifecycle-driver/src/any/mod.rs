@@ -56,8 +56,10 @@ pub fn machine_holders<'a>(
     palette: Option<&'a Driver>,
     cluster_api: Option<&'a ClusterApiDriver>,
 ) -> futures_util::future::BoxFuture<'a, Result<MachineHolders, Error>> {
-    let sources: [Option<&dyn ClaimSource>; 2] =
-        [palette.map(|it| it as _), cluster_api.map(|it| it as _)];
+    let sources: [Option<&dyn ClaimSource>; 2] = [
+        palette.map(|driver| driver as _),
+        cluster_api.map(|driver| driver as _),
+    ];
     list_holders(maas, sources.into_iter().flatten().collect())
 }
 
@@ -366,7 +368,9 @@ impl AnyDriver {
     /// errors of the API clients.
     pub fn follow(&self, name: &str, document: Option<&AnyDocument>) -> Operation<()> {
         match self {
-            Self::Clusters(driver) if document.is_some_and(|it| it.gateway().is_ok()) => {
+            Self::Clusters(driver)
+                if document.is_some_and(|document| document.gateway().is_ok()) =>
+            {
                 driver.follow_gateway(name)
             }
             Self::Clusters(driver) => driver.follow(name),

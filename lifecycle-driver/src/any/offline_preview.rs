@@ -130,7 +130,7 @@ fn shared_user_data_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<F
             .document
             .pools
             .iter()
-            .map(|it| (&it.name, before.user_data_path(it))),
+            .map(|pool| (&pool.name, before.user_data_path(pool))),
     );
     let mut reported = BTreeSet::new();
     let warnings = after.document.pools.iter().enumerate().filter_map(|(index, pool)| {
@@ -219,7 +219,7 @@ impl OfflinePreview {
         preview.feasible = preview.plan.feasible;
         preview.blockers = plan_blocking_problems(&preview.plan)
             .into_iter()
-            .map(|it| it.with_position(&after.positions))
+            .map(|problem| problem.with_position(&after.positions))
             .collect();
         Ok(preview)
     }
@@ -282,7 +282,7 @@ display_as_plan!(OfflinePreview);
 fn point_to_pool_fields(plan: &mut Plan, document: &PoolsDocument) {
     let pools = document.pools.iter().enumerate();
     let indexes = BTreeMap::from_iter(
-        pools.map(|(index, it)| (cluster_pool_key(&document.name, &it.name), index)),
+        pools.map(|(index, pool)| (cluster_pool_key(&document.name, &pool.name), index)),
     );
     for finding in plan.blockers.iter_mut().chain(&mut plan.risks) {
         if let Some(rest) = finding.path.strip_prefix("/workers/") {

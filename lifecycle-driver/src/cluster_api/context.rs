@@ -229,7 +229,9 @@ impl Context {
         let versions = self.api.get::<Value>("kubernetes.kinds", &path).await;
         let versions = versions.unwrap_or_default();
         let versions = versions["versions"].as_array().into_iter().flatten();
-        let versions: Vec<&str> = versions.filter_map(|it| it["version"].as_str()).collect();
+        let versions: Vec<&str> = versions
+            .filter_map(|version| version["version"].as_str())
+            .collect();
         let file = &self.api.file;
         if versions.is_empty() {
             let message = format!("{component} is not installed in the management cluster");
@@ -287,7 +289,7 @@ fn add_object_name_to_error(error: &Error, object: &Object) -> Error {
     for (field, messages) in error.fields() {
         let owners = messages
             .iter()
-            .filter_map(|it| it.strip_prefix("conflict with \""));
+            .filter_map(|message| message.strip_prefix("conflict with \""));
         let owners = owners.filter_map(|rest| rest.split('"').next());
         conflicts.extend(owners.map(|owner| (field.trim_start_matches('.'), owner)));
     }

@@ -230,8 +230,8 @@ impl DeletionBackend for ClusterDeletion<'_> {
         let observed = self.watch.poll(report).await?;
         // The reason names the deletion stage, and the message says what that stage waits for.
         let cluster = observed.cluster.as_ref();
-        let deleting = cluster.and_then(|it| it.condition("Deleting"));
-        if let Some(deleting) = deleting.filter(|it| it.status == "True")
+        let deleting = cluster.and_then(|cluster| cluster.condition("Deleting"));
+        if let Some(deleting) = deleting.filter(|condition| condition.status == "True")
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
@@ -239,7 +239,7 @@ impl DeletionBackend for ClusterDeletion<'_> {
             report.report_step(format!("{name} (cluster): deleting: {stage}"));
         }
         let mut status = self.watch.last.clone();
-        if cluster.is_some_and(|it| it.uid() != self.cluster.uid()) {
+        if cluster.is_some_and(|cluster| cluster.uid() != self.cluster.uid()) {
             // A new cluster with the same name has been created.
             status.state = Some(ClusterState::Deleted.as_str().to_owned());
         }

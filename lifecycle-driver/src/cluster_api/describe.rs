@@ -36,7 +36,9 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
 
     let mut objects: Vec<Value> = Vec::new();
     let owners = observed.cluster.iter().chain(observed.node_pool_objects());
-    let others = others.into_iter().filter(|it| !it.is_credential_secret());
+    let others = others
+        .into_iter()
+        .filter(|object| !object.is_credential_secret());
     let templates = templates.into_iter().flatten();
     for object in owners.cloned().chain(templates).chain(others) {
         if !objects.contains(&object.0) {

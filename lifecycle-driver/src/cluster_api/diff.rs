@@ -96,7 +96,7 @@ fn change_replaces_machines(field: &str) -> bool {
         KUBEADM_SETTINGS => true,
         _ => pointers
             .find_map(|pointer| Field::of_cluster(&pointer))
-            .is_some_and(|it| it.replaces(ManagedBy::ClusterApi) != Replaces::Nothing),
+            .is_some_and(|field| field.replaces(ManagedBy::ClusterApi) != Replaces::Nothing),
     }
 }
 
@@ -154,7 +154,7 @@ fn machine_template_spec(templates: &Templates, reference: &str, name: &Value) -
         .zip(name.as_str())
         .map(|((kind, _), name)| (kind.name().to_owned(), name.to_owned()));
     let template = key.and_then(|key| templates.get(&key));
-    let content = template.and_then(|it| it.0.pointer("/spec/template/spec"));
+    let content = template.and_then(|template| template.0.pointer("/spec/template/spec"));
     content.cloned().unwrap_or_default()
 }
 
@@ -217,8 +217,8 @@ pub(super) fn pools_needing_rollout(
     let replaced = owners.filter(|pair| diff_pool(pair, templates).1);
     let replaced = replaced.map(|pair| &pair.after);
     // Removing a whole pool is not a replacement.
-    let leaving = surplus.iter().filter(|it| is_node_pool_object(it));
-    let leaving = leaving.filter(|it| pools.contains(pool_name(it)));
+    let leaving = surplus.iter().filter(|object| is_node_pool_object(object));
+    let leaving = leaving.filter(|object| pools.contains(pool_name(object)));
     replaced.chain(leaving).map(Object::kind_and_name).collect()
 }
 
@@ -251,8 +251,8 @@ pub(super) fn list_cluster_changes(
         }
     }
 
-    let surplus_owners = || surplus.iter().filter(|it| is_node_pool_object(it));
-    let leaving = |pool| surplus_owners().filter(move |it| pool_name(it) == pool);
+    let surplus_owners = || surplus.iter().filter(|object| is_node_pool_object(object));
+    let leaving = |pool| surplus_owners().filter(move |object| pool_name(object) == pool);
     for (pool, pairs) in &pools {
         let loses_zone = leaving(*pool).next().is_some();
         if pairs.iter().all(|pair| pair.before.is_none()) && !loses_zone {

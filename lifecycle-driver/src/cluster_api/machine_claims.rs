@@ -58,7 +58,8 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
             cluster,
             Some(pool_name(machine)),
         );
-        let system_id = Some(machine.str_at("/spec/systemID")).filter(|it| !it.is_empty());
+        let system_id =
+            Some(machine.str_at("/spec/systemID")).filter(|system_id| !system_id.is_empty());
         let system_id =
             system_id.or_else(|| system_id_in_provider_id(machine.str_at("/spec/providerID")));
         claims

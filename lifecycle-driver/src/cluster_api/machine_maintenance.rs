@@ -98,7 +98,7 @@ fn describe_active_rollout(observed: &Snapshot) -> Option<String> {
     let outdated = observed.outdated_nodes();
     let machines = &observed.machines;
     let leaving = machines.iter().find(|machine| machine.is_deleting());
-    let leaving = leaving.map(|it| observed.to_node(it).name);
+    let leaving = leaving.map(|machine| observed.to_node(machine).name);
     if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
         return Some(format!("{name} is being replaced"));
     }
@@ -117,7 +117,7 @@ pub(super) async fn clear_remediation_holds(
     for machine in &observed.machines {
         let maas_machine = observed.maas_machine(machine);
         if let Some(maas_machine) =
-            maas_machine.filter(|it| is_remediation_paused_by_us(it, PAUSED))
+            maas_machine.filter(|object| is_remediation_paused_by_us(object, PAUSED))
         {
             clear_remediation_hold(ctx, machine, maas_machine).await?;
         }
@@ -153,10 +153,14 @@ async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Optio
     let checks: Vec<Value> = checks.unwrap_or_default();
     let checks = checks.iter();
     let ours = checks.filter(|check| check["spec"]["clusterName"] == *cluster);
-    let conditions =
-        ours.filter_map(|it| it["spec"]["checks"]["unhealthyNodeConditions"].as_array());
-    let conditions = conditions.flatten().filter(|it| it["type"] == "Ready");
-    let times = conditions.filter_map(|it| u32::try_from(it["timeoutSeconds"].as_u64()?).ok());
+    let conditions = ours.filter_map(|health_check| {
+        health_check["spec"]["checks"]["unhealthyNodeConditions"].as_array()
+    });
+    let conditions = conditions
+        .flatten()
+        .filter(|condition| condition["type"] == "Ready");
+    let times = conditions
+        .filter_map(|condition| u32::try_from(condition["timeoutSeconds"].as_u64()?).ok());
     Ok(times.min())
 }
 
@@ -167,7 +171,7 @@ async fn clear_remediation_hold(
 ) -> Result<(), Error> {
     let client = ctx.maas.machine(maas_machine.str_at("/spec/systemID"));
     // MAAS cannot release a machine in these states, and the provider would allocate another one.
-    match client.get().await.map(|it| it.status) {
+    match client.get().await.map(|machine| machine.status) {
         Ok(NodeStatus::Testing) => drop(client.abort(None).await?),
         Ok(NodeStatus::FailedTesting) => drop(client.override_failed_testing(None).await?),
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),

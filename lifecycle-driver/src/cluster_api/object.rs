@@ -113,7 +113,9 @@ impl Object {
 
     pub(super) fn condition(&self, kind: &str) -> Option<Condition<'_>> {
         let conditions = self.0.pointer("/status/conditions")?.as_array()?;
-        let found = conditions.iter().find(|it| it["type"] == kind)?;
+        let found = conditions
+            .iter()
+            .find(|condition| condition["type"] == kind)?;
         let text = |name: &str| found.get(name).and_then(Value::as_str).unwrap_or_default();
         Some(Condition {
             status: text("status"),
@@ -130,7 +132,7 @@ impl Object {
 
     pub(super) fn is_machine_outdated(&self) -> bool {
         self.condition("UpToDate")
-            .is_some_and(|it| it.status == "False")
+            .is_some_and(|condition| condition.status == "False")
     }
 
     /// Returns the distinct field managers, excluding those of subresources such as `status`.

@@ -207,7 +207,7 @@ impl Snapshot {
             !machine.is_machine_outdated()
                 && set.is_none_or(|set| template_refs(set).eq(template_refs(owner)))
                 && machine.str_at("/spec/version") == version
-                && maas_machine.and_then(|it| it.annotation(CLONED_FROM)) == Some(template)
+                && maas_machine.and_then(|object| object.annotation(CLONED_FROM)) == Some(template)
         };
         let key = owner.kind_and_name();
         let mut machines = self.machines_of(&key);
@@ -249,7 +249,10 @@ impl Snapshot {
         cluster.is_some_and(|cluster| {
             cluster.status_reflects_latest_spec() && cluster.is_condition_true("Available")
         }) && self.is_control_plane_rolled_out()
-            && self.deployments.iter().all(|it| self.is_pool_updated(it))
+            && self
+                .deployments
+                .iter()
+                .all(|deployment| self.is_pool_updated(deployment))
     }
 
     pub(super) fn state(&self) -> ClusterState {
@@ -320,7 +323,7 @@ impl Snapshot {
     pub(super) fn conditions(&self) -> Vec<ObservedCondition> {
         // During deletion, the conditions report nothing but the deletion.
         let cluster = self.cluster.as_ref();
-        let Some(cluster) = cluster.filter(|it| !it.is_deleting()) else {
+        let Some(cluster) = cluster.filter(|cluster| !cluster.is_deleting()) else {
             return Vec::new();
         };
         let conditions = REPORTED_CONDITIONS.iter().filter_map(|name| {
@@ -339,18 +342,24 @@ impl Snapshot {
     }
 
     pub(super) fn machine(&self, uid: &str) -> Option<&Object> {
-        self.machines.iter().find(|it| it.uid() == uid)
+        self.machines.iter().find(|machine| machine.uid() == uid)
     }
 
     pub(super) fn maas_machine(&self, machine: &Object) -> Option<&Object> {
         let name = machine.str_at("/spec/infrastructureRef/name");
-        self.maas_machines.iter().find(|it| it.name() == name)
+        self.maas_machines
+            .iter()
+            .find(|machine| machine.name() == name)
     }
 
     pub(super) fn outdated_machines(&self, owners: &BTreeSet<String>) -> Vec<&Object> {
-        let machines = self.machines.iter().filter(|it| it.is_machine_outdated());
-        let is_owned = |it: &&Object| {
-            it.label(DEPLOYMENT_LABEL)
+        let machines = self
+            .machines
+            .iter()
+            .filter(|machine| machine.is_machine_outdated());
+        let is_owned = |machine: &&Object| {
+            machine
+                .label(DEPLOYMENT_LABEL)
                 .is_some_and(|name| owners.contains(name))
         };
         machines.filter(is_owned).collect()
@@ -361,8 +370,8 @@ impl Snapshot {
         let Some(old) = self
             .control_plane
             .as_ref()
-            .map(|it| pool_name(it).to_owned())
-            .filter(|it| it != name)
+            .map(|control_plane| pool_name(control_plane).to_owned())
+            .filter(|old| old != name)
         else {
             return;
         };
@@ -370,7 +379,7 @@ impl Snapshot {
             .control_plane
             .iter_mut()
             .chain(&mut self.machines)
-            .filter(|it| pool_name(it) == old)
+            .filter(|object| pool_name(object) == old)
         {
             object.0["metadata"]["labels"][POOL_LABEL] = name.into();
         }
@@ -379,13 +388,18 @@ impl Snapshot {
     /// Returns the zone of a worker's MachineDeployment, which is empty if that has none.
     pub(super) fn deployment_zone(&self, uid: &str) -> Option<&str> {
         let name = self.machine(uid)?.label(DEPLOYMENT_LABEL)?;
-        let deployment = self.deployments.iter().find(|it| it.name() == name)?;
+        let deployment = self
+            .deployments
+            .iter()
+            .find(|deployment| deployment.name() == name)?;
         Some(deployment.str_at("/spec/template/spec/failureDomain"))
     }
 
     pub(super) fn has_maas_machine(&self, uid: &str) -> bool {
-        let maas_machine = self.machine(uid).and_then(|it| self.maas_machine(it));
-        maas_machine.is_some_and(|it| !it.str_at("/spec/systemID").is_empty())
+        let maas_machine = self
+            .machine(uid)
+            .and_then(|machine| self.maas_machine(machine));
+        maas_machine.is_some_and(|object| !object.str_at("/spec/systemID").is_empty())
     }
 
     /// Returns the replacement that an unfinished operation had approval for.
@@ -395,12 +409,15 @@ impl Snapshot {
 
     /// Returns the Machines as nodes. A node without a hostname has the name of its Machine.
     pub(super) fn nodes(&self) -> Vec<ObservedNode> {
-        self.machines.iter().map(|it| self.to_node(it)).collect()
+        self.machines
+            .iter()
+            .map(|object| self.to_node(object))
+            .collect()
     }
 
     pub(super) fn to_node(&self, machine: &Object) -> ObservedNode {
         let maas_machine = self.maas_machine(machine);
-        let maas_text = |pointer: &str| maas_machine.map_or("", |it| it.str_at(pointer));
+        let maas_text = |pointer: &str| maas_machine.map_or("", |object| object.str_at(pointer));
         let is_ready = machine.is_condition_true("Ready") && !machine.is_deleting();
         let has_machine = !maas_text("/spec/systemID").is_empty();
 
@@ -414,10 +431,17 @@ impl Snapshot {
         let mut zone = zone.into_iter().filter(|zone| !zone.is_empty());
 
         let listed = machine.0.pointer("/status/addresses");
-        let listed = listed.and_then(|it| it.as_array()).into_iter().flatten();
+        let listed = listed
+            .and_then(|addresses| addresses.as_array())
+            .into_iter()
+            .flatten();
         // The provider lists each address twice, as an internal one and as an external one.
         let mut addresses: Vec<String> = Vec::new();
-        for it in listed.filter(|it| it["type"].as_str().is_some_and(|kind| kind.ends_with("IP"))) {
+        for it in listed.filter(|address| {
+            address["type"]
+                .as_str()
+                .is_some_and(|kind| kind.ends_with("IP"))
+        }) {
             let address = it["address"].as_str().unwrap_or_default();
             if !addresses.iter().any(|known| known == address) {
                 addresses.push(address.to_owned());
@@ -521,7 +545,7 @@ impl Snapshot {
 
     pub(super) fn find_by_system_id(&self, system_id: &str) -> Option<(&Object, &Object)> {
         let machines = self.machines.iter();
-        let mut pairs = machines.filter_map(|it| Some((it, self.maas_machine(it)?)));
+        let mut pairs = machines.filter_map(|machine| Some((machine, self.maas_machine(machine)?)));
         pairs.find(|(_, maas_machine)| maas_machine.str_at("/spec/systemID") == system_id)
     }
 }
@@ -577,13 +601,18 @@ pub(super) async fn read_cluster_status(
     before: &Status,
 ) -> Result<Status, Error> {
     let at_ms = ctx.now_ms();
-    let to_entry = |it: &Object| (it.str_at("/spec/systemID").into(), pool_name(it).into());
+    let to_entry = |machine: &Object| {
+        (
+            machine.str_at("/spec/systemID").into(),
+            pool_name(machine).into(),
+        )
+    };
     let mut allocated: BTreeMap<String, String> =
         observed.maas_machines.iter().map(to_entry).collect();
     allocated.retain(|system_id, _| !system_id.is_empty());
 
     let earlier = before.machines.iter();
-    let earlier = earlier.map(|it| (it.system_id.clone(), it.pool.clone()));
+    let earlier = earlier.map(|machine| (machine.system_id.clone(), machine.pool.clone()));
     let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();
     let ids: Vec<String> = pools.keys().cloned().collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;

@@ -82,9 +82,9 @@ pub(crate) fn manifest_errors(document: &ClusterDocument) -> Vec<Finding> {
     let findings = render_objects(&document, "default", &[])
         .err()
         .into_iter()
-        .flat_map(|it| it.findings);
+        .flat_map(|refused| refused.findings);
     findings
-        .filter(|it| it.severity == Severity::Error)
+        .filter(|finding| finding.severity == Severity::Error)
         .collect()
 }
 
@@ -98,7 +98,8 @@ pub(super) async fn plan_changes(
     // A document that was loaded from a file already contains its addons.
     let (document, positions) = (with_addons(source.document, "")?, source.positions);
     let name = &document.name;
-    let refused = |it: Refused| problems_to_error(&locate_findings(it.findings, positions));
+    let refused =
+        |refused: Refused| problems_to_error(&locate_findings(refused.findings, positions));
     let (generated, mut warnings) =
         render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
 
@@ -374,7 +375,7 @@ async fn dry_run_objects<'o>(
         let (object, before, after) = outcome?;
         if let Some(problem) = before
             .as_ref()
-            .and_then(|it| check_object_owner(it, cluster))
+            .and_then(|existing| check_object_owner(existing, cluster))
         {
             staged.blockers.push(problem);
             continue;

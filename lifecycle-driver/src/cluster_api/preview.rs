@@ -128,7 +128,7 @@ pub(super) async fn simulate_rollout(
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
 
     let outdated = observed.outdated_nodes();
-    let by_name = BTreeMap::from_iter(status.nodes.iter().map(|it| (&it.name, it)));
+    let by_name = BTreeMap::from_iter(status.nodes.iter().map(|node| (&node.name, node)));
     for node in &mut world.observed.nodes {
         if let Some(seen) = by_name.get(&node.id)
             && let Some(zone) = observed.deployment_zone(&seen.uid)
@@ -137,7 +137,7 @@ pub(super) async fn simulate_rollout(
             // A change can replace only some zones of a pool.
             let machine = observed.machine(&seen.uid);
             if !machine.is_some_and(|machine| staged.replaces_machine(machine)) {
-                node.revision = target.pool(&node.pool).map(|it| it.revision.clone());
+                node.revision = target.pool(&node.pool).map(|pool| pool.revision.clone());
             }
         }
         if outdated.contains(&node.id) {
@@ -200,11 +200,13 @@ fn observed_cluster_spec(
         let deployments = observed
             .deployments
             .iter()
-            .filter(|it| pool_name(it) == pool.id);
-        let zones = Vec::from_iter(
-            deployments.map(|it| it.str_at("/spec/template/spec/failureDomain").to_owned()),
-        );
-        if !zones.is_empty() && zones.iter().all(|it| !it.is_empty()) {
+            .filter(|deployment| pool_name(deployment) == pool.id);
+        let zones = Vec::from_iter(deployments.map(|deployment| {
+            deployment
+                .str_at("/spec/template/spec/failureDomain")
+                .to_owned()
+        }));
+        if !zones.is_empty() && zones.iter().all(|zone| !zone.is_empty()) {
             pool.azs = zones;
         }
     })

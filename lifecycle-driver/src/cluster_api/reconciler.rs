@@ -449,7 +449,9 @@ async fn list_unused_templates(
     ];
     let users = ctx.list_by_kinds(&users, cluster).await?;
     let named = users.iter().flat_map(template_refs).map(|(name, _)| name);
-    let cloned = users.iter().filter_map(|it| it.annotation(CLONED_FROM));
+    let cloned = users
+        .iter()
+        .filter_map(|object| object.annotation(CLONED_FROM));
     let used: BTreeSet<&str> = named.chain(cloned).collect();
 
     let is_unused = |template: &Object| {

@@ -119,7 +119,7 @@ pub(super) fn build_rollout_stages(
     steps: Vec<(&ClusterDocument, Vec<Object>)>,
     staged: &StagedChanges,
 ) -> Vec<Stage> {
-    let control_plane = steps.first().map(|(it, _)| &*it.control_plane.name);
+    let control_plane = steps.first().map(|(stage, _)| &*stage.control_plane.name);
     let replaced = staged.replaced_pools();
     let replaces = control_plane.is_some_and(|pool| replaced.contains(pool))
         || (!replaced.is_empty() && staged.observed.is_control_plane_outdated());
@@ -130,18 +130,18 @@ pub(super) fn build_rollout_stages(
     let versions = versions.filter_map(|text| text.parse::<Version>().ok());
     let mut workers = versions.map(|version| version.minor).min();
     let versions = steps.iter().map(|(step, _)| step.kubernetes_version);
-    let minors: Vec<Option<u32>> = versions.map(|it| Some(it?.minor)).collect();
+    let minors: Vec<Option<u32>> = versions.map(|version| Some(version?.minor)).collect();
 
     let mut stages = Vec::new();
     for (index, (step, objects)) in steps.into_iter().enumerate() {
         let is_last = index + 1 == count;
-        let version = step.kubernetes_version.map(|it| it.to_string());
+        let version = step.kubernetes_version.map(|version| version.to_string());
         let version = version.unwrap_or_default();
 
         if is_last && !replaces {
             // The control plane already has this version at this stage.
-            let is_behind = |it: &Object| {
-                let now = it.str_at("/spec/template/spec/version");
+            let is_behind = |deployment: &Object| {
+                let now = deployment.str_at("/spec/template/spec/version");
                 !version.is_empty() && now.trim_start_matches('v') != version
             };
             let are_behind = staged.observed.deployments.iter().any(is_behind);

@@ -212,8 +212,9 @@ pub(super) fn select_scale_down_targets(
             let host = name.split('.').next().unwrap_or_default();
             let machines = observed.machines.iter();
             let mut machines = machines.filter(|machine| pool_name(machine) == pool.name);
-            let machine = machines.find(|it| observed.to_node(it).name == host);
-            let of_zone = machine.and_then(|it| reductions.get_mut(it.label(DEPLOYMENT_LABEL)?));
+            let machine = machines.find(|machine| observed.to_node(machine).name == host);
+            let of_zone =
+                machine.and_then(|machine| reductions.get_mut(machine.label(DEPLOYMENT_LABEL)?));
 
             let place = format!("/workers/{index}/remove_first");
             match (machine, of_zone) {

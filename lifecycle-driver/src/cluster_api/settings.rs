@@ -40,7 +40,7 @@ pub(super) fn planned_settings(
         for object in after {
             let before = before
                 .iter()
-                .find(|it| it.kind_and_name() == object.kind_and_name());
+                .find(|earlier| earlier.kind_and_name() == object.kind_and_name());
             let pair = ObjectDiff {
                 before: before.cloned(),
                 after: object.clone(),

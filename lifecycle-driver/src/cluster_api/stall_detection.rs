@@ -100,7 +100,7 @@ fn describe_unmet_constraints(message: &str) -> String {
     let constraints = resolved.unwrap_or_default().split(' ');
 
     let (mut with, mut within) = (Vec::new(), Vec::new());
-    for (name, value) in constraints.filter_map(|it| it.split_once('=')) {
+    for (name, value) in constraints.filter_map(|constraint| constraint.split_once('=')) {
         let value = value.strip_suffix(".0").unwrap_or(value);
         match name {
             "cpu_count" if value == "1" => with.push("1 CPU".to_owned()),
@@ -126,7 +126,9 @@ fn describe_unmet_constraints(message: &str) -> String {
 }
 
 fn extract_maas_error_text(message: &str) -> String {
-    let text = message.split_once("message: ").map_or(message, |it| it.1);
+    let text = message
+        .split_once("message: ")
+        .map_or(message, |parts| parts.1);
     let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {
         Ok(by_field) => Vec::from_iter(by_field.into_values().flatten()).join("; "),
         Err(_) => flatten_message(text),
@@ -317,15 +319,17 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
             None
         } else {
             let maas_machine = observed.maas_machine(machine);
-            let stall = maas_machine.and_then(|it| {
-                let power_stall = detect_powered_off(machine, it, &subject);
-                power_stall.or_else(|| detect_deploy_stall(machine, it, &subject))
+            let stall = maas_machine.and_then(|object| {
+                let power_stall = detect_powered_off(machine, object, &subject);
+                power_stall.or_else(|| detect_deploy_stall(machine, object, &subject))
             });
             stall.or_else(|| detect_unready_node(machine, &subject))
         };
 
         let Some(stall) = stall else { continue };
-        let is_same = |it: &&mut Stall| it.subject == stall.subject && it.reason == stall.reason;
+        let is_same = |earlier: &&mut Stall| {
+            earlier.subject == stall.subject && earlier.reason == stall.reason
+        };
         match stalls.iter_mut().find(is_same) {
             Some(known) => known.since_ms = known.since_ms.min(stall.since_ms),
             None => stalls.push(stall),

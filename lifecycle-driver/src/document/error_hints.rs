@@ -38,7 +38,7 @@ impl ForeignFile {
         ];
 
         let root = super::yaml::parse_generated_file(text)
-            .map(|it| it.to_json())
+            .map(|tree| tree.to_json())
             .unwrap_or_default();
         let opens_block = |line: &str| {
             let (keyword, rest) = line.split_once(' ').unwrap_or_default();
@@ -202,7 +202,7 @@ fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
 
 fn detect_unicode_space((index, line): Line<'_>) -> Option<Cause> {
     let mut characters = line.chars().enumerate();
-    let (column, lookalike) = characters.find(|(_, it)| SPACE_LOOKALIKES.contains(it))?;
+    let (column, lookalike) = characters.find(|(_, letter)| SPACE_LOOKALIKES.contains(letter))?;
     let name = match lookalike {
         '\u{a0}' => "a no-break space",
         _ => "an invisible character",
@@ -235,7 +235,7 @@ fn detect_missing_space_after_colon_or_dash((index, line): Line<'_>) -> Option<C
         return Some((index, column, message, "write `- name: …`".to_owned()));
     }
     let (name, value) = content.split_once(':')?;
-    let is_word_character = |it: char| it.is_ascii_alphanumeric() || it == '_';
+    let is_word_character = |letter: char| letter.is_ascii_alphanumeric() || letter == '_';
     let is_name = !name.is_empty() && name.chars().all(is_word_character);
     if !is_name || value.is_empty() || value.starts_with([' ', '/', '\r']) {
         return None;

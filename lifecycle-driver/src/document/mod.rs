@@ -76,8 +76,8 @@ impl DocumentError {
 
     /// Replaces the findings by a single one, with the most specific of their codes, if the text belongs to another tool.
     fn in_text(text: &str, findings: Vec<Located<Finding>>) -> Self {
-        let codes = findings.iter().map(|it| it.item.code);
-        match ForeignFile::detect(text).zip(codes.min_by_key(|it| *it == Code::Required)) {
+        let codes = findings.iter().map(|finding| finding.item.code);
+        match ForeignFile::detect(text).zip(codes.min_by_key(|code| *code == Code::Required)) {
             Some((kind, code)) => Self::new(vec![kind.to_finding(code)]),
             None => Self::new(findings),
         }
@@ -100,7 +100,8 @@ impl DocumentError {
 impl std::error::Error for DocumentError {}
 
 fn read_document<D>(text: &str, read: Read<D>) -> Result<(D, Positions), DocumentError> {
-    let root = yaml::parse_document(text).map_err(|it| DocumentError::in_text(text, vec![it]))?;
+    let root = yaml::parse_document(text)
+        .map_err(|finding| DocumentError::in_text(text, vec![finding]))?;
     let document = read(&root).map_err(|findings| DocumentError::in_text(text, findings))?;
     Ok((document, Positions::of(&root)))
 }
@@ -109,7 +110,9 @@ fn read_document<D>(text: &str, read: Read<D>) -> Result<(D, Positions), Documen
 impl From<DocumentError> for Error {
     fn from(error: DocumentError) -> Self {
         let mut problems = Vec::from_iter(error.findings.iter().cloned().map(Problem::from));
-        problems.iter_mut().for_each(|it| it.set_file(&error.file));
+        problems
+            .iter_mut()
+            .for_each(|problem| problem.set_file(&error.file));
         problems_to_input_error(&problems).with_lines(error.to_string().lines())
     }
 }
@@ -214,7 +217,7 @@ pub fn read_gateway(text: &str) -> Result<(GatewayDocument, Positions), Document
 /// One `E_SYNTAX` finding if the text is invalid, ambiguous (a duplicate key, several documents) or too large. The
 /// limits are 32 MiB, 100 levels and two million values, of which aliases may copy 200,000.
 pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
-    yaml::parse_generated_file(text).map_err(|it| DocumentError::not_yaml(text, it))
+    yaml::parse_generated_file(text).map_err(|finding| DocumentError::not_yaml(text, finding))
 }
 
 /// Parses a YAML stream, such as a manifest, into one tree for each document.
@@ -222,7 +225,7 @@ pub fn read_tree(text: &str) -> Result<Node, DocumentError> {
 /// # Errors
 /// One `E_SYNTAX` finding if the text is invalid or exceeds the size limits of [`read_tree`].
 pub fn read_trees(text: &str) -> Result<Vec<Node>, DocumentError> {
-    yaml::parse_manifest_stream(text).map_err(|it| DocumentError::not_yaml(text, it))
+    yaml::parse_manifest_stream(text).map_err(|finding| DocumentError::not_yaml(text, finding))
 }
 
 /// Returns whether a YAML stream has only comments and document markers.
@@ -298,7 +301,8 @@ fn parse_and_validate<D>(
     read: Read<D>,
     check: fn(&D) -> Vec<Finding>,
 ) -> Result<(D, Positions, Vec<Located<Finding>>), DocumentError> {
-    let root = yaml::parse_document(text).map_err(|it| DocumentError::in_text(text, vec![it]))?;
+    let root = yaml::parse_document(text)
+        .map_err(|finding| DocumentError::in_text(text, vec![finding]))?;
     let positions = Positions::of(&root);
     let (document, mut findings) = read_and_check(&root, read, check);
     match document {

@@ -50,11 +50,11 @@ pub(crate) fn with_inline_values(
     let addons = document
         .addon_profiles
         .iter_mut()
-        .flat_map(|it| &mut it.packs);
+        .flat_map(|addon| &mut addon.packs);
     for pack in document
         .cluster_profile
         .iter_mut()
-        .flat_map(|it| &mut it.packs)
+        .flat_map(|profile| &mut profile.packs)
         .chain(addons)
     {
         inline_values(&mut files, &pack.name, &mut pack.values)?;

@@ -156,7 +156,10 @@ impl TreeBuilder {
                     ));
                 };
 
-                let copied = self.alias_copies.as_ref().and_then(|it| it.get(&anchor));
+                let copied = self
+                    .alias_copies
+                    .as_ref()
+                    .and_then(|copies| copies.get(&anchor));
                 self.values += copied.copied().unwrap_or_default();
                 self.add_value(value, 0, at)
             }
@@ -184,7 +187,7 @@ impl TreeBuilder {
         let is_key = self
             .open
             .last()
-            .is_some_and(|it| matches!(it.content, Content::Map(_, None)));
+            .is_some_and(|container| matches!(container.content, Content::Map(_, None)));
         if !is_key && is_ambiguous_scalar(text) {
             let message = format!("this unquoted value in `{field}` is ambiguous");
             let hint = "put a string in quotes, write a boolean as `true` or `false`, or write a number without extra zeros";
@@ -311,7 +314,7 @@ fn resolve_merge_keys(entries: Vec<Entry>) -> Result<Vec<Entry>, SyntaxError> {
 
 /// Helm reads `yes` as true and `0644` as octal, unlike YAML 1.2. Both read the version `1.10` as 1.1.
 fn is_ambiguous_scalar(text: &str) -> bool {
-    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|it| it.is_ascii_digit());
+    let is_digits = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
     let loses_zero = match text.split_once('.') {
         Some((whole, fraction)) => {
             is_digits(whole) && is_digits(fraction) && fraction.len() > 1 && fraction.ends_with('0')
@@ -321,7 +324,7 @@ fn is_ambiguous_scalar(text: &str) -> bool {
     loses_zero
         || ["yes", "no", "on", "off"]
             .iter()
-            .any(|it| text.eq_ignore_ascii_case(it))
+            .any(|word| text.eq_ignore_ascii_case(word))
 }
 
 fn scalar_to_mapping_key(node: &Node) -> Option<String> {

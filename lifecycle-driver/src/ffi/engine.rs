@@ -34,7 +34,7 @@ pub fn call_engine(
 ) -> Result<String, Error> {
     let args = Arguments(arguments);
     let plan = |scenario: Result<Scenario, Refusal>| {
-        args.respond(scenario.map(|it| it.plan(is_cancelled)))
+        args.respond(scenario.map(|scenario| scenario.plan(is_cancelled)))
     };
 
     match name {
@@ -178,7 +178,10 @@ impl Arguments {
         options.backend = self.optional("backend")?.unwrap_or_default();
         options.on_no_spare = self.optional("on_no_spare")?.unwrap_or_default();
         options.erase = self.optional("erase")?.unwrap_or_default();
-        match self.find("control_plane").and_then(|(_, it)| it.as_bool()) {
+        match self
+            .find("control_plane")
+            .and_then(|(_, value)| value.as_bool())
+        {
             Some(true) => options.role = PoolRole::ControlPlane,
             Some(false) => {}
             None => options.control_plane_size = self.optional("control_plane")?,

@@ -80,7 +80,9 @@ fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
             Error::invalid_input(format!("`{name}` is the engine's plan, not a saved plan"));
         return Err(error.with_hint("pass the whole preview, not its `plan` field"));
     }
-    let nested = arguments.get("agreement").filter(|it| !it.is_null());
+    let nested = arguments
+        .get("agreement")
+        .filter(|agreement| !agreement.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
         let hint = "resolve the preview's `blockers`, and preview again";
         return Err(

@@ -95,7 +95,7 @@ pub(super) fn is_set(arguments: &Value) -> bool {
 fn parse_documents(documents: &[DocumentArg]) -> Result<Vec<AnyDocument>, Error> {
     let parsed = documents
         .iter()
-        .map(|it| it.parse_as_kind(it.detect_kind()));
+        .map(|document| document.parse_as_kind(document.detect_kind()));
     parsed.collect()
 }
 
@@ -142,7 +142,8 @@ pub(super) fn order_documents(documents: &[DocumentArg]) -> Result<String, Error
     let indices: BTreeMap<_, _> = documents.iter().map(identity).zip(0_usize..).collect();
 
     let ordered = DocumentSet::new(documents)?.into_iter();
-    let ordered = ordered.map(|it| json!({"index": indices[&identity(&it)], "kind": it.kind()}));
+    let ordered = ordered
+        .map(|document| json!({"index": indices[&identity(&document)], "kind": document.kind()}));
     to_json(&Vec::from_iter(ordered))
 }
 

@@ -121,7 +121,11 @@ impl Claims {
 
     /// Claims the machine of each node that can be identified.
     pub(crate) fn match_nodes(&mut self, machines: &[Machine]) {
-        let mut nodes = Vec::from_iter(self.clusters.iter_mut().flat_map(|it| &mut it.nodes));
+        let mut nodes = Vec::from_iter(
+            self.clusters
+                .iter_mut()
+                .flat_map(|cluster| &mut cluster.nodes),
+        );
         match_nodes(
             &mut nodes,
             &Vec::from_iter(machines.iter().map(MachineIdentity::from)),

@@ -106,7 +106,7 @@ fn to_held_machine(claims: &Claims, machine: Machine) -> HeldMachine {
     let is_plain_id = machine
         .system_id
         .chars()
-        .all(|it| it.is_ascii_alphanumeric());
+        .all(|letter| letter.is_ascii_alphanumeric());
 
     HeldMachine {
         release_command: (orphan && is_plain_id).then(|| {
@@ -130,7 +130,7 @@ pub(crate) async fn list_held_machines(maas: &Client) -> Result<Vec<Machine>, Er
         .list(&MachineFilter::new().status(HELD_STATUSES))
         .await?
         .complete()?;
-    machines.retain(|it| it.owner.is_some() || it.status == NodeStatus::Deployed);
+    machines.retain(|machine| machine.owner.is_some() || machine.status == NodeStatus::Deployed);
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
     Ok(machines)
 }
@@ -155,7 +155,7 @@ pub(crate) fn list_holders<'a>(
 
         let machines = machines
             .into_iter()
-            .map(|it| to_held_machine(&claims, it))
+            .map(|machine| to_held_machine(&claims, machine))
             .collect();
 
         let mut warnings = claims.failures;

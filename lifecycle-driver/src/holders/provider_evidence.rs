@@ -55,7 +55,7 @@ pub(crate) async fn ids_with_agent_name(
                 .await?
                 .complete()?
                 .into_iter()
-                .map(|it| it.system_id),
+                .map(|machine| machine.system_id),
         );
     }
     Ok(found)
@@ -69,7 +69,7 @@ async fn were_deployed_during(
     for machine in machines {
         if !last_deployment_time(maas, &machine.system_id)
             .await?
-            .is_some_and(|it| lifetime.contains(&it))
+            .is_some_and(|deployed_at| lifetime.contains(&deployed_at))
         {
             return Ok(false);
         }
@@ -100,11 +100,11 @@ pub(crate) async fn add_provider_claims(
             record
                 .ip_addresses
                 .iter()
-                .flat_map(|it| &it.ip)
+                .flat_map(|address| &address.ip)
                 .any(|ip| machine.ip_addresses.contains(ip))
         };
         let machines = Vec::from_iter(machines.iter().filter(is_target));
-        if machines.is_empty() || machines.iter().any(|it| claims.of(it).is_some()) {
+        if machines.is_empty() || machines.iter().any(|machine| claims.of(machine).is_some()) {
             continue;
         }
 
@@ -112,7 +112,7 @@ pub(crate) async fn add_provider_claims(
         for deleted in claims
             .deleted_clusters
             .iter()
-            .filter(|it| it.name == cluster)
+            .filter(|deleted| deleted.name == cluster)
         {
             if were_deployed_during(maas, &machines, &deleted.lifetime).await? {
                 lifetime = Some(deleted.lifetime.clone());
@@ -139,7 +139,7 @@ pub(crate) async fn add_provider_claims(
             plane
                 .machines
                 .iter()
-                .map(|it| (it.system_id.clone(), claim.clone())),
+                .map(|machine| (machine.system_id.clone(), claim.clone())),
         );
     }
 
@@ -151,21 +151,26 @@ pub(crate) async fn add_provider_claims(
     let workers = Vec::from_iter(
         machines
             .iter()
-            .filter(|it| has_provider_swap_size(it) && claims.of(it).is_none()),
+            .filter(|machine| has_provider_swap_size(machine) && claims.of(machine).is_none()),
     );
     let compared = control_planes
         .iter()
-        .map(|it| &it.machines[0])
+        .map(|plane| &plane.machines[0])
         .chain(&workers);
-    let ids = compared.map(|it| it.system_id.clone()).collect();
+    let ids = compared.map(|machine| machine.system_id.clone()).collect();
     let without_agent = ids_with_agent_name(maas, &ids, "").await?;
-    let allocator = |it: &Machine| (it.owner.clone(), without_agent.contains(&it.system_id));
+    let allocator = |machine: &Machine| {
+        (
+            machine.owner.clone(),
+            without_agent.contains(&machine.system_id),
+        )
+    };
 
     for worker in workers {
         let planes = Vec::from_iter(
             control_planes
                 .iter()
-                .filter(|it| allocator(it.machines[0]) == allocator(worker)),
+                .filter(|plane| allocator(plane.machines[0]) == allocator(worker)),
         );
         let claim = claim_worker(maas, worker, &planes).await?;
         claims
@@ -181,14 +186,16 @@ fn claim_possible_nodes(records: &[DnsResource], machines: &[Machine], claims: &
     let mut unknown = Vec::new();
     for cluster in &claims.clusters {
         // A tenant can have clusters in several MAAS regions.
-        let has_record =
-            |it: &DnsResource| cluster_of_api_server_dns_name(&it.fqdn) == Some(&cluster.name);
-        if cluster.nodes.iter().all(|it| it.system_id.is_none()) && !records.iter().any(has_record)
+        let has_record = |record: &DnsResource| {
+            cluster_of_api_server_dns_name(&record.fqdn) == Some(&cluster.name)
+        };
+        if cluster.nodes.iter().all(|node| node.system_id.is_none())
+            && !records.iter().any(has_record)
         {
             continue;
         }
 
-        for node in cluster.nodes.iter().filter(|it| it.system_id.is_none()) {
+        for node in cluster.nodes.iter().filter(|node| node.system_id.is_none()) {
             // Palette has not deployed a machine for this node yet.
             if node.state == "Pending" && node.addresses.is_empty() {
                 continue;
@@ -199,10 +206,10 @@ fn claim_possible_nodes(records: &[DnsResource], machines: &[Machine], claims: &
                 node.name, cluster.kind, cluster.name
             );
             let claim = Claim::unnamed(HolderKind::Unknown, Some(evidence));
-            let possible = machines
-                .iter()
-                .filter(|it| MachineIdentity::from(*it).could_be(node) && claims.of(it).is_none());
-            unknown.extend(possible.map(|it| (it.system_id.clone(), claim.clone())));
+            let possible = machines.iter().filter(|machine| {
+                MachineIdentity::from(*machine).could_be(node) && claims.of(machine).is_none()
+            });
+            unknown.extend(possible.map(|machine| (machine.system_id.clone(), claim.clone())));
         }
     }
 
@@ -223,7 +230,7 @@ async fn claim_worker(
         Claim::unnamed(HolderKind::Unknown, Some(evidence))
     };
 
-    if let Some(plane) = planes.iter().find(|it| it.lifetime.is_none()) {
+    if let Some(plane) = planes.iter().find(|plane| plane.lifetime.is_none()) {
         return Ok(Some(unknown(plane)));
     }
 
@@ -235,7 +242,7 @@ async fn claim_worker(
             if plane
                 .machines
                 .iter()
-                .any(|it| it.distro_series == worker.distro_series)
+                .any(|machine| machine.distro_series == worker.distro_series)
             {
                 let evidence = "it was deployed while the cluster existed, with the owner, image and swap size of the control plane";
                 return Ok(Some(plane.orphan_claim(evidence.to_owned())));

@@ -84,7 +84,7 @@ pub(crate) fn merge_machines<M: Borrow<Machine>>(
         response
             .into_iter()
             .rev()
-            .map(|it| (it.borrow().system_id.clone(), it)),
+            .map(|machine| (machine.borrow().system_id.clone(), machine)),
     );
     list.retain_mut(
         |machine| match fresh.remove(&M::borrow(machine).system_id) {

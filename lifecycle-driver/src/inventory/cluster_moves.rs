@@ -28,29 +28,33 @@ pub(crate) fn predict_moves(
     let leaving = leaving_nodes(document, plan, nodes);
     for node in &leaving {
         let mut listed = machines.iter();
-        let listed = listed.find(|it| node.runs_on(&it.system_id, &it.hostname));
-        if let Some(system_id) = listed.map(|it| &it.system_id).or(node.system_id.as_ref()) {
+        let listed = listed.find(|machine| node.runs_on(&machine.system_id, &machine.hostname));
+        if let Some(system_id) = listed
+            .map(|machine| &machine.system_id)
+            .or(node.system_id.as_ref())
+        {
             moves.release(system_id);
         }
     }
 
-    let is_free = |it: &&Machine| {
-        it.status == MachineStatus::Ready && !it.locked || moves.released.contains(&it.system_id)
+    let is_free = |machine: &&Machine| {
+        machine.status == MachineStatus::Ready && !machine.locked
+            || moves.released.contains(&machine.system_id)
     };
     let mut free = Vec::from_iter(machines.iter().filter(is_free));
-    free.sort_by_key(|it| {
+    free.sort_by_key(|machine| {
         (
-            u64::from(it.cpu) * 1024 + u64::from(it.mem_mib),
-            &it.system_id,
+            u64::from(machine.cpu) * 1024 + u64::from(machine.mem_mib),
+            &machine.system_id,
         )
     });
 
     for pool in document.plan().pools() {
         let staying = nodes
             .iter()
-            .filter(|it| it.pool == pool.id && !leaving.contains(it));
+            .filter(|node| node.pool == pool.id && !leaving.contains(node));
         let mut load = BTreeMap::new();
-        for zone in staying.filter_map(|it| it.zone.as_deref()) {
+        for zone in staying.filter_map(|node| node.zone.as_deref()) {
             *load.entry(zone).or_default() += 1;
         }
 
@@ -67,7 +71,9 @@ pub(crate) fn predict_moves(
 
 /// A pool that is replaced twice still ends at its size.
 fn count_net_allocations(plan: &SavedPlan, pool: &PoolSpec) -> u32 {
-    plan.taken.get(&pool.id).map_or(0, |it| pool.size.min(*it))
+    plan.taken
+        .get(&pool.id)
+        .map_or(0, |taken| pool.size.min(*taken))
 }
 
 /// Returns the nodes that the plan lists and, of those that the back end may choose, `remove_first` and then any.
@@ -76,19 +82,23 @@ fn leaving_nodes<'n>(
     plan: &SavedPlan,
     nodes: &'n [ObservedNode],
 ) -> Vec<&'n ObservedNode> {
-    let listed = BTreeSet::from_iter(plan.lost.iter().map(|it| &it.uid));
+    let listed = BTreeSet::from_iter(plan.lost.iter().map(|resource| &resource.uid));
     let (mut leaving, others): (Vec<_>, Vec<_>) =
-        nodes.iter().partition(|it| listed.contains(&it.uid));
+        nodes.iter().partition(|node| listed.contains(&node.uid));
 
     for pool in &document.workers {
         let is_named = |node: &ObservedNode| {
             let mut names = pool.remove_first.iter();
-            names.any(|it| it.split('.').next() == Some(&node.name))
+            names.any(|name| name.split('.').next() == Some(&node.name))
         };
         let mut candidates =
-            Vec::from_iter(others.iter().copied().filter(|it| it.pool == pool.name));
-        candidates.sort_by_key(|it| !is_named(it));
-        candidates.truncate(plan.chosen.get(&pool.name).map_or(0, |it| *it as usize));
+            Vec::from_iter(others.iter().copied().filter(|node| node.pool == pool.name));
+        candidates.sort_by_key(|node| !is_named(node));
+        candidates.truncate(
+            plan.chosen
+                .get(&pool.name)
+                .map_or(0, |count| *count as usize),
+        );
         leaving.extend(candidates);
     }
     leaving
@@ -104,7 +114,10 @@ fn take_machine<'m>(
         true => 0,
         false => load.get(&*machine.zone).copied().unwrap_or(0),
     };
-    let matching = free.iter().enumerate().filter(|(_, it)| it.fits(pool));
-    let (index, _) = matching.min_by_key(|(_, it)| zone_load(it))?;
+    let matching = free
+        .iter()
+        .enumerate()
+        .filter(|(_, machine)| machine.fits(pool));
+    let (index, _) = matching.min_by_key(|(_, machine)| zone_load(machine))?;
     Some(free.remove(index))
 }

@@ -24,6 +24,6 @@ pub(crate) async fn last_deployment_time(
 ) -> Result<Option<jiff::Timestamp>, Error> {
     let mut events = list_machine_events(maas, system_id).await?.into_iter();
     Ok(events
-        .find(|it| it.kind == DEPLOYMENT_EVENT)
-        .and_then(|it| it.created))
+        .find(|event| event.kind == DEPLOYMENT_EVENT)
+        .and_then(|event| event.created))
 }

@@ -166,7 +166,7 @@ impl Forecast {
                 || machine
                     .pool
                     .as_ref()
-                    .is_some_and(|it| names.contains(&it.name))
+                    .is_some_and(|pool| names.contains(&pool.name))
         };
         let mut machines = Vec::from_iter(lists.machines.iter().filter(is_wanted).cloned());
         if let Some(effects) = self.effects() {
@@ -289,7 +289,7 @@ impl Forecast {
                 || machine
                     .pool
                     .as_ref()
-                    .is_some_and(|it| it.name == resource_pool)
+                    .is_some_and(|pool| pool.name == resource_pool)
         });
         let described = machines.filter_map(|machine| {
             let document = effects.allocated.get(&machine.system_id)?;
@@ -300,7 +300,7 @@ impl Forecast {
 
     pub(crate) fn is_allocated(&self, system_id: &str) -> bool {
         self.effects()
-            .is_some_and(|it| it.allocated.contains_key(system_id))
+            .is_some_and(|effects| effects.allocated.contains_key(system_id))
     }
 
     pub(crate) fn add_gateway(&self, name: &str) {
@@ -311,7 +311,8 @@ impl Forecast {
 
     /// Returns whether an earlier document installs this gateway, or waits until it is running.
     pub(crate) fn has_gateway(&self, name: &str) -> bool {
-        self.effects().is_some_and(|it| it.gateways.contains(name))
+        self.effects()
+            .is_some_and(|effects| effects.gateways.contains(name))
     }
 
     /// Records that the deletion at `position` removes a cluster and its nodes.

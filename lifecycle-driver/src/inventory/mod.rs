@@ -77,11 +77,11 @@ impl MaasInventory {
         node_pools: &BTreeMap<&str, &str>,
     ) {
         let mut hosts = self.vm_hosts.clone();
-        hosts.retain(|it| {
-            self.usable_vm_host_ids.contains(&it.id) && !is_replaced_by_vm(it, spec, node_pools)
+        hosts.retain(|host| {
+            self.usable_vm_host_ids.contains(&host.id) && !is_replaced_by_vm(host, spec, node_pools)
         });
         if let Ok(machines) = &mut self.machines {
-            machines.retain(|it| it.reservation.is_none());
+            machines.retain(|machine| machine.reservation.is_none());
             machines.extend(vms_that_fit_on_hosts(&hosts, spec));
         }
     }
@@ -126,7 +126,7 @@ impl MaasInventory {
         let plan = document.plan();
         let listed = list_resource_pool_machines(maas, &plan, known_pools, cache, forecast).await;
         let tagged = listed.iter().flatten();
-        let tagged = tagged.filter(|it| reserved_by(&it.tag_names, &[]).is_some());
+        let tagged = tagged.filter(|machine| reserved_by(&machine.tag_names, &[]).is_some());
         let reserved = tagged.map(to_engine_machine).collect();
 
         let undeployable = match &listed {
@@ -135,7 +135,9 @@ impl MaasInventory {
         };
         let is_deployable = |hostname: &str| undeployable.iter().all(|(name, _)| name != hostname);
         let mut machines = listed.map(|machines| {
-            let deployable = machines.iter().filter(|it| is_deployable(&it.hostname));
+            let deployable = machines
+                .iter()
+                .filter(|machine| is_deployable(&machine.hostname));
             deployable.map(to_pool_candidate).collect::<Vec<_>>()
         });
 
@@ -321,7 +323,7 @@ pub(crate) async fn list_candidate_machines(
     if spec.pools().any(is_vm_pool) {
         let hosts = vm_hosts::list_vm_hosts(maas).await?;
         let mut hosts = usable_vm_hosts(maas, &hosts).await?;
-        hosts.retain(|it| !is_replaced_by_vm(it, spec, node_pools));
+        hosts.retain(|host| !is_replaced_by_vm(host, spec, node_pools));
         machines.extend(vms_that_fit_on_hosts(&hosts, spec));
     }
     Ok(machines)
@@ -438,7 +440,7 @@ fn supports_in_memory_deploy(version: &str) -> bool {
     let version = [major, minor, number().unwrap_or(0)];
     let series_minimum = MIN_IN_MEMORY_VERSIONS
         .iter()
-        .find(|it| it[..2] == version[..2]);
+        .find(|minimum| minimum[..2] == version[..2]);
     version >= *series_minimum.unwrap_or(&MIN_IN_MEMORY_VERSIONS[2])
 }
 
@@ -462,7 +464,10 @@ pub(crate) async fn system_ids_in_maintenance(
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
         machines => machines?.complete()?,
     };
-    Ok(machines.into_iter().map(|it| it.system_id).collect())
+    Ok(machines
+        .into_iter()
+        .map(|machine| machine.system_id)
+        .collect())
 }
 
 #[cfg(test)]

@@ -47,7 +47,7 @@ fn describe_reserved_machines(
     let named = Vec::from_iter(pool.tags.iter().map(String::as_str));
     let matching = machines.iter().filter(|machine| machine.fits(&sent));
     let described = matching
-        .filter(|it| may_be_allocated(it))
+        .filter(|machine| may_be_allocated(machine))
         .filter_map(|machine| {
             let tag = reserved_by(&machine.tags, &named)?;
             Some(format!("{} (tag {tag})", machine.hostname))

@@ -35,7 +35,7 @@ pub(crate) fn is_replaced_by_vm(
     spec: &ClusterSpec,
     node_pools: &BTreeMap<&str, &str>,
 ) -> bool {
-    let system_id = host.host.as_ref().and_then(|it| it.system_id.as_ref());
+    let system_id = host.host.as_ref().and_then(|node| node.system_id.as_ref());
     system_id
         .and_then(|id| spec.pool(node_pools.get(id.as_str())?))
         .is_some_and(is_vm_pool)
@@ -171,10 +171,18 @@ fn largest_disk_bytes(host: &VmHost) -> u64 {
 /// Returns why the machine cannot become a VM host. The provider bridges the boot NIC, and supports no bond or VLAN on
 /// it.
 pub(crate) fn check_boot_nic_can_be_bridged(machine: &maas_client::Machine) -> Option<String> {
-    let interface = |name: &String| machine.interface_set.iter().find(|it| it.name == *name);
+    let interface = |name: &String| {
+        machine
+            .interface_set
+            .iter()
+            .find(|interface| interface.name == *name)
+    };
     let mut pending = vec![machine.boot_interface.as_ref()?];
     let mut visited = BTreeSet::new();
-    while let Some(it) = pending.pop().filter(|it| visited.insert(it.id)) {
+    while let Some(it) = pending
+        .pop()
+        .filter(|interface| visited.insert(interface.id))
+    {
         let kind = match it.kind {
             InterfaceType::Bond => "bond",
             InterfaceType::Vlan => "VLAN",
@@ -217,7 +225,10 @@ impl Guests {
     ) -> Result<Self, Error> {
         let mut guests = Self::default();
         for host in hosts {
-            let host_id = host.host.as_ref().and_then(|it| it.system_id.as_deref());
+            let host_id = host
+                .host
+                .as_ref()
+                .and_then(|node| node.system_id.as_deref());
             let Some(host_id) = host_id.filter(|id| system_ids.contains(id)) else {
                 continue;
             };

@@ -79,7 +79,9 @@ impl Authenticator {
             }
             Credentials::ExecPlugin(plugin, tls_identity) => {
                 let is_rejected = self.is_rejected.swap(false, Ordering::Relaxed);
-                let current = latest.as_ref().filter(|it| !is_rejected && it.is_valid());
+                let current = latest
+                    .as_ref()
+                    .filter(|credential| !is_rejected && credential.is_valid());
                 if let Some(current) = current {
                     return Ok(Some(current.clone()));
                 }
@@ -224,7 +226,8 @@ impl ExecPlugin {
     pub(super) fn with_cluster_info(mut self, cluster: &Value, ca_pem: Option<&[u8]>) -> Self {
         if self.provide_cluster_info {
             let mut extensions = cluster["extensions"].as_array().into_iter().flatten();
-            let own = extensions.find(|it| it["name"] == "client.authentication.k8s.io/exec");
+            let own = extensions
+                .find(|extension| extension["name"] == "client.authentication.k8s.io/exec");
             let mut cluster_info = json!({"config": own.map(|own| &own["extension"])});
             let fields = [
                 "server",
@@ -258,7 +261,7 @@ impl ExecPlugin {
         let own = self.env.iter().flatten();
         command
             .args(self.args.iter().flatten())
-            .envs(own.map(|it| (&it.name, &it.value)))
+            .envs(own.map(|variable| (&variable.name, &variable.value)))
             .env("KUBERNETES_EXEC_INFO", request.to_string())
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
@@ -332,7 +335,7 @@ fn parse_plugin_output(output: &Output) -> Result<IssuedCredentials, String> {
     let ExecCredential { status } = serde_json::from_slice(&output.stdout)
         .map_err(|_| "did not return an `ExecCredential` with a status")?;
     let certificate = [status.client_certificate_data, status.client_key_data];
-    let [has_certificate, has_key] = certificate.each_ref().map(|it| !it.expose().is_empty());
+    let [has_certificate, has_key] = certificate.each_ref().map(|pem| !pem.expose().is_empty());
     if has_certificate != has_key {
         return Err("returned only one of the client certificate and its key".into());
     }
@@ -387,7 +390,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     let mut add = |field: &str, header: &str, value: &Value| {
         let value = value
             .as_str()
-            .map(|it| HeaderValue::from_bytes(it.as_bytes()));
+            .map(|text| HeaderValue::from_bytes(text.as_bytes()));
         let (Ok(header), Some(Ok(value))) = (HeaderName::try_from(header), value) else {
             return Err(invalid(field, "must be a single-line string"));
         };
@@ -399,7 +402,7 @@ pub(super) fn impersonation_headers(user: Entry<'_>, user_name: &str) -> Result<
     let mut dependent = ["as-uid", "as-groups", "as-user-extra"].into_iter();
     if let Some(name) = field_value("as") {
         add("as", "impersonate-user", name)?;
-    } else if let Some(field) = dependent.find(|it| field_value(it).is_some()) {
+    } else if let Some(field) = dependent.find(|field| field_value(field).is_some()) {
         return Err(
             invalid(field, "requires `as`").with_hint("set `as` to the user to impersonate")
         );

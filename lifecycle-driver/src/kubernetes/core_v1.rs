@@ -158,7 +158,7 @@ impl DisruptionBudget {
     pub(crate) fn selects(&self, pod: &Pod) -> bool {
         let selector = self.spec.selector.as_ref();
         pod.metadata.namespace == self.metadata.namespace
-            && selector.is_some_and(|it| it.matches(&pod.metadata.labels))
+            && selector.is_some_and(|selector| selector.matches(&pod.metadata.labels))
     }
 }
 
@@ -241,8 +241,8 @@ impl Metadata {
 
     /// Returns the clients to which the API server attributes a field, such as `kubelet` or `kubectl`.
     pub(crate) fn managers_of(&self, field: Field<'_>) -> Vec<&str> {
-        let is_owner = |it: &&ManagedFields| {
-            let FieldSet { metadata, spec } = &it.fields_v1;
+        let is_owner = |entry: &&ManagedFields| {
+            let FieldSet { metadata, spec } = &entry.fields_v1;
             let has = |map: &str, key: &str| metadata[map].get(format!("f:{key}")).is_some();
             match field {
                 Field::Label(key) => has("f:labels", key),
@@ -251,7 +251,7 @@ impl Metadata {
             }
         };
         let owners = self.managed_fields.iter().filter(is_owner);
-        owners.map(|it| &*it.manager).collect()
+        owners.map(|entry| &*entry.manager).collect()
     }
 }
 
@@ -282,12 +282,12 @@ impl Pod {
     /// Whether the pod may stay on a Node with this taint for an unlimited time.
     pub(crate) fn tolerates(&self, taint: &Taint) -> bool {
         // Kubernetes uses the first toleration that matches.
-        let first = self.spec.tolerations.iter().flatten().find(|it| {
-            (it.key.is_empty() || it.key == taint.key)
-                && (it.effect.is_empty() || it.effect == taint.effect)
-                && (it.operator == "Exists" || it.value == taint.value)
+        let first = self.spec.tolerations.iter().flatten().find(|toleration| {
+            (toleration.key.is_empty() || toleration.key == taint.key)
+                && (toleration.effect.is_empty() || toleration.effect == taint.effect)
+                && (toleration.operator == "Exists" || toleration.value == taint.value)
         });
-        first.is_some_and(|it| it.toleration_seconds.is_none())
+        first.is_some_and(|toleration| toleration.toleration_seconds.is_none())
     }
 
     pub(crate) fn is_finished(&self) -> bool {
@@ -315,7 +315,7 @@ impl ApiServer {
         let nodes: Vec<Node> = self
             .list("kubernetes.nodes", "/api/v1/nodes", &filter)
             .await?;
-        Ok(nodes.into_iter().find(|it| it.metadata.name == name))
+        Ok(nodes.into_iter().find(|node| node.metadata.name == name))
     }
 
     pub(crate) async fn list_pods_on_node(&self, node: &Node) -> Result<Vec<Pod>, Error> {
@@ -340,7 +340,9 @@ impl ApiServer {
         let budgets: Option<Vec<DisruptionBudget>> =
             self.list_if_permitted("kubernetes.budgets", path).await?;
         let mut budgets = budgets.unwrap_or_default();
-        budgets.retain(|it| it.status.expected_pods > 0 && it.status.disruptions_allowed == 0);
+        budgets.retain(|budget| {
+            budget.status.expected_pods > 0 && budget.status.disruptions_allowed == 0
+        });
         Ok(budgets)
     }
 

@@ -218,20 +218,20 @@ pub(crate) async fn count_attached_volumes(
     staying: &[Pod],
 ) -> Result<usize, Error> {
     let volumes = node.status.volumes_attached.iter();
-    let mut attached: BTreeSet<String> = volumes.map(|it| it.name.clone()).collect();
+    let mut attached: BTreeSet<String> = volumes.map(|volume| volume.name.clone()).collect();
 
     let path = "/apis/storage.k8s.io/v1/volumeattachments";
     let attachments = api
         .list_if_permitted("kubernetes.volume_attachments", path)
         .await?;
     let attachments = attachments.into_iter().flatten();
-    let on_node = attachments.filter(|it: &VolumeAttachment| {
-        it.status.attached && it.spec.node_name == node.metadata.name
+    let on_node = attachments.filter(|attachment: &VolumeAttachment| {
+        attachment.status.attached && attachment.spec.node_name == node.metadata.name
     });
     let mut by_driver: BTreeSet<String> = on_node
-        .map(|it| {
-            let volume = it.spec.source.persistent_volume_name;
-            volume.unwrap_or(it.metadata.name)
+        .map(|attachment| {
+            let volume = attachment.spec.source.persistent_volume_name;
+            volume.unwrap_or(attachment.metadata.name)
         })
         .collect();
 

@@ -81,7 +81,10 @@ impl KubeconfigFiles {
             files.extend(File::from_service_account(folder, environment));
         }
         if files.is_empty() {
-            let paths: Vec<_> = paths.iter().map(|it| it.display().to_string()).collect();
+            let paths: Vec<_> = paths
+                .iter()
+                .map(|path| path.display().to_string())
+                .collect();
             let message = format!("no kubeconfig found at {}", paths.join(", "));
             return Err(Error::invalid_input(message)
                 .with_hint("specify the kubeconfig file, or set `KUBECONFIG` to its path"));
@@ -94,7 +97,10 @@ impl KubeconfigFiles {
     }
 
     pub(super) fn format_file_paths(&self) -> String {
-        let paths = self.files.iter().map(|it| it.path.display().to_string());
+        let paths = self
+            .files
+            .iter()
+            .map(|file| file.path.display().to_string());
         paths.collect::<Vec<_>>().join(":")
     }
 
@@ -107,7 +113,7 @@ impl KubeconfigFiles {
     pub(super) fn only_context(&self) -> Result<String, Error> {
         let names = Vec::from_iter(
             self.entries_of_kind("context")
-                .filter_map(|(_, it)| non_empty_string(it, "name")),
+                .filter_map(|(_, entry)| non_empty_string(entry, "name")),
         );
         if let [name] = &*names {
             return Ok(name.clone());

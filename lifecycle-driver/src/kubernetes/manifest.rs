@@ -30,16 +30,16 @@ pub(crate) fn parse_objects(text: &str) -> Option<Vec<Value>> {
         }
     }
 
-    objects.sort_by_key(|it| {
+    objects.sort_by_key(|object| {
         !matches!(
-            text_at(it, "/kind"),
+            text_at(object, "/kind"),
             "Namespace" | "CustomResourceDefinition"
         )
     });
     let is_named = |object: &Value| {
         ["/apiVersion", "/kind", "/metadata/name"]
             .iter()
-            .all(|it| !text_at(object, it).is_empty())
+            .all(|pointer| !text_at(object, pointer).is_empty())
     };
     (!objects.is_empty() && objects.iter().all(is_named)).then_some(objects)
 }
@@ -49,10 +49,10 @@ fn read_octal_numbers(node: &mut Node, lines: &[&str]) {
     match &mut node.value {
         Tree::List(items) => items
             .iter_mut()
-            .for_each(|it| read_octal_numbers(it, lines)),
+            .for_each(|item| read_octal_numbers(item, lines)),
         Tree::Map(entries) => entries
             .iter_mut()
-            .for_each(|it| read_octal_numbers(&mut it.value, lines)),
+            .for_each(|entry| read_octal_numbers(&mut entry.value, lines)),
         Tree::Integer(number) => {
             let source = node.position.and_then(|at| {
                 lines
@@ -100,7 +100,7 @@ async fn try_apply(server: &ApiServer, object: &Value) -> Result<Option<String>,
     let served: Value = server.get("kubernetes.discover", &group).await?;
     let mut resources = served["resources"].as_array().into_iter().flatten();
     let resource = resources
-        .find(|it| it["kind"] == kind && !text_at(it, "/name").contains('/'))
+        .find(|resource| resource["kind"] == kind && !text_at(resource, "/name").contains('/'))
         .ok_or_else(|| {
             Error::new(
                 ErrorKind::NotFound,
@@ -109,12 +109,13 @@ async fn try_apply(server: &ApiServer, object: &Value) -> Result<Option<String>,
         })?;
 
     let escape = |name: &str| utf8_percent_encode(name, ESCAPED_IN_NAMES).to_string();
-    let named = Some(text_at(object, "/metadata/namespace")).filter(|it| !it.is_empty());
+    let named =
+        Some(text_at(object, "/metadata/namespace")).filter(|namespace| !namespace.is_empty());
     let namespace = (resource["namespaced"] == true)
         .then(|| escape(named.or(server.namespace.as_deref()).unwrap_or("default")));
     let scope = namespace
         .as_ref()
-        .map(|it| format!("/namespaces/{it}"))
+        .map(|namespace| format!("/namespaces/{namespace}"))
         .unwrap_or_default();
 
     let (plural, name) = (

@@ -302,14 +302,17 @@ impl Service for Authenticator {
         let number = response.status().as_u16();
         let status: Status = serde_json::from_slice(response.body()).unwrap_or_default();
         let causes = status.details.causes;
-        if let Some(cause) = causes.iter().find(|it| it.reason == DISRUPTION_BUDGET) {
+        if let Some(cause) = causes
+            .iter()
+            .find(|cause| cause.reason == DISRUPTION_BUDGET)
+        {
             let mut failure = Failure::new(ErrorKind::StateConflict, &cause.message);
             failure.server_code = Some(cause.reason.clone());
             return failure;
         }
 
         let mut fields: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for cause in causes.into_iter().filter(|it| !it.field.is_empty()) {
+        for cause in causes.into_iter().filter(|cause| !cause.field.is_empty()) {
             fields.entry(cause.field).or_default().push(cause.message);
         }
 

@@ -86,7 +86,7 @@ impl CreationPlan {
         let (.., palette) = self.planned.as_ref().ok()?;
         palette
             .find_gateway(&document.cloud_account.as_ref()?.gateway)
-            .filter(|it| it.is_upgrading())
+            .filter(|gateway| gateway.is_upgrading())
     }
 
     /// Returns the gate's input, the engine's plan and the Palette inventory.
@@ -131,10 +131,13 @@ impl CreationPlan {
             .map(ObservedProfiles::value_changes)
             .ok();
 
-        let profiles = palette.profiles.iter().flat_map(|it| &it.resolved);
-        let addons = profiles.filter(|it| it.entry.is_addon());
+        let profiles = palette
+            .profiles
+            .iter()
+            .flat_map(|profiles| &profiles.resolved);
+        let addons = profiles.filter(|resolved| resolved.entry.is_addon());
         let changes = addons
-            .map(|it| addon_change(it, ProfileComparison::new(it)))
+            .map(|resolved| addon_change(resolved, ProfileComparison::new(resolved)))
             .chain(access_change(document))
             .collect();
 
@@ -270,7 +273,11 @@ pub(crate) async fn submit_new_cluster(
         wait_for_gateway_upgrade(context, gateway, report).await?;
         creation = plan_creation(context, source).await;
     }
-    for problem in creation.preflight.problems().filter(|it| !it.is_error()) {
+    for problem in creation
+        .preflight
+        .problems()
+        .filter(|problem| !problem.is_error())
+    {
         report.warn(problem.clone());
     }
 
@@ -291,7 +298,7 @@ pub(crate) async fn submit_new_cluster(
         .accounts
         .iter()
         .flatten()
-        .any(|it| it.metadata.uid == account)
+        .any(|known| known.metadata.uid == account)
     {
         // Palette may have needed the new account to validate the cluster.
         let problems = Box::pin(validate_new_cluster(
@@ -311,7 +318,7 @@ pub(crate) async fn submit_new_cluster(
         return Ok((result?, permit));
     }
     let accounts = list_cloud_accounts(&context.palette).await?;
-    if accounts.iter().any(|it| it.metadata.uid == account) {
+    if accounts.iter().any(|known| known.metadata.uid == account) {
         return Ok((result?, permit));
     }
     // The account was deleted together with another cluster that used it.
@@ -446,8 +453,11 @@ async fn send_create_cluster(
         &document.name,
         cluster_create_options(document, account_uid, inventory),
     );
-    let profiles = inventory.profiles.iter().flat_map(|it| &it.resolved);
-    let copies = Vec::from_iter(profiles.map(|it| published_copy(&it.profile)));
+    let profiles = inventory
+        .profiles
+        .iter()
+        .flat_map(|profiles| &profiles.resolved);
+    let copies = Vec::from_iter(profiles.map(|resolved| published_copy(&resolved.profile)));
     options
         .annotations
         .extend(context.palette.baselines_annotation(&copies).await?);

@@ -47,9 +47,14 @@ pub(super) async fn validate_new_cluster(
     account_uid: Option<&str>,
     inventory: &PaletteInventory,
 ) -> Vec<Problem> {
-    let profiles = Vec::from_iter(inventory.profiles.iter().flat_map(|it| &it.resolved));
+    let profiles = Vec::from_iter(
+        inventory
+            .profiles
+            .iter()
+            .flat_map(|profiles| &profiles.resolved),
+    );
     // Palette does not know a planned profile. `apply` checks the cluster again after it has published the profile.
-    if profiles.iter().any(|it| it.is_planned) {
+    if profiles.iter().any(|resolved| resolved.is_planned) {
         return Vec::new();
     }
 
@@ -70,22 +75,22 @@ pub(super) async fn validate_new_cluster(
     let texts = request
         .profiles
         .iter()
-        .flat_map(|it| &it.packs)
-        .flat_map(|it| &it.values);
+        .flat_map(|profile| &profile.packs)
+        .flat_map(|pack| &pack.values);
     let variables = request
         .profiles
         .iter()
-        .flat_map(|it| &it.variables)
-        .filter_map(|it| it.value.clone());
+        .flat_map(|profile| &profile.variables)
+        .filter_map(|variable| variable.value.clone());
     Validation::new(context, "the cluster", texts, variables.collect()).problems(response, |name| {
-        let profile = profiles.iter().find(|it| {
-            published_packs(&it.profile)
+        let profile = profiles.iter().find(|resolved| {
+            published_packs(&resolved.profile)
                 .iter()
                 .any(|pack| pack.name == name)
         });
-        let pool = document.workers.iter().position(|it| it.name == name);
+        let pool = document.workers.iter().position(|pool| pool.name == name);
         profile
-            .map(|it| it.entry.path.clone())
+            .map(|resolved| resolved.entry.path.clone())
             .or(pool.map(|index| format!("/workers/{index}")))
     })
 }

@@ -483,13 +483,13 @@ async fn find_driver_created_cloud_accounts(
     let accounts = accounts.unwrap_or_default();
     let ours = accounts
         .into_iter()
-        .map(|it| it.metadata)
+        .map(|account| account.metadata)
         .filter(|account| {
             let created_for = account.labels.get(CREATED_FOR_LABEL);
             created_for.is_some_and(|name| name == cluster || Some(&*account.uid) == uid)
         });
     Ok(ours
-        .map(|it| Resource::cloud_account(&it.name, Some(it.uid)))
+        .map(|account| Resource::cloud_account(&account.name, Some(account.uid)))
         .collect())
 }
 
@@ -625,18 +625,20 @@ impl StuckCheck {
     fn is_stuck(&mut self, status: &Status) -> bool {
         // Conditions do not count, because every failed retry can change them.
         let is_progress =
-            |it: &EventKind| matches!(it, EventKind::Node { .. } | EventKind::Machine { .. });
+            |event: &EventKind| matches!(event, EventKind::Node { .. } | EventKind::Machine { .. });
         // Erasing disks can take a day without any change of status.
         let is_releasing = status
             .unreleased_machines()
-            .any(|it| is_being_released(it.status));
+            .any(|machine| is_being_released(machine.status));
         if is_releasing || status.changes(&self.last).iter().any(is_progress) {
             self.progressed_ms = status.at_ms;
         }
         self.last.clone_from(status);
         let started_ms = status.deletion_started_ms.or(status.abort_started_ms);
         !status.is("Deleted")
-            && started_ms.is_some_and(|it| status.at_ms.saturating_sub(it) >= FORCE_DELETE_AFTER_MS)
+            && started_ms.is_some_and(|started_ms| {
+                status.at_ms.saturating_sub(started_ms) >= FORCE_DELETE_AFTER_MS
+            })
             && status.at_ms.saturating_sub(self.progressed_ms) >= STUCK_AFTER_MS
     }
 
@@ -664,7 +666,7 @@ fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
 
 fn describe_unreleased_machines(status: &Status) -> String {
     let machines = status.unreleased_machines();
-    let machines = machines.map(|it| format!("{} ({})", it.hostname, it.label));
+    let machines = machines.map(|machine| format!("{} ({})", machine.hostname, machine.label));
     machines.collect::<Vec<_>>().join(", ")
 }
 

@@ -199,7 +199,7 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
                 (
                     pool.network
                         .as_ref()
-                        .is_some_and(|it| *it != Default::default()),
+                        .is_some_and(|network| *network != Default::default()),
                     "network",
                 ),
                 (

@@ -62,18 +62,18 @@ impl ClusterDiff {
     pub(crate) fn pool_sizes(&self) -> Vec<PoolSize> {
         let pools = self.stored.pools.iter().map(|pool| {
             let name = &pool.name;
-            let desired = self.target.pool(name).map_or(0, |it| it.size);
+            let desired = self.target.pool(name).map_or(0, |pool| pool.size);
             let is_replaced = self.changes.may_replace_pool(name);
             let replaced = self
                 .status
                 .pool(name)
-                .filter(|it| is_replaced && it.has_joined());
+                .filter(|node| is_replaced && node.has_joined());
             PoolSize {
                 name: name.clone(),
                 current: pool.size,
                 desired,
                 is_replaced,
-                replaced_nodes: replaced.map(|it| it.uid.clone()).collect(),
+                replaced_nodes: replaced.map(|node| node.uid.clone()).collect(),
                 planned_repeats: desired * u32::from(self.changes.replaced_twice.contains(name)),
             }
         });
@@ -81,7 +81,10 @@ impl ClusterDiff {
     }
 
     pub(crate) fn pools_needing_approval(&self) -> ReplacementTargets {
-        let profile = self.profiles.cluster_profile().map(|it| &*it.metadata.uid);
+        let profile = self
+            .profiles
+            .cluster_profile()
+            .map(|profile| &*profile.metadata.uid);
         ReplacementTargets::new(&self.target, profile, |pool| {
             self.effect.replaces_nodes_of(pool)
         })
@@ -237,7 +240,10 @@ impl ChangeSet {
 
     /// Returns whether only profile changes replace nodes. Palette asks for approval of no other change.
     pub(crate) fn only_profile_replaces_nodes(&self) -> bool {
-        let mut replacing = self.steps.iter().filter(|it| it.change.replaces_nodes());
+        let mut replacing = self
+            .steps
+            .iter()
+            .filter(|step| step.change.replaces_nodes());
         replacing.all(|step| step.request.changes_profile())
     }
 
@@ -434,7 +440,7 @@ pub(crate) fn nodes_replaced_by_pack_edit(pack: &Pack, before: &str, after: &str
         worker_pack_values(&nested.to_string()) == "{}"
     };
     let paths_spare_workers =
-        || changed_paths(before, after).is_some_and(|it| it.iter().all(spares_workers));
+        || changed_paths(before, after).is_some_and(|paths| paths.iter().all(spares_workers));
     if is_kubernetes
         && (same_normalized_values(before, after, worker_pack_values) || paths_spare_workers())
     {

@@ -61,7 +61,7 @@ impl PaletteInventory {
 
         let listed = gateways.as_mut().ok();
         let is_gateway_planned =
-            listed.is_some_and(|it| add_planned_gateway(context, document, it));
+            listed.is_some_and(|gateways| add_planned_gateway(context, document, gateways));
         Ok(Self {
             user,
             is_gateway_planned,
@@ -111,11 +111,16 @@ pub(crate) fn add_planned_gateway(
     document: &ClusterDocument,
     gateways: &mut Vec<Gateway>,
 ) -> bool {
-    let name = document.cloud_account.as_ref().map(|it| &it.gateway);
-    let Some(name) = name.filter(|it| context.forecast.has_gateway(it)) else {
+    let name = document
+        .cloud_account
+        .as_ref()
+        .map(|account| &account.gateway);
+    let Some(name) = name.filter(|name| context.forecast.has_gateway(name)) else {
         return false;
     };
-    let index = gateways.iter().position(|it| it.metadata.name == *name);
+    let index = gateways
+        .iter()
+        .position(|gateway| gateway.metadata.name == *name);
     if index.is_some_and(|index| gateways[index].is_running()) {
         return false;
     }

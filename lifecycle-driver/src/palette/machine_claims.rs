@@ -106,7 +106,7 @@ async fn list_clusters(
         .collect_all()
         .await?
         .complete()?;
-    clusters.retain(|it| deleted == (it.status.state == Some(ClusterState::Deleted)));
+    clusters.retain(|cluster| deleted == (cluster.status.state == Some(ClusterState::Deleted)));
     Ok(clusters)
 }
 

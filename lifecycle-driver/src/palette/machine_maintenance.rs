@@ -42,7 +42,7 @@ pub(crate) fn warn_if_maintenance_machines_allocatable(
 ) -> Vec<Problem> {
     let tag = &context.policy.maintenance_tag;
     let is_free_and_tagged =
-        |it: &&Machine| it.status == MachineStatus::Ready && it.tags.contains(tag);
+        |machine: &&Machine| machine.status == MachineStatus::Ready && machine.tags.contains(tag);
 
     let plan = document.plan();
     let pools = pools_with_paths(&plan)
@@ -87,8 +87,9 @@ fn describe_auto_remediation<'a>(
         let own = pool.health_check_configuration.as_deref();
         let own = own.map_or(Value::Null, parse_yaml_or_null);
         let mut conditions = own["unhealthyConditions"].as_array().into_iter().flatten();
-        let unreachable = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
-        let time = unreachable.and_then(|it| it["timeout"].as_str());
+        let unreachable = conditions
+            .find(|condition| condition["type"] == "Ready" && condition["status"] == "Unknown");
+        let time = unreachable.and_then(|condition| condition["timeout"].as_str());
         let count = match &own["maxUnhealthy"] {
             Value::Null => health.max_unhealthy.clone(),
             Value::String(count) => count.clone(),
@@ -149,7 +150,7 @@ impl ClusterManager for Context {
 
         let health = stored.settings.machine_health.as_ref();
         let (timeout_s, warning) = health
-            .map(|it| describe_auto_remediation(workers, it))
+            .map(|health| describe_auto_remediation(workers, health))
             .unzip();
         managed.remediation_timeout_s = timeout_s.flatten().or(Some(DEFAULT_HEALTH_TIMEOUT_S));
         managed.remediation_warning = warning;

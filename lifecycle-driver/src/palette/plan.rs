@@ -100,8 +100,10 @@ pub(crate) async fn build_update_plan(
         }
 
         let stages = split_update_by_order(document, &diff.changes).into_iter();
-        let stages = stages.map(|it| delay_growth_of_waiting_pools(it, document, &diff.stored));
-        let stages = stages.filter_map(|it| Some(diff_cluster(context, for_stages.clone()?, &it)));
+        let stages =
+            stages.map(|stage| delay_growth_of_waiting_pools(stage, document, &diff.stored));
+        let stages =
+            stages.filter_map(|stage| Some(diff_cluster(context, for_stages.clone()?, &stage)));
         let stages = stages.collect();
         return Ok(UpdatePlan {
             diff,
@@ -147,7 +149,7 @@ pub(super) fn validate_changes(
         .changes
         .problems
         .iter()
-        .map(|it| locate(it.clone(), source));
+        .map(|problem| locate(problem.clone(), source));
     let (errors, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
     match errors.is_empty() {
         true => Ok(warnings),
@@ -315,7 +317,10 @@ async fn observe_cluster(
     // The answer does not cover a pending repave, or a cluster that a template manages.
     if !status.repave_pending
         && stored.template_uid.is_none()
-        && let Some(resolved) = profiles.resolved.iter_mut().find(|it| !it.entry.is_addon())
+        && let Some(resolved) = profiles
+            .resolved
+            .iter_mut()
+            .find(|resolved| !resolved.entry.is_addon())
         && ProfileComparison::new(resolved)
             .update
             .needs_profile_request
@@ -567,7 +572,7 @@ fn split_update_by_order(document: &ClusterDocument, changes: &ChangeSet) -> Vec
     let stages = (begins_at..groups.len()).map(|at| {
         let mut stage = document.clone();
         for pool in &mut stage.workers {
-            pool.skip_update |= groups[at..].iter().any(|it| it.contains(&*pool.name));
+            pool.skip_update |= groups[at..].iter().any(|group| group.contains(&*pool.name));
         }
         stage
     });
@@ -586,7 +591,9 @@ fn delay_growth_of_waiting_pools(
             && let Some(current) = stored.pool(&pool.name)
         {
             staged.size = staged.size.min(current.size);
-            staged.min_size = staged.min_size.map(|it| it.min(current.size.max(1)));
+            staged.min_size = staged
+                .min_size
+                .map(|min_size| min_size.min(current.size.max(1)));
         }
     }
     stage

@@ -90,7 +90,7 @@ pub(crate) async fn run_preflight_checks(
     let subnets = maas
         .as_ref()
         .ok()
-        .and_then(|it| it.subnets.as_deref().ok())
+        .and_then(|inventory| inventory.subnets.as_deref().ok())
         .unwrap_or_default();
     match palette {
         Ok(inventory) => {
@@ -141,22 +141,22 @@ pub(crate) async fn run_preflight_checks(
     // Palette would only repeat what another check has found.
     let has_passed = !checks
         .iter()
-        .flat_map(|it| &it.problems)
+        .flat_map(|check| &check.problems)
         .any(Problem::is_error);
     if has_passed
         && let Ok(inventory) = palette
         && let Some(check) = checks
             .iter_mut()
-            .find(|it| it.name == CheckName::ClusterProfile)
+            .find(|check| check.name == CheckName::ClusterProfile)
     {
         let account = document
             .cloud_account
             .as_ref()
-            .and_then(|it| inventory.find_cloud_account(&it.name));
+            .and_then(|account| inventory.find_cloud_account(&account.name));
         let validation = validate_new_cluster(
             context,
             document,
-            account.map(|it| &*it.metadata.uid),
+            account.map(|account| &*account.metadata.uid),
             inventory,
         );
         let problems = [check.problems.clone(), Box::pin(validation).await].concat();
@@ -213,7 +213,10 @@ async fn run_palette_checks(
     if let Err(error) = &inventory.accounts {
         // Report an error that affects the whole project only once.
         for check in &mut checks {
-            let is_same = check.problems.iter().any(|it| it.code == error.code());
+            let is_same = check
+                .problems
+                .iter()
+                .any(|problem| problem.code == error.code());
             if is_same && check.name != CheckName::Project {
                 *check = Check::skipped(check.name, "requires access to the project");
             }
@@ -312,7 +315,12 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
     };
     let (path, name) = ("/cloud_account/gateway", &account.gateway);
     let Some(gateway) = inventory.find_gateway(name) else {
-        let hint = did_you_mean_hint(name, gateways.iter().map(|it| it.metadata.name.as_str()));
+        let hint = did_you_mean_hint(
+            name,
+            gateways
+                .iter()
+                .map(|gateway| gateway.metadata.name.as_str()),
+        );
         let message = format!("gateway \"{name}\" not found");
         let problem = Problem::new(Code::PcgMissing, path, message).hint(hint);
         return Check::failed(NAME, "not found", problem);

@@ -125,7 +125,7 @@ async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<Cluste
         let gateways = empty_list_if_forbidden(list_gateways(&context.palette).await)?;
         found.retain(|cluster| {
             let mut gateways = gateways.iter();
-            !gateways.any(|it| it.spec.spectro_cluster_uid == cluster.metadata.uid)
+            !gateways.any(|gateway| gateway.spec.spectro_cluster_uid == cluster.metadata.uid)
         });
     }
     Ok(found)
@@ -153,14 +153,14 @@ pub(crate) async fn select_project_for_new_cluster(context: &Context) -> Result<
 }
 
 async fn project_uid_to_name(context: &Context, project: &str) -> String {
-    let is_uid = project.len() == 24 && project.bytes().all(|it| it.is_ascii_hexdigit());
+    let is_uid = project.len() == 24 && project.bytes().all(|byte| byte.is_ascii_hexdigit());
     if !is_uid {
         return project.to_owned();
     }
     let projects = context.palette.tenant().projects().list().await;
     let projects = projects.and_then(List::complete).unwrap_or_default();
     let mut projects = projects.into_iter().map(|project| project.metadata);
-    let found = projects.find(|it| it.uid == project);
+    let found = projects.find(|known| known.uid == project);
     found.map_or_else(|| project.to_owned(), |found| found.name)
 }
 

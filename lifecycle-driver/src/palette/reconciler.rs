@@ -236,18 +236,18 @@ impl<'a> UpdateReconciler<'a> {
         packs.iter().all(|pack| !pack.failed)
             && packs
                 .iter()
-                .any(|pack| addons.iter().any(|it| it.name == pack.profile))
+                .any(|pack| addons.iter().any(|addon| addon.name == pack.profile))
     }
 
     /// A machine can become usable or unusable without a MAAS event, so a blocked operation needs a complete list.
     async fn relist_machines_if_blocked(&mut self, status: &Status) {
-        let is_busy = status.unreleased_machines().any(|it| {
+        let is_busy = status.unreleased_machines().any(|machine| {
             matches!(
-                it.status,
+                machine.status,
                 MachineStatus::Deploying | MachineStatus::DiskErasing
             )
         });
-        let changes_ms = status.machines.iter().map(|it| it.since_ms);
+        let changes_ms = status.machines.iter().map(|machine| machine.since_ms);
         let quiet_ms = status.at_ms
             - changes_ms.fold(self.goal.since_ms.max(self.machines_listed_ms), Millis::max);
         let is_stalled = !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(status);
@@ -269,12 +269,12 @@ impl<'a> UpdateReconciler<'a> {
         let steps =
             steps.filter(|step| self.is_created || step.request != UpdateRequest::RemovePool);
         let (sent, new): (Vec<_>, Vec<_>) =
-            steps.partition(|it| self.is_request_already_sent(&it.request, diff));
+            steps.partition(|step| self.is_request_already_sent(&step.request, diff));
         let drifted = sent.into_iter().map(|step| step.change.clone());
         // The record of a detached profile stays if Palette ignores our annotation, which is no conflict.
-        let drifted = drifted.filter(|it| {
+        let drifted = drifted.filter(|change| {
             !matches!(
-                it,
+                change,
                 Change::AddonProfile {
                     from: None,
                     to: None,
@@ -325,8 +325,11 @@ impl<'a> UpdateReconciler<'a> {
             error = error.with_evidence("blocked by", problem.to_string());
         }
 
-        let fix = blockers.iter().find(|it| !it.hint.is_empty());
-        let hint = fix.map_or_else(|| "fix the cause".into(), |it| it.to_message(&it.hint));
+        let fix = blockers.iter().find(|blocker| !blocker.hint.is_empty());
+        let hint = fix.map_or_else(
+            || "fix the cause".into(),
+            |blocker| blocker.to_message(&blocker.hint),
+        );
         Err(error
             .with_details(serde_json::json!({ "problems": blockers }))
             .with_hint(message![hint, "; then apply the document again"]))
@@ -571,7 +574,7 @@ impl Reconciler for UpdateReconciler<'_> {
             self.check_before_request(final_diff)?;
             self.goal.expect_pending_repave(final_diff);
             let mut repaved = final_diff.pool_sizes();
-            repaved.retain(|it| final_diff.changes.is_in_pending_repave(&it.name));
+            repaved.retain(|pool| final_diff.changes.is_in_pending_repave(&pool.name));
             self.losses.record_request(&repaved);
             self.unchanged_pools
                 .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
@@ -623,7 +626,7 @@ impl Reconciler for UpdateReconciler<'_> {
             let is_erasing = status
                 .machines
                 .iter()
-                .any(|it| it.status == MachineStatus::DiskErasing);
+                .any(|machine| machine.status == MachineStatus::DiskErasing);
             if status.at_ms - self.goal.since_ms >= PACK_STALL_MS && !is_erasing {
                 self.watch.fail_if_packs_failed()?;
             }

@@ -21,11 +21,11 @@ pub(super) async fn check_region(
     let endpoint = cluster
         .status
         .as_ref()
-        .and_then(|it| it.api_endpoints.first());
+        .and_then(|status| status.api_endpoints.first());
     let reported = ReportedCluster {
         uid: &cluster.metadata.uid,
         name: &cluster.metadata.name,
-        api_host: endpoint.map_or("", |it| &it.host),
+        api_host: endpoint.map_or("", |endpoint| &endpoint.host),
         nodes,
     };
     if !context.local_clusters.needs_check(&reported) {
@@ -57,7 +57,7 @@ async fn read_maas_url(palette: &Client, cluster: &Cluster) -> Result<String, Er
     match config
         .spec
         .cloud_account_ref
-        .filter(|it| !it.uid.is_empty())
+        .filter(|reference| !reference.uid.is_empty())
     {
         Some(account) => Ok(palette
             .cloud_account(account.uid)

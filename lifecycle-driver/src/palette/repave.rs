@@ -177,7 +177,7 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
         let annotations = cluster.get().await?.metadata.annotations;
         match annotations
             .get(APPROVAL_ANNOTATION)
-            .is_some_and(|it| !it.is_empty())
+            .is_some_and(|value| !value.is_empty())
         {
             true => cluster.set_own_annotation(APPROVAL_ANNOTATION, None).await,
             false => Ok(()),

@@ -105,9 +105,9 @@ impl Resize {
         }
 
         let stored = fetch_cluster(&context, &found.uid).await?;
-        let workers = stored.pools.iter().filter(|it| !it.is_control_plane);
+        let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
         let workers: Vec<_> = workers
-            .map(|it| (&*it.name, autoscaling_bounds(it).is_some()))
+            .map(|pool| (&*pool.name, autoscaling_bounds(pool).is_some()))
             .collect();
         let pool = select_pool_to_scale(cluster, &workers, pool)?;
 
@@ -217,12 +217,12 @@ impl Resize {
             tokio::try_join!(list_gateways(&context.palette), list_resource_pools(maas))?;
         let gateway = gateways
             .iter()
-            .find(|it| self.stored.gateway_uid.as_ref() == Some(&it.metadata.uid));
+            .find(|gateway| self.stored.gateway_uid.as_ref() == Some(&gateway.metadata.uid));
         let mut spec = self.stored.to_cluster_spec();
-        spec.pcg_id = gateway.map(|it| it.metadata.name.clone());
+        spec.pcg_id = gateway.map(|gateway| gateway.metadata.name.clone());
         let mut target = spec.clone();
         let pools = target.control_plane.iter_mut().chain(&mut target.workers);
-        for pool in pools.filter(|it| it.id == self.pool) {
+        for pool in pools.filter(|pool| pool.id == self.pool) {
             pool.size = self.size;
         }
         let machines = list_candidate_machines(

@@ -185,13 +185,17 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
         account,
-        api_hosts: status.api_endpoints.into_iter().map(|it| it.host).collect(),
+        api_hosts: status
+            .api_endpoints
+            .into_iter()
+            .map(|endpoint| endpoint.host)
+            .collect(),
         gateway_uid,
         description: description.cloned().unwrap_or_default(),
         approved: metadata
             .annotations
             .get(APPROVAL_ANNOTATION)
-            .filter(|it| !it.is_empty())
+            .filter(|approval| !approval.is_empty())
             .cloned(),
         applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
         added_bindings: AddedBindings::from_annotations(&metadata.annotations),
@@ -202,7 +206,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         template_uid: cluster
             .spec
             .template
-            .map(|it| it.uid)
+            .map(|template| template.uid)
             .filter(|uid| !uid.is_empty()),
         uid: metadata.uid,
         name: metadata.name,
@@ -255,7 +259,12 @@ impl StoredCluster {
 
     pub(crate) fn infra_profile(&self) -> Option<&ClusterProfileTemplate> {
         let mut profiles = self.profiles.iter();
-        profiles.find(|it| matches!(it.kind, Some(ProfileType::Cluster | ProfileType::Infra)))
+        profiles.find(|profile| {
+            matches!(
+                profile.kind,
+                Some(ProfileType::Cluster | ProfileType::Infra)
+            )
+        })
     }
 
     pub(crate) fn pool(&self, name: &str) -> Option<&NodePool> {
@@ -336,7 +345,10 @@ pub(crate) fn cluster_to_status(cluster: &Cluster, at_ms: i64) -> Status {
 
 /// Classifies packs as Spectro Cloud's Terraform provider does. Before a cluster runs, only failures are of interest.
 fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
-    let reported = cluster.status.as_ref().map_or(&[][..], |it| &it.packs);
+    let reported = cluster
+        .status
+        .as_ref()
+        .map_or(&[][..], |status| &status.packs);
     let mut unready = Vec::new();
     for profile in &cluster.spec.profiles {
         let installing = |name: &str| UnreadyPack {
@@ -347,7 +359,7 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
 
         let own: Vec<_> = reported
             .iter()
-            .filter(|it| it.profile_uid == profile.uid)
+            .filter(|pack| pack.profile_uid == profile.uid)
             .collect();
         if own.is_empty() && !reported.is_empty() {
             // The cluster's agent has not reported a newly attached profile yet.
@@ -376,7 +388,10 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
 }
 
 pub(crate) fn describe_unmet_conditions(status: &Status) -> String {
-    let open = status.conditions.iter().filter(|it| it.status != "True");
+    let open = status
+        .conditions
+        .iter()
+        .filter(|condition| condition.status != "True");
     let open = open.map(|condition| match &*condition.message {
         "" => condition.name.clone(),
         message => format!("{}: {message}", condition.name),

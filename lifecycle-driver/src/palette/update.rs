@@ -223,7 +223,7 @@ pub(crate) async fn build_profile_update_request(
         options = profile_options(&after, &ProfileComparison::new(&after).update);
     }
     options.replaces = before
-        .map(|it| it.profile.metadata.uid)
+        .map(|before| before.profile.metadata.uid)
         .filter(|uid| *uid != options.uid);
     Ok(ProfilesOptions::new(options)
         .apply(ApplyAction::Now)

@@ -44,9 +44,9 @@ impl<'a> Validation<'a> {
         texts: impl Iterator<Item = &'t String>,
         mut secrets: Vec<String>,
     ) -> Self {
-        secrets.extend(texts.flat_map(|it| pack_values::split_credentials(it).1));
-        secrets.retain(|it| it.len() >= MIN_SECRET_BYTES);
-        secrets.sort_by_key(|it| std::cmp::Reverse(it.len()));
+        secrets.extend(texts.flat_map(|text| pack_values::split_credentials(text).1));
+        secrets.retain(|secret| secret.len() >= MIN_SECRET_BYTES);
+        secrets.sort_by_key(|secret| std::cmp::Reverse(secret.len()));
         Self {
             context,
             subject,
@@ -61,11 +61,11 @@ impl<'a> Validation<'a> {
         locate: impl Fn(&str) -> Option<String>,
     ) -> Vec<Problem> {
         match response {
-            Ok(found) => Vec::from_iter(found.iter().map(|it| {
+            Ok(found) => Vec::from_iter(found.iter().map(|rejection| {
                 let problem = self
-                    .rejection(&it.code, &it.message)
-                    .with_evidence("concerns", &it.subject);
-                problem.with_path(locate(&it.subject).unwrap_or_default())
+                    .rejection(&rejection.code, &rejection.message)
+                    .with_evidence("concerns", &rejection.subject);
+                problem.with_path(locate(&rejection.subject).unwrap_or_default())
             })),
             // Another run has just created it, which the create request handles.
             Err(error) if is_name_taken(&error) => Vec::new(),
@@ -103,7 +103,9 @@ impl<'a> Validation<'a> {
 
 fn is_name_taken(error: &Error) -> bool {
     error.kind() == ErrorKind::AlreadyExists
-        && !error.server_code().is_some_and(|it| it.contains("Pack"))
+        && !error
+            .server_code()
+            .is_some_and(|code| code.contains("Pack"))
 }
 
 /// Returns whether Palette has judged the request. A missing route, a missing permission and an outage say nothing about it.

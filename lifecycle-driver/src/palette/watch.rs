@@ -232,7 +232,9 @@ impl<'a> ClusterWatch<'a> {
 
     pub(crate) fn machine_as_created_resource(&self, machine: &ObservedMachine) -> Resource {
         let ownership = self.ownership.get(&machine.system_id);
-        let holder = ownership.map(|it| it.holder.clone()).unwrap_or_default();
+        let holder = ownership
+            .map(|ownership| ownership.holder.clone())
+            .unwrap_or_default();
         Resource::machine(&machine.hostname, Some(machine.system_id.clone())).with_owner(holder)
     }
 
@@ -243,7 +245,9 @@ impl<'a> ClusterWatch<'a> {
     }
 
     pub(crate) fn unreleased_machines(&self) -> Vec<Leftover> {
-        find_unreleased_machines(&self.last, |it| self.machine_as_created_resource(it))
+        find_unreleased_machines(&self.last, |machine| {
+            self.machine_as_created_resource(machine)
+        })
     }
 
     /// Only the overview has the health, and only after provisioning.
@@ -284,7 +288,7 @@ impl<'a> ClusterWatch<'a> {
 
     /// Counts a released machine as in use if the cluster has allocated the machine again.
     fn track_reallocated_machines(&mut self, status: &mut Status) {
-        for machine in status.machines.iter_mut().filter(|it| it.back) {
+        for machine in status.machines.iter_mut().filter(|machine| machine.back) {
             let has_node = status
                 .nodes
                 .iter()
@@ -311,7 +315,7 @@ impl<'a> ClusterWatch<'a> {
         let ids = [self.uid.as_str(), self.name.as_str()];
         let annotations = found
             .iter()
-            .flat_map(|it| it.workload_annotations.iter().flatten());
+            .flat_map(|machine| machine.workload_annotations.iter().flatten());
         for (key, _) in annotations.filter(|(_, value)| ids.contains(&value.as_str())) {
             self.cluster_annotations.insert(key.clone());
         }
@@ -409,7 +413,7 @@ impl NodeMachines {
         nodes: &mut [ObservedNode],
     ) -> Result<Vec<MachineSummary>, Error> {
         let key = |node: &ObservedNode| (node.uid.clone(), node.name.clone());
-        let mut nodes = Vec::from_iter(nodes.iter_mut().filter(|it| !it.name.is_empty()));
+        let mut nodes = Vec::from_iter(nodes.iter_mut().filter(|node| !node.name.is_empty()));
         for node in &mut nodes {
             self.hostnames.insert(node.name.clone());
             let known = self.system_ids.get(&key(node)).cloned();
@@ -425,9 +429,9 @@ impl NodeMachines {
         // MAAS cannot filter by address, so the whole region is read, but only once for each node.
         let lost = nodes
             .iter()
-            .filter(|it| it.system_id.is_none() && !it.addresses.is_empty());
+            .filter(|node| node.system_id.is_none() && !node.addresses.is_empty());
         let lost = Vec::from_iter(
-            lost.map(|it| it.uid.clone())
+            lost.map(|node| node.uid.clone())
                 .filter(|uid| !self.searched.contains(uid)),
         );
         if !lost.is_empty() {
@@ -436,7 +440,7 @@ impl NodeMachines {
                 .list_as::<MachineSummary>(&MachineFilter::new())
                 .await?;
             let mut all = all.complete()?;
-            all.retain(|it| it.owner.is_some() || it.status == NodeStatus::Deployed);
+            all.retain(|machine| machine.owner.is_some() || machine.status == NodeStatus::Deployed);
             match_nodes(
                 &mut nodes,
                 &Vec::from_iter(all.iter().map(MachineIdentity::from)),
@@ -450,8 +454,8 @@ impl NodeMachines {
             }
         }
 
-        found.retain(|it| self.pools.contains_key(&it.system_id));
-        let listed = BTreeSet::from_iter(found.iter().map(|it| it.system_id.clone()));
+        found.retain(|machine| self.pools.contains_key(&machine.system_id));
+        let listed = BTreeSet::from_iter(found.iter().map(|machine| machine.system_id.clone()));
         let unlisted = Vec::from_iter(
             self.pools
                 .keys()
@@ -460,10 +464,11 @@ impl NodeMachines {
         );
         let renamed = list_machines_by_filter(MachineFilter::system_id, &unlisted, maas).await?;
         self.hostnames
-            .extend(renamed.iter().map(|it| it.hostname.clone()));
+            .extend(renamed.iter().map(|machine| machine.hostname.clone()));
         // The other machines were deleted from MAAS.
-        self.pools
-            .retain(|id, _| listed.contains(id) || renamed.iter().any(|it| it.system_id == *id));
+        self.pools.retain(|id, _| {
+            listed.contains(id) || renamed.iter().any(|machine| machine.system_id == *id)
+        });
         found.extend(renamed);
         Ok(found)
     }
@@ -564,7 +569,7 @@ pub(crate) fn to_observed_node(pool: &str, machine: &Machine) -> ObservedNode {
         ready: reported_readiness(machine) == Some(true),
         cordoned: maintenance.is_some_and(|m| m.action == "cordon" && m.state != "Failed"),
         created_ms: created.map(jiff::Timestamp::as_millisecond),
-        addresses: addresses.map(|it| it.address.clone()).collect(),
+        addresses: addresses.map(|address| address.address.clone()).collect(),
     }
 }
 
@@ -648,7 +653,7 @@ impl Reconciler for StatusFollower<'_> {
         {
             let stored = fetch_cluster(self.watch.context, &self.watch.uid).await;
             self.watch
-                .add_watched_pools(stored.into_iter().flat_map(|it| it.pool_names()));
+                .add_watched_pools(stored.into_iter().flat_map(|stored| stored.pool_names()));
         }
         let before = self.watch.last.clone();
         let status = self.watch.poll(Some(report)).await?;

@@ -61,7 +61,8 @@ impl ReplacementTargets {
 
     pub(crate) fn is_approved_by(&self, annotation: Option<&str>) -> bool {
         let parts = annotation.unwrap_or_default().split(' ');
-        let approved: BTreeMap<&str, &str> = parts.filter_map(|it| it.split_once('=')).collect();
+        let approved: BTreeMap<&str, &str> =
+            parts.filter_map(|part| part.split_once('=')).collect();
         let is_approved = |(pool, revision): (&String, &String)| {
             // The annotation of an earlier release has no labels and taints.
             let forms = [Some(&**revision), revision.split(SETTINGS_SEPARATOR).next()];

@@ -44,7 +44,7 @@ pub struct Line {
 
 impl Line {
     pub(super) fn new(kind: LineKind, label: &str, columns: &str, text: &str) -> Self {
-        let [label, columns, text] = [label, columns, text].map(|it| OneLine(it).to_string());
+        let [label, columns, text] = [label, columns, text].map(|text| OneLine(text).to_string());
         Self {
             kind,
             label,

@@ -199,7 +199,7 @@ impl SetLimit {
     /// Returns the positions of the documents that release or redeploy machines.
     pub(crate) fn documents_with_losses(&self) -> Vec<usize> {
         let documents = self.lock();
-        let losing = documents.iter().filter(|(_, it)| it.lost > 0);
+        let losing = documents.iter().filter(|(_, document)| document.lost > 0);
         losing.map(|(index, _)| *index).collect()
     }
 
@@ -215,13 +215,18 @@ fn check_total(
     consequence: &str,
 ) -> Result<(), Error> {
     let sum = |of: fn(&Losses) -> u32| documents.values().map(of).fold(0, u32::saturating_add);
-    let (lost, in_use) = (sum(|it| it.lost), sum(|it| it.in_use));
+    let (lost, in_use) = (
+        sum(|document| document.lost),
+        sum(|document| document.in_use),
+    );
     if check_max_lost("", limit, lost, in_use).is_none() {
         return Ok(());
     }
 
-    let losing = documents.values().filter(|it| it.lost > 0);
-    let parts = Vec::from_iter(losing.map(|it| format!("{} in \"{}\"", it.lost, it.name)));
+    let losing = documents.values().filter(|document| document.lost > 0);
+    let parts = Vec::from_iter(
+        losing.map(|document| format!("{} in \"{}\"", document.lost, document.name)),
+    );
     let in_use = format_count(in_use as usize, "in-use machine");
     let message = format!("the documents together would release or redeploy {lost} of {in_use}");
     let error = Error::refused(TOO_MANY_LOST, message).with_evidence(
@@ -337,12 +342,12 @@ impl ClusterLosses {
         for (name, zones) in group_by_pool(pools.iter().filter(|pool| pool.is_replaced)) {
             if !self.replaced_pools.contains_key(name) {
                 // `planned` has only the nodes above the desired size.
-                let kept = zones.iter().map(|it| it.current.min(it.desired));
+                let kept = zones.iter().map(|zone| zone.current.min(zone.desired));
                 self.planned = kept.fold(self.planned, u32::saturating_add);
                 self.replaced_pools.insert(name.to_owned(), 0);
             }
 
-            let nodes = zones.iter().flat_map(|it| &it.replaced_nodes).cloned();
+            let nodes = zones.iter().flat_map(|zone| &zone.replaced_nodes).cloned();
             let nodes = BTreeSet::from_iter(nodes);
             let replaced = self.requested.entry(name.to_owned());
             let replaced = replaced.or_insert_with(|| ReplacedNodes {
@@ -357,7 +362,7 @@ impl ClusterLosses {
         let repeated = self
             .requested
             .get(pool)
-            .map_or(0, |it| count(it.repeated.iter()));
+            .map_or(0, |requested| count(requested.repeated.iter()));
         repeated.saturating_sub(self.replaced_pools.get(pool).copied().unwrap_or(0))
     }
 }

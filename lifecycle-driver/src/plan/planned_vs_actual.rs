@@ -70,13 +70,16 @@ impl FiguresRecorder {
         let figures = &mut self.figures;
         for pool in pools {
             let key = cluster_pool_key(&self.cluster, pool);
-            let machines = status.machines.iter().filter(|it| it.pool == pool);
-            let allocated = count(machines.filter(|it| is_machine_allocated(it.status)));
+            let machines = status
+                .machines
+                .iter()
+                .filter(|machine| machine.pool == pool);
+            let allocated = count(machines.filter(|machine| is_machine_allocated(machine.status)));
             let peak = figures.peak_machines.entry(key.clone()).or_default();
             *peak = allocated.max(*peak);
 
-            let running = status.pool(pool).filter(|it| it.state == "Running");
-            let available = count(running.filter(|it| it.ready && !it.cordoned));
+            let running = status.pool(pool).filter(|node| node.state == "Running");
+            let available = count(running.filter(|node| node.ready && !node.cordoned));
             let least = figures.min_available.entry(key.clone());
             let least = least.or_insert(available);
             *least = available.min(*least);

@@ -146,9 +146,9 @@ impl ClusterPreview {
         let bootstrap = self
             .agreement
             .as_ref()
-            .and_then(|it| it.settings()?.get(super::settings::BOOTSTRAP_CLUSTER));
-        view.notes.extend(bootstrap.map(|it| {
-            format!("The registration manifest is applied to the bootstrap cluster {it}.")
+            .and_then(|saved| saved.settings()?.get(super::settings::BOOTSTRAP_CLUSTER));
+        view.notes.extend(bootstrap.map(|address| {
+            format!("The registration manifest is applied to the bootstrap cluster {address}.")
         }));
 
         let mut pools = self.turnover();
@@ -176,19 +176,20 @@ impl ClusterPreview {
 
         // Palette ignores `max_parallel`.
         let mut saved = self.agreement.iter();
-        view.is_serial &= saved.any(|it| it.place.management_cluster.is_some());
+        view.is_serial &= saved.any(|saved| saved.place.management_cluster.is_some());
 
-        view.notes.extend(self.unfinished.map(|it| match it {
-            Unfinished::Creation => {
-                "Creation is still in progress; `apply` waits for it.".to_owned()
-            }
-            Unfinished::Change => {
-                "An earlier change is still in progress; `apply` waits for it.".to_owned()
-            }
-            Unfinished::Recovery => {
-                "The cluster is not healthy; `apply` waits until it has recovered.".to_owned()
-            }
-        }));
+        view.notes
+            .extend(self.unfinished.map(|unfinished| match unfinished {
+                Unfinished::Creation => {
+                    "Creation is still in progress; `apply` waits for it.".to_owned()
+                }
+                Unfinished::Change => {
+                    "An earlier change is still in progress; `apply` waits for it.".to_owned()
+                }
+                Unfinished::Recovery => {
+                    "The cluster is not healthy; `apply` waits until it has recovered.".to_owned()
+                }
+            }));
         if self.feasible {
             view.notes.extend(self.plan.notes.iter().cloned());
         }
@@ -201,8 +202,8 @@ impl ClusterPreview {
 
         // The rows of a renamed pool do not show that the old pool is removed last.
         let has = |is_kind: fn(&Change) -> bool| self.changes.iter().any(is_kind);
-        view.shows_steps = has(|it| matches!(it, Change::NewPool { .. }))
-            && has(|it| matches!(it, Change::RemovedPool { .. }));
+        view.shows_steps = has(|change| matches!(change, Change::NewPool { .. }))
+            && has(|change| matches!(change, Change::RemovedPool { .. }));
         if shows_all || view.shows_steps {
             view.steps = timed_steps(&self.plan, &describe_actions(&self.plan, &BTreeMap::new()));
         }

@@ -79,12 +79,15 @@ impl PlanView {
             (None, Some(_)) => view.endpoints.push("Cluster API".to_owned()),
             (None, None) => view.kind = "Machine pools",
         }
-        if lost.iter().any(|it| it.kind == ResourceKind::Gateway) {
+        if lost
+            .iter()
+            .any(|resource| resource.kind == ResourceKind::Gateway)
+        {
             view.kind = "Gateway";
         }
         if lost
             .iter()
-            .any(|it| it.kind == ResourceKind::ClusterProfile)
+            .any(|resource| resource.kind == ResourceKind::ClusterProfile)
         {
             view.kind = "Cluster profile";
         }
@@ -126,7 +129,7 @@ impl PlanView {
 
             for change in listed {
                 let [old, new] =
-                    [&change.old, &change.new].map(|it| it.as_deref().unwrap_or("(not set)"));
+                    [&change.old, &change.new].map(|value| value.as_deref().unwrap_or("(not set)"));
                 self.add_row(
                     LineKind::Update,
                     subject.clone(),
@@ -233,20 +236,25 @@ impl PlanView {
         plan: &Plan,
     ) -> Self {
         // The engine finds some problems again that the driver's checks report in more detail.
-        let is_blocker = |code: &str| blockers.iter().any(|it| it.code == code);
-        let is_risk = |it: &Problem| plan.risks.iter().any(|risk| risk.message == it.message);
+        let is_blocker = |code: &str| blockers.iter().any(|blocker| blocker.code == code);
+        let is_risk = |problem: &Problem| {
+            plan.risks
+                .iter()
+                .any(|risk| risk.message == problem.message)
+        };
         let own = warnings
             .iter()
-            .filter(|it| !(is_risk(it) && is_blocker(&it.code)));
+            .filter(|problem| !(is_risk(problem) && is_blocker(&problem.code)));
         let risks = plan
             .risks
             .iter()
             .cloned()
             .map(Problem::from)
             .filter(|risk| {
-                let is_reported = |it: &Problem| {
-                    let is_other_finding = is_risk(it) || it.code.starts_with("W_");
-                    it.code == risk.code && (it.message == risk.message || !is_other_finding)
+                let is_reported = |problem: &Problem| {
+                    let is_other_finding = is_risk(problem) || problem.code.starts_with("W_");
+                    problem.code == risk.code
+                        && (problem.message == risk.message || !is_other_finding)
                 };
                 !is_blocker(&risk.code) && !warnings.iter().any(is_reported)
             });
@@ -255,8 +263,13 @@ impl PlanView {
         for warning in own.cloned().chain(risks).map(Problem::into_warning) {
             // A warning that a rollout will wait names the error that it becomes if the plan is blocked.
             let rule = warning.args.read(arg::RULE);
-            let mut blockers = self.problems.iter_mut().filter(|it| it.is_error());
-            match blockers.find(|it| rule == Some(&it.code) && it.path == warning.path) {
+            let mut blockers = self
+                .problems
+                .iter_mut()
+                .filter(|problem| problem.is_error());
+            match blockers
+                .find(|blocker| rule == Some(&blocker.code) && blocker.path == warning.path)
+            {
                 Some(blocker) => blocker.hint = warning.hint,
                 None => self.problems.push(warning),
             }
@@ -280,28 +293,40 @@ impl PlanView {
 
     /// Merges problems that many machines have for the same reason.
     pub(super) fn group_problems(&self) -> Vec<Problem> {
-        let machine = |it: &Problem| {
-            let name = it.args.json(arg::HOSTNAME).or(it.args.json(arg::MACHINE));
+        let machine = |problem: &Problem| {
+            let name = problem
+                .args
+                .json(arg::HOSTNAME)
+                .or(problem.args.json(arg::MACHINE));
             Some(name?.as_str()?.to_owned())
         };
-        let key = |it: &Problem| {
-            let reason = machine(it).and(it.args.json(arg::REASON))?;
-            Some((it.code.clone(), it.path.clone(), reason.to_string()))
+        let key = |problem: &Problem| {
+            let reason = machine(problem).and(problem.args.json(arg::REASON))?;
+            Some((
+                problem.code.clone(),
+                problem.path.clone(),
+                reason.to_string(),
+            ))
         };
 
         let mut groups: BTreeMap<_, Vec<String>> = BTreeMap::new();
-        for (key, problem) in self.problems.iter().filter_map(|it| Some((key(it)?, it))) {
+        for (key, problem) in self
+            .problems
+            .iter()
+            .filter_map(|problem| Some((key(problem)?, problem)))
+        {
             groups.entry(key).or_default().extend(machine(problem));
         }
         groups.retain(|_, machines| machines.len() > MAX_SIMILAR_PROBLEMS && !self.shows_all);
 
-        let problems = self.problems.iter().filter_map(|it| {
-            let Some(machines) = key(it).and_then(|key| groups.get_mut(&key)) else {
-                return Some(it.clone());
+        let problems = self.problems.iter().filter_map(|problem| {
+            let Some(machines) = key(problem).and_then(|key| groups.get_mut(&key)) else {
+                return Some(problem.clone());
             };
             let machines = std::mem::take(machines);
             Some(
-                it.clone()
+                problem
+                    .clone()
                     .with_evidence("also affects", self.names(machines.get(1..)?)),
             )
         });
@@ -345,7 +370,7 @@ impl PlanView {
         let width = |column: usize| {
             let cells = self.rows.iter().map(|(_, cells)| &cells[column]);
             cells
-                .map(|it| OneLine(it).to_string().chars().count())
+                .map(|cell| OneLine(cell).to_string().chars().count())
                 .max()
                 .unwrap_or(0)
         };
@@ -356,7 +381,7 @@ impl PlanView {
             let mark = format!("  {:>marks$} ", kind.mark());
             let columns = cells.iter().zip(&widths);
             let columns =
-                columns.map(|(it, width)| format!("{:width$}  ", OneLine(it).to_string()));
+                columns.map(|(cell, width)| format!("{:width$}  ", OneLine(cell).to_string()));
             let mark = if marks == 0 { "" } else { &mark };
             Line::new(*kind, mark, &columns.collect::<String>(), &cells[count])
         });
@@ -383,8 +408,8 @@ impl PlanView {
     /// Returns the paragraphs between the heading and the steps: the changes, the notes and each problem.
     #[must_use]
     pub fn body(&self) -> Vec<Vec<Line>> {
-        let intro = self.intro.iter().map(|it| Line::plain(it)).collect();
-        let notes = self.notes.iter().map(|it| Line::plain(it)).collect();
+        let intro = self.intro.iter().map(|text| Line::plain(text)).collect();
+        let notes = self.notes.iter().map(|text| Line::plain(text)).collect();
         let mut paragraphs = vec![intro, self.change_lines(), notes];
         paragraphs.extend(self.group_problems().iter().map(Self::problem_lines));
         paragraphs.retain(|lines| !lines.is_empty());
@@ -445,7 +470,7 @@ impl PlanView {
 impl fmt::Display for PlanView {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let mut lines = self.lines().into_iter();
-        lines.try_for_each(|it| writeln!(f, "{}{}{}", it.label, it.columns, it.text))
+        lines.try_for_each(|line| writeln!(f, "{}{}{}", line.label, line.columns, line.text))
     }
 }
 
@@ -467,7 +492,7 @@ pub(crate) fn describe_causes(plan: &Plan, pool: &str) -> Option<String> {
     let causes = plan
         .pools
         .iter()
-        .find(|it| it.name == pool)?
+        .find(|figures| figures.name == pool)?
         .replaced_because
         .as_ref()?;
     Some(format!("changed {}", causes.join(" and ")))

@@ -16,7 +16,7 @@ use super::settings::PlannedSettings;
 impl PoolSize {
     fn describe_excess_over_saved_plan(&self, approved: &SavedPlan) -> Option<String> {
         let name = &self.name;
-        let is_in_pool = |it: &&AffectedResource| it.pool.as_ref() == Some(name);
+        let is_in_pool = |resource: &&AffectedResource| resource.pool.as_ref() == Some(name);
         let named =
             u32::try_from(approved.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
@@ -46,8 +46,8 @@ impl PoolSize {
         }
 
         let replaced = needed.lost.iter();
-        let replaced = replaced.filter(|it| self.replaced_nodes.contains(&it.uid));
-        let unlisted = replaced.filter(|it| !approved.allows_releasing(it));
+        let replaced = replaced.filter(|resource| self.replaced_nodes.contains(&resource.uid));
+        let unlisted = replaced.filter(|resource| !approved.allows_releasing(resource));
         unlisted.map(AffectedResource::describe_removal).collect()
     }
 }

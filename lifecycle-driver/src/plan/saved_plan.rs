@@ -260,7 +260,9 @@ impl SavedPlan {
             return 0;
         }
         let named = self.lost.iter();
-        let named = named.filter(|it| it.kind == ResourceKind::Machine).count();
+        let named = named
+            .filter(|resource| resource.kind == ResourceKind::Machine)
+            .count();
         let chosen: u32 = self.chosen.values().sum();
         u32::try_from(named).map_or(u32::MAX, |named| named.saturating_add(chosen))
     }
@@ -271,9 +273,9 @@ impl SavedPlan {
         let unfinished = self
             .unfinished
             .iter()
-            .filter(|it| !self.staying.contains(&it.uid));
+            .filter(|resource| !self.staying.contains(&resource.uid));
         let leaving = self.lost.iter().chain(unfinished);
-        for machine in leaving.filter(|it| it.kind == ResourceKind::Machine) {
+        for machine in leaving.filter(|resource| resource.kind == ResourceKind::Machine) {
             let pool = pools
                 .entry(machine.pool.clone().unwrap_or_default())
                 .or_default();
@@ -364,7 +366,7 @@ impl SavedPlan {
         };
         let place = &self.place;
         let known = [&place.palette, &place.project, &place.management_cluster];
-        let [palette, project, management] = known.map(|it| it.as_deref().unwrap_or("none"));
+        let [palette, project, management] = known.map(|name| name.as_deref().unwrap_or("none"));
         [
             ("operation", purpose),
             ("target", &self.name),
@@ -432,7 +434,10 @@ impl SavedPlan {
             _ => {}
         }
 
-        let lost = needed.lost.iter().filter(|it| !self.allows_releasing(it));
+        let lost = needed
+            .lost
+            .iter()
+            .filter(|resource| !self.allows_releasing(resource));
         excess.extend(lost.map(AffectedResource::describe_removal));
         for (pool, count) in &needed.chosen {
             let planned = self.chosen.get(pool).copied().unwrap_or(0);

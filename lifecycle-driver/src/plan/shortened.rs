@@ -19,8 +19,10 @@ impl PlanView {
 
         let mut counts: BTreeMap<(String, bool), usize> = BTreeMap::new();
         view.problems = self.group_problems();
-        view.problems.retain(|it| {
-            let count = counts.entry((it.code.clone(), it.is_error())).or_default();
+        view.problems.retain(|problem| {
+            let count = counts
+                .entry((problem.code.clone(), problem.is_error()))
+                .or_default();
             *count += 1;
             *count <= items
         });
@@ -67,14 +69,14 @@ impl PlanView {
         let blocked = failures.len()
             + views
                 .iter()
-                .filter(|it| it.problems.iter().any(Problem::is_error))
+                .filter(|view| view.problems.iter().any(Problem::is_error))
                 .count();
 
         let changed = views
             .iter()
-            .filter(|it| !it.rows.is_empty() || !it.problems.is_empty());
+            .filter(|view| !view.rows.is_empty() || !view.problems.is_empty());
         all.notes = changed
-            .map(|it| format!("{} {}: {}.", it.kind, it.name, it.summary))
+            .map(|view| format!("{} {}: {}.", view.kind, view.name, view.summary))
             .collect();
 
         all.problems = failures
@@ -82,10 +84,10 @@ impl PlanView {
             .map(|(name, error)| Problem::from_error(error).with_evidence("document", *name))
             .collect();
         all.problems
-            .extend(views.iter().flat_map(|it| it.problems.iter().cloned()));
+            .extend(views.iter().flat_map(|view| view.problems.iter().cloned()));
 
         all.set_totals(
-            [0, 1, 2].map(|index| views.iter().map(|it| it.counts[index]).sum()),
+            [0, 1, 2].map(|index| views.iter().map(|view| view.counts[index]).sum()),
             "machine",
             &lifecycle_core::Plan::default(),
         );

@@ -44,7 +44,9 @@ pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Er
     }
     let ids: Vec<String> = ids.into_iter().map(str::to_owned).collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, maas).await?;
-    let hostnames = machines.into_iter().map(|it| (it.system_id, it.hostname));
+    let hostnames = machines
+        .into_iter()
+        .map(|machine| (machine.system_id, machine.hostname));
     Ok(describe_actions(plan, &hostnames.collect()))
 }
 
@@ -52,9 +54,9 @@ pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Er
 /// IDs and names of existing nodes.
 pub(crate) fn describe_actions(plan: &Plan, hostnames: &BTreeMap<String, String>) -> Plan {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
-    let allocations = actions.filter(|it| matches!(it.verb, Verb::Allocate { .. }));
+    let allocations = actions.filter(|action| matches!(action.verb, Verb::Allocate { .. }));
     let allocated: BTreeSet<_> = allocations
-        .map(|it| (it.pool(), it.verb.system_id()))
+        .map(|action| (action.pool(), action.verb.system_id()))
         .collect();
 
     let mut plan = plan.clone();

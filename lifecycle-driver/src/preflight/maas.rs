@@ -56,7 +56,11 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     };
 
     let mut arches = BTreeSet::new();
-    for arch in document.plan().pools().filter_map(|it| it.arch.as_ref()) {
+    for arch in document
+        .plan()
+        .pools()
+        .filter_map(|pool| pool.arch.as_ref())
+    {
         let is_arm = arch.starts_with("arm64");
         arches.insert(if is_arm { "arm64" } else { "amd64" });
     }
@@ -179,7 +183,7 @@ pub(crate) fn check_pool_capacity(
     let hosts = inventory
         .vm_hosts
         .iter()
-        .map(|it| describe_vm_host(it, pool, inventory));
+        .map(|host| describe_vm_host(host, pool, inventory));
     let problem = hosts.fold(problem, |problem, host| {
         problem.with_evidence("VM host", host)
     });
@@ -220,7 +224,12 @@ pub(crate) fn check_machines(
     problems.extend(undeployable_warnings(inventory));
 
     let pools = report.pools.iter();
-    let pools = pools.map(|it| format!("{}: need {}, found {}", it.pool, it.need, it.fitting));
+    let pools = pools.map(|capacity| {
+        format!(
+            "{}: need {}, found {}",
+            capacity.pool, capacity.need, capacity.fitting
+        )
+    });
     Check::new(NAME, Vec::from_iter(pools).join("; "), problems)
 }
 
@@ -286,8 +295,10 @@ pub(crate) fn ignored_constraint_warnings(
     let pools = pools_with_paths(&plan).into_iter();
     for (path, pool) in pools.filter(|(_, pool)| !is_vm_pool(pool)) {
         let fitting = machines_matching_sent_constraints(pool, machines);
-        let is_small = |it: &&Machine| it.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb;
-        let is_other = |it: &&Machine| pool.arch.as_ref().is_some_and(|arch| *arch != it.arch);
+        let is_small =
+            |machine: &&Machine| machine.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb;
+        let is_other =
+            |machine: &&Machine| pool.arch.as_ref().is_some_and(|arch| *arch != machine.arch);
         let small = Vec::from_iter(fitting.clone().filter(is_small));
         let other = Vec::from_iter(fitting.filter(is_other));
 
@@ -348,7 +359,10 @@ pub(crate) fn check_network(
     let subnet = known.find(|subnet| Some(&subnet.id) == plan.network.subnet.as_ref());
     let free = subnet.map(|subnet| subnet.free_ips);
     if let (Some(cidr), Some(_), None) = (document.network.machine_subnet, inventory, subnet) {
-        let names: Vec<String> = subnets.iter().map(|it| it.cidr.to_string()).collect();
+        let names: Vec<String> = subnets
+            .iter()
+            .map(|subnet| subnet.cidr.to_string())
+            .collect();
         let message = format!("subnet {cidr} does not exist in MAAS");
         let hint = format!("use one of: {}", names.join(", "));
         problems.push(Problem::new(Code::NotFound, "/network/machine_subnet", message).hint(hint));
@@ -390,7 +404,7 @@ pub(crate) fn check_network(
 }
 
 fn describe_vm_host(host: &VmHost, pool: &PoolSpec, inventory: &MaasInventory) -> String {
-    let machine = host.host.as_ref().and_then(|it| it.system_id.as_ref());
+    let machine = host.host.as_ref().and_then(|node| node.system_id.as_ref());
     let reason = match machine {
         None => "does not run on a MAAS machine".to_owned(),
         _ if !inventory.usable_vm_host_ids.contains(&host.id) => {

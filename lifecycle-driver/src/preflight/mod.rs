@@ -237,13 +237,14 @@ impl Preflight {
 
         if !preview.is_new {
             self.checks
-                .retain(|it| !CREATION_ONLY_CHECKS.contains(&it.name));
+                .retain(|check| !CREATION_ONLY_CHECKS.contains(&check.name));
             self.addresses = None;
         }
 
         for check in &mut self.checks {
             let problems = check.problems.iter_mut();
-            for problem in problems.filter(|it| !contains_problem(it, &preview.blockers)) {
+            for problem in problems.filter(|problem| !contains_problem(problem, &preview.blockers))
+            {
                 problem.severity = Severity::Warning;
             }
             if check.outcome == CheckOutcome::Failed
@@ -309,7 +310,7 @@ const SEE_ABOVE: &str = "an earlier check failed";
 
 /// Returns whether `others` contains the problem with any severity.
 fn contains_problem(problem: &Problem, others: &[Problem]) -> bool {
-    others.iter().any(|it| it.is_same_fault(problem))
+    others.iter().any(|other| other.is_same_fault(problem))
 }
 
 /// Returns the checks for a failed login. Blames the API key if the server rejected it, and otherwise the server.

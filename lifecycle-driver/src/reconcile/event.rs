@@ -308,7 +308,9 @@ impl fmt::Display for EventKind {
                 reason,
                 ..
             } => {
-                let from = from.as_ref().map_or(String::new(), |it| format!("{it} → "));
+                let from = from
+                    .as_ref()
+                    .map_or(String::new(), |earlier| format!("{earlier} → "));
                 write_escaped!(f, "{hostname}: MAAS status {from}{to}")?;
                 let Some(reason) = reason else { return Ok(()) };
                 let lines: Vec<_> = reason.split(SCRIPT_OUTPUT_LINE).map(one_line).collect();

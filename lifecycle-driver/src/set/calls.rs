@@ -86,7 +86,7 @@ pub(super) async fn check(driver: &AnyDriver, set: &DocumentSet) -> Result<SetCh
             preflight: preflight?,
         });
     }
-    let ok = documents.iter().all(|it| it.preflight.ok);
+    let ok = documents.iter().all(|document| document.preflight.ok);
     Ok(SetCheck { ok, documents })
 }
 

@@ -95,7 +95,7 @@ pub fn is_missing(preview: &Result<DeletionPreview, Error>) -> bool {
                 && preview
                     .blockers
                     .iter()
-                    .any(|it| it.code == ErrorKind::NotFound.code())
+                    .any(|blocker| blocker.code == ErrorKind::NotFound.code())
         }
     }
 }
@@ -159,6 +159,6 @@ pub(super) fn refuse_blocked_deletions(
             .and_then(|proposal| proposal.admit(limits, Consent::NONE))
             .err()
     });
-    let names = Vec::from_iter(targets.iter().map(|it| &*it.name));
+    let names = Vec::from_iter(targets.iter().map(|target| &*target.name));
     refuse_all(&names, refusals.collect(), "deleted")
 }

@@ -184,8 +184,8 @@ pub(super) fn uses_profile(cluster: &AnyDocument, profile: &AnyDocument) -> bool
     let main = cluster
         .cluster_profile
         .iter()
-        .filter_map(|it| it.name.as_ref());
-    main.chain(cluster.addon_profiles.iter().map(|it| &it.name))
+        .filter_map(|profile| profile.name.as_ref());
+    main.chain(cluster.addon_profiles.iter().map(|addon| &addon.name))
         .any(|name| *name == profile.name)
 }
 

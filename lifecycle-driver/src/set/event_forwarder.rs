@@ -125,7 +125,7 @@ impl DeletionReviewer for EventForwarder<'_> {
 }
 
 fn nothing_to_delete_error(missing: &[DeletionTarget]) -> Error {
-    let names = Vec::from_iter(missing.iter().map(|it| it.name.clone()));
+    let names = Vec::from_iter(missing.iter().map(|resource| resource.name.clone()));
     Error::new(
         ErrorKind::NotFound,
         "none of the resources in the documents exists",

@@ -52,7 +52,7 @@ pub fn pair_versions(
             .unwrap_or_default();
         let found = candidates
             .into_iter()
-            .max_by_key(|it| identity(&earlier[*it]) == identity(&document));
+            .max_by_key(|index| identity(&earlier[*index]) == identity(&document));
         if let Some(index) = found {
             is_removed[index] = false;
         }
@@ -67,8 +67,8 @@ pub fn pair_versions(
         .iter()
         .zip(is_removed)
         .filter(|(_, is_removed)| *is_removed);
-    versions.extend(removed.map(|(it, _)| Versions {
-        document: it.clone(),
+    versions.extend(removed.map(|(document, _)| Versions {
+        document: document.clone(),
         earlier: None,
         is_removed: true,
     }));
@@ -204,8 +204,8 @@ pub(super) fn count_machines(document: &AnyDocument) -> u32 {
 
 fn count_spares_after(preview: &OfflinePreview, spares: u32) -> u32 {
     let pools = PoolTurnover::of_plan(&preview.plan);
-    let released: usize = pools.values().map(|it| it.leaving).sum();
-    let allocated: usize = pools.values().map(|it| it.joining).sum();
+    let released: usize = pools.values().map(|pool| pool.leaving).sum();
+    let allocated: usize = pools.values().map(|pool| pool.joining).sum();
     let left = (spares as usize)
         .saturating_add(released)
         .saturating_sub(allocated);
@@ -222,7 +222,7 @@ pub(crate) fn preview_change(
     let previews = preview_versions(&versions, spare_machines, None, is_cancelled);
     let previews = versions.iter().zip(previews);
     previews
-        .map(|(it, preview)| Ok(DocumentPreview::offline(&it.document, preview?)))
+        .map(|(versions, preview)| Ok(DocumentPreview::offline(&versions.document, preview?)))
         .collect::<Result<_, _>>()
         .map(SetPreview::new)
 }

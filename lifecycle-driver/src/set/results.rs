@@ -45,11 +45,15 @@ pub struct DocumentCheck {
 
 impl fmt::Display for SetCheck {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let texts = self.documents.iter().map(|it| {
-            let checks = it.preflight.clone().in_file(&it.file).to_string();
+        let texts = self.documents.iter().map(|document| {
+            let checks = document
+                .preflight
+                .clone()
+                .in_file(&document.file)
+                .to_string();
             format!(
                 "{}\n{}",
-                format_heading(&it.file, it.kind, &it.name),
+                format_heading(&document.file, document.kind, &document.name),
                 checks.trim_end()
             )
         });
@@ -112,7 +116,9 @@ pub struct DocumentPreview {
 
 impl SetPreview {
     pub(super) fn new(documents: Vec<DocumentPreview>) -> Self {
-        let mut clusters = documents.iter().filter_map(|it| it.cluster.as_ref());
+        let mut clusters = documents
+            .iter()
+            .filter_map(|document| document.cluster.as_ref());
         let views: Vec<PlanView> = documents
             .iter()
             .map(|document| document.view(false))
@@ -122,9 +128,11 @@ impl SetPreview {
             duration_p50_s,
             duration_p90_s,
             most_at_once: None,
-            needs_approval: clusters.any(|it| it.needs_approval),
-            feasible: documents.iter().all(|it| it.blockers.is_empty()),
-            has_changes: documents.iter().any(|it| it.has_changes),
+            needs_approval: clusters.any(|cluster| cluster.needs_approval),
+            feasible: documents
+                .iter()
+                .all(|document| document.blockers.is_empty()),
+            has_changes: documents.iter().any(|document| document.has_changes),
             documents,
         }
     }
@@ -235,11 +243,13 @@ impl DocumentPreview {
 
     fn view(&self, shows_all: bool) -> PlanView {
         let views = [
-            self.cluster.as_ref().map(|it| it.view(shows_all)),
-            self.pools.as_ref().map(|it| it.view(shows_all)),
-            self.profile.as_ref().map(|it| it.view(shows_all)),
-            self.deletion.as_ref().map(|it| it.view(shows_all)),
-            self.offline.as_ref().map(|it| it.view(shows_all)),
+            self.cluster.as_ref().map(|preview| preview.view(shows_all)),
+            self.pools.as_ref().map(|preview| preview.view(shows_all)),
+            self.profile.as_ref().map(|preview| preview.view(shows_all)),
+            self.deletion
+                .as_ref()
+                .map(|preview| preview.view(shows_all)),
+            self.offline.as_ref().map(|preview| preview.view(shows_all)),
         ];
         let mut view = views.into_iter().flatten().next().unwrap_or_default();
         view.kind = self.kind.title();
@@ -318,15 +328,15 @@ impl DocumentOutcome {
 /// Shows the result of each document.
 impl fmt::Display for SetOutcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let texts = self.documents.iter().flat_map(|it| {
+        let texts = self.documents.iter().flat_map(|document| {
             [
-                it.cluster.as_ref().map(ToString::to_string),
-                it.gateway.as_ref().map(ToString::to_string),
-                it.pools.as_ref().map(ToString::to_string),
-                it.profile.as_ref().map(ToString::to_string),
-                it.deleted_cluster.as_ref().map(ToString::to_string),
-                it.released_pools.as_ref().map(ToString::to_string),
-                it.deleted_profile.as_ref().map(ToString::to_string),
+                document.cluster.as_ref().map(ToString::to_string),
+                document.gateway.as_ref().map(ToString::to_string),
+                document.pools.as_ref().map(ToString::to_string),
+                document.profile.as_ref().map(ToString::to_string),
+                document.deleted_cluster.as_ref().map(ToString::to_string),
+                document.released_pools.as_ref().map(ToString::to_string),
+                document.deleted_profile.as_ref().map(ToString::to_string),
             ]
         });
         f.write_str(&Vec::from_iter(texts.flatten()).join("\n"))

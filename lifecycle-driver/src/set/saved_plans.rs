@@ -53,7 +53,9 @@ impl SetPlan {
     }
 
     pub(crate) fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
-        let plans = previews(value).iter().map(|it| read_saved_plan(it, source));
+        let plans = previews(value)
+            .iter()
+            .map(|preview| read_saved_plan(preview, source));
         Ok(Self {
             plans: plans.collect::<Result<_, _>>()?,
             previews: previews(value).iter().map(inner_preview).cloned().collect(),
@@ -77,7 +79,7 @@ impl SetPlan {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless the plan is for exactly these names.
     #[doc(hidden)]
     pub fn for_names(&self, names: &[&str]) -> Result<Vec<SavedPlan>, Error> {
-        let planned = self.plans.iter().map(|it| &*it.name);
+        let planned = self.plans.iter().map(|plan| &*plan.name);
         match planned.eq(names.iter().copied()) {
             true => Ok(self.plans.clone()),
             false => Err(self.mismatch_error(names)),
@@ -142,18 +144,19 @@ impl SetPlan {
         existing: &[DeletionTarget],
         missing: &[DeletionTarget],
     ) -> Result<Vec<SavedPlan>, Error> {
-        let mismatch = || self.mismatch_error(&Vec::from_iter(existing.iter().map(|it| &*it.name)));
+        let mismatch =
+            || self.mismatch_error(&Vec::from_iter(existing.iter().map(|target| &*target.name)));
         let mut unused = Vec::from_iter(&self.plans);
 
         let mut plans = Vec::new();
         for target in existing {
-            let index = unused.iter().position(|it| deletes(it, target));
+            let index = unused.iter().position(|plan| deletes(plan, target));
             // The guard explains best how a plan for the same name differs.
-            let index = index.or_else(|| unused.iter().position(|it| it.name == target.name));
+            let index = index.or_else(|| unused.iter().position(|plan| plan.name == target.name));
             plans.push(unused.remove(index.ok_or_else(mismatch)?).clone());
         }
 
-        let is_done = |plan: &&SavedPlan| missing.iter().any(|it| deletes(plan, it));
+        let is_done = |plan: &&SavedPlan| missing.iter().any(|target| deletes(plan, target));
         match unused.iter().all(is_done) {
             true => Ok(plans),
             false => Err(mismatch()),
@@ -161,7 +164,7 @@ impl SetPlan {
     }
 
     fn mismatch_error(&self, names: &[&str]) -> Error {
-        let planned = Vec::from_iter(self.plans.iter().map(|it| &*it.name)).join("\", \"");
+        let planned = Vec::from_iter(self.plans.iter().map(|plan| &*plan.name)).join("\", \"");
         let reason = match &*names.join("\", \"") {
             _ if self.plans.is_empty() => "the file contains no plan".to_owned(),
             "" if self
@@ -260,10 +263,10 @@ fn read_preview(preview: &Value, kind: DocumentKind) -> Option<AnyPreview> {
 
 /// Returns whether a plan is for the deletion of this target. Resources of different kinds can have the same name.
 fn deletes(plan: &SavedPlan, target: &DeletionTarget) -> bool {
-    let lost = |kind| plan.lost.iter().find(|it| it.kind == kind);
+    let lost = |kind| plan.lost.iter().find(|resource| resource.kind == kind);
     if let Some(profile) = lost(ResourceKind::ClusterProfile) {
         let selector = target.profile.as_ref();
-        return selector.is_some_and(|it| it.selects_label(&profile.name));
+        return selector.is_some_and(|selector| selector.selects_label(&profile.name));
     }
 
     let kind = match (&plan.place.palette, &plan.place.management_cluster) {
@@ -312,7 +315,7 @@ pub fn text_is_saved_plan(text: &str) -> bool {
     let has_agreement = |value: Value| {
         previews(&value)
             .first()
-            .is_some_and(|it| it["agreement"].is_object())
+            .is_some_and(|preview| preview["agreement"].is_object())
     };
     text.contains("agreement") && read_tree(text).is_ok_and(|tree| has_agreement(tree.to_json()))
 }

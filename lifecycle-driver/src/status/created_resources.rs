@@ -112,7 +112,7 @@ impl Resource {
     }
 
     pub(crate) fn with_owner(mut self, holder: Holder) -> Self {
-        self.holder = Some(holder).filter(|it| *it != Holder::default());
+        self.holder = Some(holder).filter(|holder| *holder != Holder::default());
         self
     }
 
@@ -122,7 +122,7 @@ impl Resource {
     #[must_use]
     pub fn how_to_remove(&self) -> String {
         let holder = self.holder.as_ref();
-        let annotation = holder.and_then(|it| it.annotations.get(NODE_ANNOTATION));
+        let annotation = holder.and_then(|holder| holder.annotations.get(NODE_ANNOTATION));
         if let Some(name) = annotation.and_then(|annotation| annotation.split('/').next()) {
             return format!(
                 "in use by machine pools \"{name}\"; deleting them releases the machine"
@@ -262,10 +262,15 @@ impl Created {
 
     /// Calls [`put`](Self::put) for many distinct resources, in one pass.
     pub(crate) fn put_all(&mut self, resources: Vec<Resource>) {
-        let keys = BTreeSet::from_iter(resources.iter().map(|it| (it.kind, &*it.name)));
-        self.0.retain(|it| !keys.contains(&(it.kind, &*it.name)));
+        let keys = BTreeSet::from_iter(
+            resources
+                .iter()
+                .map(|resource| (resource.kind, &*resource.name)),
+        );
+        self.0
+            .retain(|resource| !keys.contains(&(resource.kind, &*resource.name)));
         self.0.extend(resources);
-        self.0.sort_by_key(|it| it.kind);
+        self.0.sort_by_key(|resource| resource.kind);
     }
 
     /// Removes the entry with the same kind and name.

@@ -145,11 +145,14 @@ fn is_being_deployed(status: MachineStatus) -> bool {
 }
 
 fn newly_failed_machines<'l>(before: &Status, now: &'l Status) -> Vec<&'l ObservedMachine> {
-    let failed = now.machines.iter().filter(|it| is_failed_status(it.status));
+    let failed = now
+        .machines
+        .iter()
+        .filter(|machine| is_failed_status(machine.status));
     let is_new = |machine: &&ObservedMachine| {
         let mut previous = before.machines.iter();
-        let previous = previous.find(|it| it.system_id == machine.system_id);
-        previous.is_none_or(|it| it.status != machine.status)
+        let previous = previous.find(|earlier| earlier.system_id == machine.system_id);
+        previous.is_none_or(|earlier| earlier.status != machine.status)
     };
     failed.filter(is_new).collect()
 }
@@ -162,7 +165,7 @@ fn machines_released_while_deploying<'l>(
 ) -> Vec<(&'l ObservedMachine, &'l ObservedMachine, Millis)> {
     let removed = before.nodes.iter().filter(|node| {
         let mut nodes = now.nodes.iter();
-        !nodes.any(|it| (&it.uid, &it.name) == (&node.uid, &node.name))
+        !nodes.any(|current| (&current.uid, &current.name) == (&node.uid, &node.name))
     });
     let machines = removed.filter_map(|node| {
         let is_node_machine =
@@ -203,7 +206,7 @@ impl AllocationTracker {
     pub(crate) fn new(before: &Status) -> Self {
         let machines = before.machines.iter();
         Self {
-            initial_machines: machines.map(|it| it.system_id.clone()).collect(),
+            initial_machines: machines.map(|machine| machine.system_id.clone()).collect(),
         }
     }
 

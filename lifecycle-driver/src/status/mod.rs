@@ -125,7 +125,7 @@ pub struct ObservedNode {
 pub(crate) fn pools_by_system_id(nodes: &[ObservedNode]) -> BTreeMap<&str, &str> {
     nodes
         .iter()
-        .filter_map(|it| Some((it.system_id.as_deref()?, it.pool.as_str())))
+        .filter_map(|node| Some((node.system_id.as_deref()?, node.pool.as_str())))
         .collect()
 }
 
@@ -220,8 +220,13 @@ impl Status {
             }
         }
 
-        let old_machines =
-            BTreeMap::from_iter(before.machines.iter().rev().map(|it| (&it.system_id, it)));
+        let old_machines = BTreeMap::from_iter(
+            before
+                .machines
+                .iter()
+                .rev()
+                .map(|machine| (&machine.system_id, machine)),
+        );
         for machine in &self.machines {
             let known = old_machines.get(&machine.system_id);
             if known.is_none_or(|m| m.label != machine.label) {
@@ -242,8 +247,9 @@ impl Status {
             ready,
             zone: node.zone.clone(),
         };
-        let [old_nodes, new_nodes] = [before, self]
-            .map(|status| BTreeMap::from_iter(status.nodes.iter().rev().map(|it| (&it.uid, it))));
+        let [old_nodes, new_nodes] = [before, self].map(|status| {
+            BTreeMap::from_iter(status.nodes.iter().rev().map(|node| (&node.uid, node)))
+        });
 
         // A machine can be reused between two snapshots, so report removed nodes first.
         for node in &before.nodes {
@@ -275,7 +281,7 @@ impl Status {
         let Some(machine) = self
             .machines
             .iter()
-            .find(|it| node.runs_on(&it.system_id, &it.hostname))
+            .find(|machine| node.runs_on(&machine.system_id, &machine.hostname))
         else {
             return 0;
         };
@@ -340,12 +346,13 @@ impl ObservedMachine {
         (before, at_ms): (&Status, Millis),
     ) -> Self {
         let mut known = before.machines.iter();
-        let known =
-            known.find(|it| it.system_id == machine.system_id && it.label == machine.status_name);
+        let known = known.find(|known| {
+            known.system_id == machine.system_id && known.label == machine.status_name
+        });
         Self {
             pool,
             back,
-            since_ms: known.map_or(at_ms, |it| it.since_ms),
+            since_ms: known.map_or(at_ms, |known| known.since_ms),
             status: convert_machine_status(machine.status),
             label: machine.status_name,
             system_id: machine.system_id,

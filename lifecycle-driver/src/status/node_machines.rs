@@ -51,7 +51,9 @@ impl MachineIdentity<'_> {
     }
 
     pub(crate) fn has_address_of(self, node: &ObservedNode) -> bool {
-        node.addresses.iter().any(|it| self.addresses.contains(it))
+        node.addresses
+            .iter()
+            .any(|address| self.addresses.contains(address))
     }
 
     fn contradicts_addresses_of(self, node: &ObservedNode) -> bool {
@@ -72,18 +74,18 @@ pub(crate) fn match_nodes(nodes: &mut [&mut ObservedNode], machines: &[MachineId
         by_name.entry(name).or_default().push(*machine);
     }
     let namesakes = |node: &ObservedNode| by_name.get(&node.name.to_ascii_lowercase());
-    for node in nodes.iter_mut().filter(|it| it.system_id.is_none()) {
+    for node in nodes.iter_mut().filter(|node| node.system_id.is_none()) {
         let named = namesakes(node).into_iter().flatten();
-        node.system_id = only_id(named.filter(|it| !it.contradicts_addresses_of(node)));
+        node.system_id = only_id(named.filter(|machine| !machine.contradicts_addresses_of(node)));
     }
-    let taken = BTreeSet::from_iter(nodes.iter().filter_map(|it| it.system_id.clone()));
-    for node in nodes.iter_mut().filter(|it| it.system_id.is_none()) {
+    let taken = BTreeSet::from_iter(nodes.iter().filter_map(|node| node.system_id.clone()));
+    for node in nodes.iter_mut().filter(|node| node.system_id.is_none()) {
         // If its machine was redeployed, a dead node still lists an address that another machine may have by now.
         if node.ready || namesakes(node).is_none() {
-            node.system_id = only_id(machines.iter().filter(|it| {
-                it.has_provider_swap_size
-                    && it.has_address_of(node)
-                    && !taken.contains(it.system_id)
+            node.system_id = only_id(machines.iter().filter(|machine| {
+                machine.has_provider_swap_size
+                    && machine.has_address_of(node)
+                    && !taken.contains(machine.system_id)
             }));
         }
     }
@@ -100,7 +102,7 @@ fn only_id<'a>(mut machines: impl Iterator<Item = &'a MachineIdentity<'a>>) -> O
 /// Returns the system ID in a provider ID such as `maas:///zone-a/p77gwg`.
 pub(crate) fn system_id_in_provider_id(provider_id: &str) -> Option<&str> {
     let (_, system_id) = provider_id.strip_prefix("maas://")?.rsplit_once('/')?;
-    Some(system_id).filter(|it| !it.is_empty())
+    Some(system_id).filter(|system_id| !system_id.is_empty())
 }
 
 impl ObservedNode {

@@ -91,7 +91,7 @@ impl EngineInput<'_> {
             let named = status.nodes.iter().filter(|node| !node.name.is_empty());
             let by_machine = named
                 .clone()
-                .map(|it| (it.system_id.as_ref().unwrap_or(&it.name), it));
+                .map(|node| (node.system_id.as_ref().unwrap_or(&node.name), node));
             let by_machine = BTreeMap::from_iter(by_machine);
             for machine in &mut observed.machines {
                 let node = [&machine.system_id, &machine.hostname]
@@ -108,7 +108,9 @@ impl EngineInput<'_> {
                     machine.reservation.clone_from(&pool.reservation);
                 }
             }
-            observed.nodes = named.map(|it| to_planner_node(spec, status, it)).collect();
+            observed.nodes = named
+                .map(|node| to_planner_node(spec, status, node))
+                .collect();
         }
 
         world
@@ -118,14 +120,14 @@ impl EngineInput<'_> {
 /// Only the document's resource pools are listed, but the engine also needs the machines of nodes that are in another
 /// one. These get no resource pool or hardware, so the plan never allocates them again.
 fn add_unlisted_node_machines(machines: &mut Vec<Machine>, status: &Status) {
-    let listed = BTreeSet::from_iter(machines.iter().map(|it| &it.system_id));
+    let listed = BTreeSet::from_iter(machines.iter().map(|machine| &machine.system_id));
     let unlisted = status
         .unreleased_machines()
-        .filter(|it| !listed.contains(&it.system_id));
-    let unlisted = Vec::from_iter(unlisted.map(|it| Machine {
-        system_id: it.system_id.clone(),
-        hostname: it.hostname.clone(),
-        status: it.status,
+        .filter(|machine| !listed.contains(&machine.system_id));
+    let unlisted = Vec::from_iter(unlisted.map(|machine| Machine {
+        system_id: machine.system_id.clone(),
+        hostname: machine.hostname.clone(),
+        status: machine.status,
         ..Machine::default()
     }));
     machines.extend(unlisted);
@@ -134,7 +136,8 @@ fn add_unlisted_node_machines(machines: &mut Vec<Machine>, status: &Status) {
 fn to_planner_cluster(status: &Status) -> ClusterObs {
     let running = status.is("Running");
     let mut conditions = status.conditions.iter();
-    let unmet = conditions.find(|it| it.status == "False" && !it.message.is_empty());
+    let unmet =
+        conditions.find(|condition| condition.status == "False" && !condition.message.is_empty());
     let newest_ms = status.nodes.iter().filter_map(|node| node.created_ms).max();
     ClusterObs {
         state: status.state.clone(),
@@ -159,7 +162,7 @@ fn to_planner_node(spec: &ClusterSpec, status: &Status, observed: &ObservedNode)
     let machine = status
         .machines
         .iter()
-        .find(|it| observed.runs_on(&it.system_id, &it.hostname));
+        .find(|machine| observed.runs_on(&machine.system_id, &machine.hostname));
     node.system_id = machine.map(|machine| machine.system_id.clone());
     node.created_ms = observed.created_ms.unwrap_or(status.at_ms);
     node.zone = observed.zone.clone();

@@ -109,10 +109,10 @@ pub(crate) fn add_cluster_repairs(status: &mut Status, machines: &[MachineSummar
     for node in status.nodes.iter_mut().filter(|node| node.has_joined()) {
         let machine = machines
             .iter()
-            .find(|it| node.runs_on(&it.system_id, &it.hostname));
-        let incident = parse_incident(machine.and_then(|it| it.annotation(REPAIR)));
-        let is_off = |it: &MachineSummary| {
-            it.status == NodeStatus::Deployed && it.power_state == Some(PowerState::Off)
+            .find(|machine| node.runs_on(&machine.system_id, &machine.hostname));
+        let incident = parse_incident(machine.and_then(|machine| machine.annotation(REPAIR)));
+        let is_off = |machine: &MachineSummary| {
+            machine.status == NodeStatus::Deployed && machine.power_state == Some(PowerState::Off)
         };
         let health_failure = if machine.is_some_and(is_off) {
             Some("powered off".to_owned())
@@ -126,7 +126,7 @@ pub(crate) fn add_cluster_repairs(status: &mut Status, machines: &[MachineSummar
             node.state = if node.ready { UNHEALTHY } else { NOT_READY }.to_owned();
         }
 
-        if !status.repairs.iter().any(|it| it.name == node.name) {
+        if !status.repairs.iter().any(|repair| repair.name == node.name) {
             let observed = repair::Machine {
                 health_failure,
                 incident,
@@ -174,10 +174,14 @@ pub(crate) async fn add_quarantined_workers(
     pools.retain(|name| name.starts_with(QUARANTINE_PREFIX));
     let mut machines = list_machines_by_filter(MachineFilter::pool, &pools, maas).await?;
     let listed = &status.machines;
-    machines.retain(|machine| listed.iter().all(|it| it.system_id != machine.system_id));
+    machines.retain(|machine| {
+        listed
+            .iter()
+            .all(|member| member.system_id != machine.system_id)
+    });
     let replaced = machines
         .iter()
-        .filter_map(|it| replaced_worker_status(it, status.at_ms));
+        .filter_map(|machine| replaced_worker_status(machine, status.at_ms));
     status.repairs.extend(replaced);
     Ok(())
 }

@@ -193,7 +193,10 @@ impl MachineHandle {
         let different = self.roll_back(before, seen, &mut put_back).await;
 
         let names = |different: &[Difference]| {
-            let names: Vec<_> = different.iter().map(|it| it.name.as_str()).collect();
+            let names: Vec<_> = different
+                .iter()
+                .map(|difference| difference.name.as_str())
+                .collect();
             names.join(", ")
         };
         let state = match &different {
@@ -219,7 +222,7 @@ impl MachineHandle {
         let different: Vec<Value> = own
             .iter()
             .chain(&external_changes)
-            .map(|it| json!(it))
+            .map(|difference| json!(difference))
             .collect();
         error
             .with_evidence("rollback", state)
@@ -242,7 +245,8 @@ impl MachineHandle {
             if is_over || rounds == MAX_REPLANS {
                 let own = now.plan_differences(&wanted)?;
                 let mut external_changes = now.plan_differences(&original).unwrap_or_default();
-                external_changes.retain(|it| own.iter().all(|own| own.name != it.name));
+                external_changes
+                    .retain(|difference| own.iter().all(|own| own.name != difference.name));
                 return Ok((own, external_changes));
             }
             let steps = now.plan_steps(&wanted)?;
@@ -268,7 +272,9 @@ impl MachineHandle {
     /// interfaces differ but cannot be changed in the machine's current status.
     pub async fn plan(&self, description: &MachineDescription) -> Result<Vec<Difference>, Error> {
         let differences = self.plan_differences(description).await?;
-        let found_by_name = differences.iter().flat_map(|it| &it.found_by_name);
+        let found_by_name = differences
+            .iter()
+            .flat_map(|difference| &difference.found_by_name);
         found_by_name.for_each(|disk| warn(disk));
         Ok(differences)
     }

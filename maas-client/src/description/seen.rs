@@ -41,10 +41,16 @@ impl WriteEffect {
 
 /// A fingerprint of a filesystem's configuration. A recreated filesystem has a new UUID.
 pub(super) fn filesystem_fingerprint(filesystem: Option<&Filesystem>) -> String {
-    filesystem.map_or_else(String::new, |it| {
+    filesystem.map_or_else(String::new, |filesystem| {
         let text = |text: &Option<String>| text.clone().unwrap_or_default();
-        let parts = [&it.uuid, &it.label, &it.mount_point, &it.mount_options].map(text);
-        format!("{} {parts:?}", it.fstype)
+        let parts = [
+            &filesystem.uuid,
+            &filesystem.label,
+            &filesystem.mount_point,
+            &filesystem.mount_options,
+        ]
+        .map(text);
+        format!("{} {parts:?}", filesystem.fstype)
     })
 }
 
@@ -64,10 +70,13 @@ pub(super) fn setting_values(machine: &Machine) -> Vec<(Component, String)> {
     let name = |name: Option<&String>| name.cloned().unwrap_or_default();
     let settings = [
         ("hostname", machine.hostname.clone()),
-        ("domain", name(machine.domain.as_ref().map(|it| &it.name))),
+        (
+            "domain",
+            name(machine.domain.as_ref().map(|domain| &domain.name)),
+        ),
         ("description", machine.description.clone()),
-        ("zone", name(machine.zone.as_ref().map(|it| &it.name))),
-        ("pool", name(machine.pool.as_ref().map(|it| &it.name))),
+        ("zone", name(machine.zone.as_ref().map(|zone| &zone.name))),
+        ("pool", name(machine.pool.as_ref().map(|pool| &pool.name))),
         ("power_type", machine.power_type.clone()),
         ("min_hwe_kernel", name(machine.min_hwe_kernel.as_ref())),
         ("status", machine.status.to_string()),
@@ -91,25 +100,25 @@ fn machine_fingerprints(machine: &Machine) -> BTreeMap<Component, String> {
         .into_iter()
         .chain(tags.map(|tag| (Component::Tag(tag.clone()), String::new())))
         .chain(boot_disk.map(|disk| (Component::BootDisk, disk)))
-        .chain(devices.map(|it| {
+        .chain(devices.map(|device| {
             (
-                Component::Device(it.id),
-                filesystem_fingerprint(it.filesystem.as_ref()),
+                Component::Device(device.id),
+                filesystem_fingerprint(device.filesystem.as_ref()),
             )
         }))
-        .chain(partitions.map(|it| {
+        .chain(partitions.map(|partition| {
             (
-                Component::Partition(it.id),
-                filesystem_fingerprint(it.filesystem.as_ref()),
+                Component::Partition(partition.id),
+                filesystem_fingerprint(partition.filesystem.as_ref()),
             )
         }))
         .chain(groups.map(|id| (Component::Group(id), String::new())))
-        .chain(
-            machine
-                .interface_set
-                .iter()
-                .map(|it| (Component::Interface(it.id), interface_fingerprint(it))),
-        )
+        .chain(machine.interface_set.iter().map(|interface| {
+            (
+                Component::Interface(interface.id),
+                interface_fingerprint(interface),
+            )
+        }))
         .collect()
 }
 

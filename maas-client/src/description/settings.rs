@@ -273,7 +273,10 @@ pub(super) fn plan_setting_steps(
     }
 
     if !differences.is_empty() {
-        let names: Vec<_> = differences.iter().map(|it| it.name.clone()).collect();
+        let names: Vec<_> = differences
+            .iter()
+            .map(|difference| difference.name.clone())
+            .collect();
         steps.push(Step {
             what: format!("set {}", names.join(", ")),
             action: Action::Update(Box::new(update)),

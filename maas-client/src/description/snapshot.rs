@@ -189,13 +189,13 @@ impl Snapshot {
             Action::Device(name, _) => {
                 let storage = self.storage.as_ref();
                 storage
-                    .map(|it| it.device_and_ancestors(name))
+                    .map(|storage| storage.device_and_ancestors(name))
                     .unwrap_or_default()
             }
             Action::Interface(name, _) => {
                 let network = self.network.as_ref();
                 network
-                    .map(|it| it.affected_interfaces(name))
+                    .map(|network| network.affected_interfaces(name))
                     .unwrap_or_default()
             }
         }
@@ -233,7 +233,7 @@ impl Snapshot {
     ) -> Result<Vec<Difference>, Error> {
         let steps = self.plan_steps(description)?;
         let storage = self.storage.as_ref();
-        let found_by_name = storage.map(|it| it.name_only_selector_warnings(description));
+        let found_by_name = storage.map(|storage| storage.name_only_selector_warnings(description));
         Ok(collect_differences(
             steps,
             &storage
@@ -298,7 +298,9 @@ impl Snapshot {
                 let settings = settings_of(&changed).into_iter();
                 let settings = settings.filter(|(setting, _)| changes_setting(step, setting));
                 return Ok(WriteEffect {
-                    components: settings.map(|(it, state)| (it, Some(state))).collect(),
+                    components: settings
+                        .map(|(setting, state)| (setting, Some(state)))
+                        .collect(),
                     ..WriteEffect::default()
                 });
             }

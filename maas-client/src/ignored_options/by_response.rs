@@ -52,11 +52,18 @@ pub(crate) async fn verify(client: &Client, options: &[(&str, Value)], response:
                 "except for a new custom image",
             ),
             "stop_mode" => (
-                value == "soft" && object["power_type"].as_str().is_some_and(|it| it != "ipmi"),
+                value == "soft"
+                    && object["power_type"]
+                        .as_str()
+                        .is_some_and(|power_type| power_type != "ipmi"),
                 "unless the power type is ipmi, and cuts the power",
             ),
             "force" => (
-                value == false && client.known_version().await.is_some_and(|it| it < (3, 7)),
+                value == false
+                    && client
+                        .known_version()
+                        .await
+                        .is_some_and(|version| version < (3, 7)),
                 "before version 3.7, and deletes any subnet",
             ),
             _ => (

@@ -232,7 +232,10 @@ impl<'a> Batch<'a> {
     /// The machines whose deployment has started but not finished.
     fn in_progress(&self) -> Vec<&str> {
         let deployed = self.deployed.iter().map(|machine| &machine.system_id);
-        let failed = self.failures.iter().map(|it| &it.diagnosis.system_id);
+        let failed = self
+            .failures
+            .iter()
+            .map(|failure| &failure.diagnosis.system_id);
         let skipped = self.skipped.iter().map(|check| &check.system_id);
         let ended: HashSet<_> = deployed.chain(failed).chain(skipped).collect();
         let left = self.tried.iter().filter(|(id, _)| !ended.contains(id));
@@ -317,14 +320,14 @@ impl<'a> Batch<'a> {
         let attempts = self
             .options
             .attempts
-            .map_or(self.count + DEFAULT_EXTRA_ATTEMPTS as usize, |it| {
-                it as usize
+            .map_or(self.count + DEFAULT_EXTRA_ATTEMPTS as usize, |attempts| {
+                attempts as usize
             });
         let concurrency = self
             .options
             .concurrency
             .or(self.options.at_once)
-            .map_or(self.count, |it| it.max(1) as usize);
+            .map_or(self.count, |limit| limit.max(1) as usize);
         if self.fatal_error.is_some()
             || self
                 .stop
@@ -371,7 +374,9 @@ impl<'a> Batch<'a> {
                 .machines
                 .reserving_tag(&machine)
                 .map(DeployProblem::for_reservation_tag);
-            let kept = records.as_ref().and_then(|it| it.kept_on(&machine));
+            let kept = records
+                .as_ref()
+                .and_then(|records| records.kept_on(&machine));
             match reserved.or(kept.as_ref().map(DeployProblem::for_kept_disks)) {
                 Some(problem) => {
                     let (id, name) = (machine.system_id.clone(), machine.hostname.clone());
@@ -440,7 +445,7 @@ impl<'a> Batch<'a> {
                 return Ok(());
             }
             self.requested
-                .extend(chosen.iter().map(|it| it.system_id.clone()));
+                .extend(chosen.iter().map(|machine| machine.system_id.clone()));
             let begun = chosen
                 .into_iter()
                 .map(|machine| self.allocate_and_deploy(machine));
@@ -484,7 +489,9 @@ impl<'a> Batch<'a> {
         }
         let now = clock.now();
         let candidates = self.candidates.iter();
-        let known: Vec<_> = candidates.map(|it| it.system_id.clone()).collect();
+        let known: Vec<_> = candidates
+            .map(|machine| machine.system_id.clone())
+            .collect();
         let mut free = Vec::new();
         for ids in url_batches(&known) {
             let some = self.ready.clone().restrict_to_ids(ids);
@@ -635,7 +642,7 @@ impl<'a> Batch<'a> {
             Ok(found)
                 if found
                     .iter()
-                    .any(|it| !self.mark.belongs_to_other_operation(it)) =>
+                    .any(|machine| !self.mark.belongs_to_other_operation(machine)) =>
             {
                 let handle = client.machine(&machine.system_id);
                 handle
@@ -666,9 +673,13 @@ impl<'a> Batch<'a> {
             is_late(active) || !active.seen_deploying || has_changed(&active.machine)
         };
 
-        let active = self.active.iter().filter(is_due).map(|it| &it.machine);
+        let active = self
+            .active
+            .iter()
+            .filter(is_due)
+            .map(|deployment| &deployment.machine);
         // While the last machines are deploying, another process may release and reallocate the first ones.
-        let deployed = self.deployed.iter().filter(|it| has_changed(it));
+        let deployed = self.deployed.iter().filter(|machine| has_changed(machine));
         let due: Vec<_> = active
             .chain(deployed)
             .map(|machine| machine.system_id.clone())

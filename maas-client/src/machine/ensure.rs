@@ -169,7 +169,7 @@ fn may_have_succeeded(error: &Error) -> bool {
 fn format_machines(machines: &[Machine]) -> String {
     let machines = machines
         .iter()
-        .map(|it| format!("{} ({})", it.hostname, it.status_name));
+        .map(|machine| format!("{} ({})", machine.hostname, machine.status_name));
     machines.collect::<Vec<_>>().join(", ")
 }
 
@@ -444,7 +444,10 @@ impl Machines {
         let mut found = self.list(&filter).await?.complete()?;
         found.dedup_by(|one, other| one.system_id == other.system_id);
         if found.len() > 1 {
-            let names: Vec<_> = found.iter().map(|it| it.hostname.as_str()).collect();
+            let names: Vec<_> = found
+                .iter()
+                .map(|machine| machine.hostname.as_str())
+                .collect();
             return Err(Error::invalid_input(message![
                 Suggestion::argument("mac_addresses"),
                 format!(
@@ -516,9 +519,10 @@ impl Machines {
         if found.len() > 1 {
             // Another process is adding the same machine, and will find that it already exists.
             let lock = machine.temporary_hostname();
-            let is_lock =
-                |it: &Machine| it.status == NodeStatus::New && Some(&it.hostname) == lock.as_ref();
-            found.retain(|it| !is_lock(it));
+            let is_lock = |machine: &Machine| {
+                machine.status == NodeStatus::New && Some(&machine.hostname) == lock.as_ref()
+            };
+            found.retain(|machine| !is_lock(machine));
         }
 
         let names = format_machines(&found);
@@ -610,8 +614,8 @@ impl Machines {
         }
 
         let all = self.list_as::<Serial>(&MachineFilter::new()).await?;
-        let is_it = |it: &&Serial| {
-            let present = it.hardware_info.system_serial.trim();
+        let is_it = |machine: &&Serial| {
+            let present = machine.hardware_info.system_serial.trim();
             present.eq_ignore_ascii_case(serial)
         };
         let found: Vec<_> = all.iter().filter(is_it).collect();
@@ -627,7 +631,10 @@ impl Machines {
             // Some vendors give all their machines the same serial number.
             _ if !machine.mac_addresses.is_empty() => Ok(None),
             several => {
-                let names: Vec<_> = several.iter().map(|it| it.hostname.as_str()).collect();
+                let names: Vec<_> = several
+                    .iter()
+                    .map(|machine| machine.hostname.as_str())
+                    .collect();
                 Err(Error::invalid_input(format!(
                     "`serial` matches {} machines: {}",
                     several.len(),

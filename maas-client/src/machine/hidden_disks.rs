@@ -114,7 +114,9 @@ impl DiskRecords {
     pub async fn read(client: &Client) -> Result<Self, Error> {
         let mut records = Self::default();
         for tag in client.tags().list().await?.complete()? {
-            for record in DiskRecord::find_all(&tag.comment).filter(|it| it.pool == tag.name) {
+            for record in
+                DiskRecord::find_all(&tag.comment).filter(|record| record.pool == tag.name)
+            {
                 records
                     .0
                     .entry(record.machine.clone())
@@ -128,7 +130,7 @@ impl DiskRecords {
     pub(super) fn kept_on(&self, machine: &Machine) -> Option<HiddenDisks> {
         self.hidden_on(machine)
             .into_iter()
-            .find(|it| !it.kept.is_empty())
+            .find(|hidden| !hidden.kept.is_empty())
     }
 
     /// Returns the machine's hidden disks, for each pool that has any.
@@ -139,21 +141,21 @@ impl DiskRecords {
             .into_iter()
             .flatten()
             .cloned();
-        let described =
-            DiskRecord::find_all(&machine.description).filter(|it| it.machine == machine.system_id);
+        let described = DiskRecord::find_all(&machine.description)
+            .filter(|record| record.machine == machine.system_id);
 
         // If a pool has two records, the first one counts.
         let mut pools = BTreeSet::new();
         let records = tagged
             .chain(described)
-            .filter(|it| pools.insert(it.pool.clone()));
+            .filter(|record| pools.insert(record.pool.clone()));
         let hidden = records.map(|record| HiddenDisks {
             kept: record.hidden_names(&record.keeps, machine),
             former: record.hidden_names(&record.former, machine),
             tag: record.pool,
         });
         hidden
-            .filter(|it| !it.kept.is_empty() || !it.former.is_empty())
+            .filter(|disks| !disks.kept.is_empty() || !disks.former.is_empty())
             .collect()
     }
 }

@@ -109,7 +109,7 @@ async fn run_batch(
     if options.after_failure == Some(AfterFailure::Keep) {
         batch
             .requested
-            .retain(|id| failed.iter().all(|it| it.system_id != *id));
+            .retain(|id| failed.iter().all(|machine| machine.system_id != *id));
     }
 
     let deployed = match ended {
@@ -160,13 +160,13 @@ impl Allocation {
                 .mark
                 .owned_machines(std::slice::from_ref(system_id))
                 .await?;
-            let Some(machine) = owned.values().find(|it| needs_release(it)) else {
+            let Some(machine) = owned.values().find(|machine| needs_release(machine)) else {
                 // A release that fails at the BMC also clears the mark, and restores the status without the image.
-                let has_failed = |it: Machine| {
-                    it.owner.is_some()
-                        && needs_release(&it)
-                        && it.status != NodeStatus::Allocated
-                        && it.osystem.is_empty()
+                let has_failed = |machine: Machine| {
+                    machine.owner.is_some()
+                        && needs_release(&machine)
+                        && machine.status != NodeStatus::Allocated
+                        && machine.osystem.is_empty()
                 };
                 return match result {
                     Err(error) if has_failed(handle.get().await?) => Err(error),
@@ -177,9 +177,9 @@ impl Allocation {
             result = handle
                 .release_unless_disks_are_lost(machine, &ReleaseOptions::new())
                 .await;
-            if !result.as_ref().is_err_and(|it| {
-                is_transient_error(it)
-                    || matches!(it.kind(), ErrorKind::OutcomeUnknown | ErrorKind::Decode)
+            if !result.as_ref().is_err_and(|error| {
+                is_transient_error(error)
+                    || matches!(error.kind(), ErrorKind::OutcomeUnknown | ErrorKind::Decode)
             }) {
                 break;
             }

@@ -160,9 +160,11 @@ impl Machines {
     ) -> Option<String> {
         let filter = MachineFilter::new().agent_name(agent_name);
         let named = self.list_as::<Seen>(&filter).await.ok()?;
-        let others = named.iter().filter(|it| !own.contains(&&*it.hostname));
+        let others = named
+            .iter()
+            .filter(|machine| !own.contains(&&*machine.hostname));
         let others: Vec<_> = others
-            .map(|it| format!("{} ({})", it.hostname, it.status_name))
+            .map(|machine| format!("{} ({})", machine.hostname, machine.status_name))
             .collect();
         (!others.is_empty()).then(|| {
             let others = format_names(others.iter().map(String::as_str));

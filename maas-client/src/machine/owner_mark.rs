@@ -29,7 +29,9 @@ impl OwnerMark {
                 let version = machines.client.known_version().await;
                 (
                     name.to_owned(),
-                    version.is_none_or(|it| it >= (3, 0)).then_some(own),
+                    version
+                        .is_none_or(|version| version >= (3, 0))
+                        .then_some(own),
                 )
             }
             None => (own, None),
@@ -62,8 +64,8 @@ impl OwnerMark {
         let mut owned_machines = HashMap::new();
         for ids in url_batches(system_ids) {
             let machines = self.list_by_agent_name(ids).await?.into_iter();
-            let annotated =
-                machines.filter(|it| self.operation_id.is_none() || self.has_own_annotation(it));
+            let annotated = machines
+                .filter(|machine| self.operation_id.is_none() || self.has_own_annotation(machine));
             owned_machines.extend(annotated.map(|machine| (machine.system_id.clone(), machine)));
         }
         Ok(owned_machines)

@@ -28,7 +28,7 @@ impl Baselines {
     pub(super) fn from_annotations(annotations: &BTreeMap<String, String>) -> Self {
         annotations
             .get(BASELINES_ANNOTATION)
-            .and_then(|it| serde_json::from_str(it).ok())
+            .and_then(|json| serde_json::from_str(json).ok())
             .unwrap_or_default()
     }
 
@@ -50,7 +50,7 @@ impl Baselines {
             for pack in &profile.packs {
                 let defaults = client.default_pack_values(&pack.pack_uid).await?;
                 let [defaults, values] =
-                    [&defaults, &pack.values].map(|it| Values::parse(it).unwrap_or_default());
+                    [&defaults, &pack.values].map(|text| Values::parse(text).unwrap_or_default());
                 let mut deviations = Deviations::between(&defaults, &values);
                 let manifests = ignore_permanent_error(
                     client
@@ -76,7 +76,7 @@ impl Baselines {
     fn to_annotation_value(&self) -> Option<String> {
         serde_json::to_string(self)
             .ok()
-            .filter(|it| !self.0.is_empty() && it.len() <= MAX_ANNOTATION_BYTES)
+            .filter(|json| !self.0.is_empty() && json.len() <= MAX_ANNOTATION_BYTES)
     }
 }
 

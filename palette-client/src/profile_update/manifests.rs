@@ -21,14 +21,14 @@ impl ClusterHandle {
         let uid = self.uid.resolve(&self.client).await?;
         let path = format!("/v1/spectroclusters/{uid}/profiles/packs/manifests");
         let response = self.client.call(Method::GET, &path, &[], None).await?;
-        let packs =
-            array_items(&response["profiles"]).flat_map(|it| array_items(&it["spec"]["packs"]));
-        let all = Vec::from_iter(packs.flat_map(|it| array_items(&it["spec"]["manifests"])));
+        let packs = array_items(&response["profiles"])
+            .flat_map(|profile| array_items(&profile["spec"]["packs"]));
+        let all = Vec::from_iter(packs.flat_map(|pack| array_items(&pack["spec"]["manifests"])));
 
         let manifests = pack.manifests.iter().map(|manifest| {
             let found = all
                 .iter()
-                .find(|it| it["uid"] == *manifest.uid)
+                .find(|stored| stored["uid"] == *manifest.uid)
                 .ok_or_else(|| {
                     let message = format!(
                         "Palette did not return manifest \"{}\" of pack \"{}\"",
@@ -57,11 +57,11 @@ impl ClusterProfileHandle {
         }
         let manifests = self.manifests(&pack.name).await?.complete()?.into_iter();
         Ok(manifests
-            .filter_map(|it| {
+            .filter_map(|manifest| {
                 Some(
                     ManifestOptions::new()
-                        .name(it.metadata.name)
-                        .content(it.spec.published?.content),
+                        .name(manifest.metadata.name)
+                        .content(manifest.spec.published?.content),
                 )
             })
             .collect())

@@ -36,7 +36,7 @@ impl<'a> PendingUpdates<'a> {
         offered.retain(|update| {
             attached
                 .iter()
-                .any(|it| it.uid == update.uid && notices.has_update(it, update))
+                .any(|copy| copy.uid == update.uid && notices.has_update(copy, update))
         });
         Ok(Self {
             handle,
@@ -60,7 +60,11 @@ impl<'a> PendingUpdates<'a> {
     }
 
     fn find_attached_profile(&self, uid: &str) -> Option<&ClusterProfileTemplate> {
-        self.cluster.spec.profiles.iter().find(|it| it.uid == uid)
+        self.cluster
+            .spec
+            .profiles
+            .iter()
+            .find(|profile| profile.uid == uid)
     }
 
     /// Completes each requested profile with all of its packs, and each pack with the cluster's overrides.
@@ -73,14 +77,22 @@ impl<'a> PendingUpdates<'a> {
         let cluster = &self.handle.client.cluster(&self.cluster.metadata.uid);
         let baselines = Baselines::from_annotations(&self.cluster.metadata.annotations);
         for requested in &mut request.profiles {
-            let offered = self.offered.iter().find(|it| it.uid == requested.uid);
+            let offered = self
+                .offered
+                .iter()
+                .find(|profile| profile.uid == requested.uid);
             let Some((profile, attached)) = offered.zip(self.find_attached_profile(&requested.uid))
             else {
                 continue;
             };
 
             let mut omitted = profile.to_update().packs;
-            omitted.retain(|pack| requested.packs.iter().all(|it| it.name != pack.name));
+            omitted.retain(|pack| {
+                requested
+                    .packs
+                    .iter()
+                    .all(|listed| listed.name != pack.name)
+            });
             requested.packs.append(&mut omitted);
 
             for pack in &mut requested.packs {
@@ -96,7 +108,11 @@ impl<'a> PendingUpdates<'a> {
                     offered,
                     deviations: baselines.pack_deviations(attached, &pack.name),
                 };
-                if pack.values.as_ref().is_none_or(|it| *it == offered.values) {
+                if pack
+                    .values
+                    .as_ref()
+                    .is_none_or(|values| *values == offered.values)
+                {
                     pack.values = update.values_to_send().await?;
                 }
                 if pack.manifests.is_empty() {
@@ -109,7 +125,7 @@ impl<'a> PendingUpdates<'a> {
 }
 
 fn find_pack<'a>(profile: &'a ClusterProfileTemplate, name: &str) -> Option<&'a Pack> {
-    profile.packs.iter().find(|it| it.name == name)
+    profile.packs.iter().find(|pack| pack.name == name)
 }
 
 impl ClusterHandle {
@@ -169,8 +185,8 @@ impl ClusterHandle {
             let removed = attached
                 .packs
                 .iter()
-                .filter(|it| find_pack(offered, &it.name).is_none());
-            lines.extend(removed.map(|it| format!("  - pack {}", it.name)));
+                .filter(|pack| find_pack(offered, &pack.name).is_none());
+            lines.extend(removed.map(|pack| format!("  - pack {}", pack.name)));
         }
         Ok(lines)
     }
@@ -191,6 +207,6 @@ fn describe_pack_update(current: Option<&Pack>, pack: &Pack, values: &str) -> Ve
     }
     changes
         .iter()
-        .map(|it| format!("  ~ pack {name}  {it}"))
+        .map(|change| format!("  ~ pack {name}  {change}"))
         .collect()
 }

@@ -35,7 +35,10 @@ impl UpdateNotices {
     ) -> bool {
         (1..published.version).contains(&copy.version)
             || !have_same_packs(copy, published)
-            || self.0.iter().any(|it| mentions_profile(it, &copy.uid))
+            || self
+                .0
+                .iter()
+                .any(|notification| mentions_profile(notification, &copy.uid))
     }
 
     /// Returns the notification that accepting these updates resolves.
@@ -43,7 +46,7 @@ impl UpdateNotices {
         let matching = self.0.iter().find(|notification| {
             updates
                 .iter()
-                .any(|it| mentions_profile(notification, &it.uid))
+                .any(|update| mentions_profile(notification, &update.uid))
         });
         Some(matching.or(self.0.first())?.metadata.uid.clone())
     }
@@ -55,7 +58,7 @@ fn have_same_packs(one: &ClusterProfileTemplate, other: &ClusterProfileTemplate)
             other
                 .packs
                 .iter()
-                .any(|it| it.name == pack.name && it.has_version_of(pack))
+                .any(|candidate| candidate.name == pack.name && candidate.has_version_of(pack))
         })
 }
 
@@ -64,8 +67,8 @@ fn mentions_profile(notification: &Notification, profile_uid: &str) -> bool {
     let events = notification
         .action
         .iter()
-        .filter(|it| !it.is_done)
-        .flat_map(|it| &it.events);
+        .filter(|action| !action.is_done)
+        .flat_map(|action| &action.events);
     events
         .flat_map(|(key, fields)| fields.values().chain([key]))
         .any(|text| text.contains(profile_uid))

@@ -39,7 +39,7 @@ impl PackUpdate<'_> {
     pub(super) async fn values_to_send(&self) -> Result<Option<String>, Error> {
         let (current, offered) = (&self.current.values, &self.offered.values);
         if current == offered && !has_masked_value(current) {
-            return Ok(Some(offered.clone()).filter(|it| !it.is_empty()));
+            return Ok(Some(offered.clone()).filter(|values| !values.is_empty()));
         }
 
         let config = self.fetch_override_flags().await?;
@@ -157,14 +157,18 @@ impl PackUpdate<'_> {
 
         let mut own = Vec::new();
         for manifest in current {
-            let references = config.iter().flat_map(|it| array_items(&it["manifests"]));
-            let copies = references.filter(|it| {
-                it["name"] == *manifest.name
-                    && it["parentUid"].as_str().is_some_and(|uid| !uid.is_empty())
+            let references = config
+                .iter()
+                .flat_map(|config| array_items(&config["manifests"]));
+            let copies = references.filter(|reference| {
+                reference["name"] == *manifest.name
+                    && reference["parentUid"]
+                        .as_str()
+                        .is_some_and(|uid| !uid.is_empty())
             });
             let is_inherited = was_published(&manifest)
                 .unwrap_or(any_has_flag_set(copies, "isOverridden") == Some(false));
-            match offered.iter().find(|it| it.name == manifest.name) {
+            match offered.iter().find(|update| update.name == manifest.name) {
                 _ if is_inherited => {}
                 Some(update) if update.content == manifest.content => {}
                 Some(update) if was_published(update) != Some(true) => {
@@ -177,7 +181,9 @@ impl PackUpdate<'_> {
             }
         }
 
-        offered.retain(|update| !own.is_empty() && own.iter().all(|it| it.name != update.name));
+        offered.retain(|update| {
+            !own.is_empty() && own.iter().all(|manifest| manifest.name != update.name)
+        });
         Ok([offered, own].concat())
     }
 
@@ -200,7 +206,7 @@ impl PackUpdate<'_> {
         )?
         .unwrap_or_default();
         Ok(array_items(&response["items"])
-            .map(|it| it["spec"].clone())
+            .map(|item| item["spec"].clone())
             .collect())
     }
 
@@ -221,5 +227,5 @@ impl PackUpdate<'_> {
 
 /// Returns whether the flag is true in any object, or `None` if no object has the flag.
 fn any_has_flag_set<'a>(objects: impl Iterator<Item = &'a Value>, flag: &str) -> Option<bool> {
-    objects.filter_map(|it| it[flag].as_bool()).max()
+    objects.filter_map(|object| object[flag].as_bool()).max()
 }

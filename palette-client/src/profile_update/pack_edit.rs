@@ -20,15 +20,15 @@ pub(crate) async fn edit_pack(
     };
 
     let mut pack = current.clone();
-    if let Some(tag) = options.tag.as_ref().filter(|it| **it != current.tag) {
-        let registry = Some(&*current.registry_uid).filter(|it| !it.is_empty());
+    if let Some(tag) = options.tag.as_ref().filter(|tag| **tag != current.tag) {
+        let registry = Some(&*current.registry_uid).filter(|uid| !uid.is_empty());
         pack = client
             .find_pack(&current.name, tag, registry, cloud)
             .await?;
         if options.values.is_none() && !current.values.is_empty() {
             let defaults = client.default_pack_values(&current.pack_uid).await?;
             pack.values = merge_onto_new_defaults(&defaults, &current.values, &pack.values)
-                .map_err(|it| failure(ErrorKind::StateConflict, it.to_string()))?;
+                .map_err(|error| failure(ErrorKind::StateConflict, error.to_string()))?;
         }
     }
 
@@ -39,9 +39,10 @@ pub(crate) async fn edit_pack(
         let patch = patch
             .as_object()
             .ok_or_else(|| Error::invalid_input("`patch` must be an object"))?;
-        let patched =
-            Values::parse(&pack.values).and_then(|it| it.patched(patch, pack.helm_scope(&it)));
-        pack.values = patched.map_err(|it| failure(ErrorKind::InvalidInput, it.to_string()))?;
+        let patched = Values::parse(&pack.values)
+            .and_then(|values| values.patched(patch, pack.helm_scope(&values)));
+        pack.values =
+            patched.map_err(|error| failure(ErrorKind::InvalidInput, error.to_string()))?;
     }
 
     if has_masked_value(&pack.values) {

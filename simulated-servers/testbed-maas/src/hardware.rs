@@ -220,7 +220,7 @@ impl super::Region {
             let mut info = node
                 .own
                 .get("hardware_info")
-                .and_then(|it| it.as_object())
+                .and_then(|info| info.as_object())
                 .cloned()
                 .unwrap_or_default();
             info.insert("system_serial".to_owned(), serial.into());

@@ -220,7 +220,7 @@ fn parse_interfaces(rendered: &[Value]) -> Vec<Interface> {
         let is_parent = |other: &&Interface| {
             array_items(&json["parents"])
                 .iter()
-                .any(|it| *it == *other.name)
+                .any(|parent| *parent == *other.name)
         };
         let parents = interfaces.iter().filter(is_parent).map(|parent| parent.id);
         interfaces[place].parents = parents.collect();

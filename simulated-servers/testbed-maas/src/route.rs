@@ -325,7 +325,7 @@ fn find_route(path: &str) -> Option<(&'static str, Vec<String>)> {
         let beginning = |template: &'static str| template.split('{').next().unwrap_or_default();
         templates
             .into_iter()
-            .map(|it| (beginning(it), it))
+            .map(|template| (beginning(template), template))
             .collect()
     });
     let near = TEMPLATES

@@ -51,7 +51,7 @@ fn check_exit_codes(command: &Command) -> Result<(), String> {
     let help = to_plain_text(command.get_after_help());
     let (_, listed) = help.split_once("Exit codes:").unwrap_or_default();
     let listed = listed.split("\n\n").next().unwrap_or_default();
-    let mut codes = listed.split(|it: char| !it.is_ascii_digit());
+    let mut codes = listed.split(|letter: char| !letter.is_ascii_digit());
     match codes.find(|code| !code.is_empty() && EXIT_CODES.iter().all(|(known, _)| known != code)) {
         Some(code) => Err(format!(
             "add exit code {code} of `{}` to tools/generate/src/cli.rs",
@@ -85,7 +85,7 @@ fn render_main_page(root: &Command) -> String {
     page.add_paragraph(
         "Every command accepts these options, except `--version`, which replaces the command.",
     );
-    let options = root.get_arguments().filter(|it| !it.is_hide_set());
+    let options = root.get_arguments().filter(|option| !option.is_hide_set());
     page.add_list(&options.map(describe_argument).collect::<Vec<_>>());
 
     page.add_heading(2, "Exit codes");
@@ -125,11 +125,11 @@ fn render_api_page(root: &Command, api: &str) -> String {
     });
     page.add_list(&common);
 
-    let links = visible_subcommands(root).map(|it| {
+    let links = visible_subcommands(root).map(|command| {
         format!(
             "[`{}`](#{})",
-            it.get_name(),
-            full_command_name(it).replace(' ', "-")
+            command.get_name(),
+            full_command_name(command).replace(' ', "-")
         )
     });
     page.add_paragraph(&format!(
@@ -193,12 +193,19 @@ fn write_command_section(page: &mut Page, command: &Command, level: usize, commo
 
 /// Describes the positional arguments of a command, then its options, except for the global ones.
 fn describe_arguments(command: &Command) -> Vec<String> {
-    let is_help = |it: &Arg| matches!(it.get_action(), ArgAction::Help | ArgAction::HelpShort);
+    let is_help = |argument: &Arg| {
+        matches!(
+            argument.get_action(),
+            ArgAction::Help | ArgAction::HelpShort
+        )
+    };
     let all = command.get_arguments();
     let mut own: Vec<&Arg> = all
-        .filter(|it| !it.is_hide_set() && !it.is_global_set() && !is_help(it))
+        .filter(|argument| {
+            !argument.is_hide_set() && !argument.is_global_set() && !is_help(argument)
+        })
         .collect();
-    own.sort_by_key(|it| !it.is_positional());
+    own.sort_by_key(|argument| !argument.is_positional());
     own.into_iter().map(describe_argument).collect()
 }
 
@@ -212,7 +219,7 @@ fn describe_argument(argument: &Arg) -> String {
     // Some help texts state the default themselves, in the format that clap uses.
     let (help, default) = match help
         .strip_suffix(']')
-        .and_then(|it| it.rsplit_once("[default: "))
+        .and_then(|rest| rest.rsplit_once("[default: "))
     {
         Some((help, default)) => (help, escape(default)),
         None => (&*help, String::new()),
@@ -230,7 +237,7 @@ fn describe_argument(argument: &Arg) -> String {
         let values = argument.get_possible_values();
         let values = values
             .iter()
-            .filter(|it| !it.is_hide_set() && !argument.is_hide_possible_values_set());
+            .filter(|value| !value.is_hide_set() && !argument.is_hide_possible_values_set());
         let values = values.map(|value| match value.get_help() {
             Some(help) => format!("`{}` ({})", value.get_name(), escape(&help.to_string())),
             None => format!("`{}`", value.get_name()),
@@ -242,14 +249,14 @@ fn describe_argument(argument: &Arg) -> String {
                 argument
                     .get_default_values()
                     .iter()
-                    .filter_map(|it| it.to_str()),
+                    .filter_map(|value| value.to_str()),
             ),
         );
     }
 
     add(
         "Environment variable",
-        join_in_backticks(argument.get_env().and_then(|it| it.to_str())),
+        join_in_backticks(argument.get_env().and_then(|name| name.to_str())),
     );
     let is_repeatable = matches!(argument.get_action(), ArgAction::Append);
     if is_repeatable && !argument.is_positional() && !help.contains("repeatable") {
@@ -263,7 +270,9 @@ fn describe_argument(argument: &Arg) -> String {
 }
 
 fn visible_subcommands(command: &Command) -> impl Iterator<Item = &Command> {
-    command.get_subcommands().filter(|it| !it.is_hide_set())
+    command
+        .get_subcommands()
+        .filter(|subcommand| !subcommand.is_hide_set())
 }
 
 /// Returns the words that run a command, such as `palette-maas pools scale`.

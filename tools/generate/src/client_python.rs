@@ -1004,7 +1004,12 @@ impl<'a> Package<'a> {
 
         // The API key is optional because a user can log in with a password.
         let key = "api_key: str | Secret[str] | None = None";
-        let project = match self.info.settings.iter().any(|it| it[0] == "project") {
+        let project = match self
+            .info
+            .settings
+            .iter()
+            .any(|setting| setting[0] == "project")
+        {
             true => (", \"project\"", "@decisive(\"project\")"),
             false => ("", "@checked"),
         };

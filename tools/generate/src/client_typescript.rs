@@ -677,7 +677,11 @@ impl<'a> File<'a> {
             self.import_name("CallOptions");
             let mut either = parameters.clone();
             either[0] = format!("{first} | {whole}");
-            for later in either.iter_mut().skip(1).filter(|it| is_required(it)) {
+            for later in either
+                .iter_mut()
+                .skip(1)
+                .filter(|parameter| is_required(parameter))
+            {
                 *later = later.replacen(':', "?:", 1);
             }
 
@@ -714,7 +718,9 @@ fn single_object_type(
         field.of.is_empty() && (is_word || matches!(field.kind, Type::Integer | Type::Count))
     };
     call.arguments.first().filter(is_plain)?;
-    let is_named = parameters.iter().all(|it| !it.contains(" = "));
+    let is_named = parameters
+        .iter()
+        .all(|parameter| !parameter.contains(" = "));
     let (parameters, options) = (parameters.join("; "), kinds.join(" & "));
     let required = match call.fields().any(has_snake_case_name) {
         true => format!("AnyCase<{{ {parameters} }}>"),

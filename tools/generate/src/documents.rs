@@ -104,7 +104,7 @@ impl<'a> ReferenceWriter<'a> {
     fn write_fields(&mut self, object: &'a Value, path: &str) -> Result<(), String> {
         let required = object["required"].as_array();
         let is_required =
-            |name: &str| required.is_some_and(|names| names.iter().any(|it| it == name));
+            |name: &str| required.is_some_and(|names| names.iter().any(|listed| listed == name));
         let mut fields: Vec<_> = object["properties"]
             .as_object()
             .into_iter()

@@ -38,12 +38,17 @@ struct Enum {
 
 pub(crate) fn generate_file(schemas: &[(&str, Schema)]) -> Result<GeneratedFile, String> {
     let mut enums = BTreeMap::new();
-    let codes = error_codes::all_codes().into_iter().map(|it| (it, it));
+    let codes = error_codes::all_codes()
+        .into_iter()
+        .map(|code| (code, code));
     add_enum(&mut enums, "ErrorCode", "Error.code", codes)?;
 
     for client in clients::all_clients() {
         for (name, choices) in client.choices {
-            let members = choices.values.iter().map(|it| (it.constant, it.label));
+            let members = choices
+                .values
+                .iter()
+                .map(|choice| (choice.constant, choice.label));
             add_enum(
                 &mut enums,
                 name,
@@ -53,7 +58,9 @@ pub(crate) fn generate_file(schemas: &[(&str, Schema)]) -> Result<GeneratedFile,
         }
     }
 
-    for (name, definition) in collect_definitions(schemas.iter().map(|(_, it)| it.as_value())) {
+    for (name, definition) in
+        collect_definitions(schemas.iter().map(|(_, schema)| schema.as_value()))
+    {
         let suffix = if matches!(definition.shape, Shape::Literals(_)) {
             ""
         } else {
@@ -61,7 +68,7 @@ pub(crate) fn generate_file(schemas: &[(&str, Schema)]) -> Result<GeneratedFile,
         };
         let members = string_values(&definition.shape)
             .into_iter()
-            .map(|it| (it, it));
+            .map(|value| (value, value));
         add_enum(
             &mut enums,
             &format!("{name}{suffix}"),
@@ -104,7 +111,7 @@ fn add_enum<'a>(
         members: members.clone(),
     });
 
-    match members.iter().all(|it| known.members.contains(it)) {
+    match members.iter().all(|member| known.members.contains(member)) {
         true => Ok(()),
         false => Err(format!(
             "{source} and {} both need the enum {name}; add one to ENUM_NAMES",
@@ -119,16 +126,16 @@ fn string_values(shape: &Shape) -> Vec<&str> {
         let tag = variant
             .fields
             .iter()
-            .find(|it| matches!(it.shape, Shape::Literals(_)));
-        tag.map_or_else(Vec::new, |it| string_values(&it.shape))
+            .find(|field| matches!(field.shape, Shape::Literals(_)));
+        tag.map_or_else(Vec::new, |field| string_values(&field.shape))
     }
 
     match shape {
-        Shape::Literals(values) => values.iter().filter_map(|it| it.as_str()).collect(),
+        Shape::Literals(values) => values.iter().filter_map(|value| value.as_str()).collect(),
         Shape::Record(record) => record.variants.iter().flat_map(tags).collect(),
         Shape::Either(shapes) => shapes
             .iter()
-            .flat_map(|it| match it {
+            .flat_map(|shape| match shape {
                 Shape::Record(variant) => tags(variant),
                 other => string_values(other),
             })

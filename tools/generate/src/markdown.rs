@@ -47,7 +47,7 @@ fn wrap(text: &str, first_indent: &str, indent: &str) -> String {
     let mut words: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
         let is_marker = word.starts_with(['#', '>'])
-            || word.chars().all(|it| "-+*=".contains(it))
+            || word.chars().all(|letter| "-+*=".contains(letter))
             || word.trim_end_matches(['.', ')']).parse::<u32>().is_ok();
         match words.last_mut() {
             Some(last) if is_marker || last.matches('`').count() % 2 == 1 => {

@@ -206,9 +206,12 @@ impl DeleteArguments {
         let their = if resources.len() == 1 { "its" } else { "their" };
         if self.force.is_some() {
             format!("Force delete {names} {targets}, without releasing {their} machines?")
-        } else if resources.iter().all(|it| it.profile.is_some()) {
+        } else if resources.iter().all(|resource| resource.profile.is_some()) {
             format!("Delete {names} {targets}?")
-        } else if resources.iter().all(|it| it.kind == Kind::Pools) {
+        } else if resources
+            .iter()
+            .all(|resource| resource.kind == Kind::Pools)
+        {
             format!("Release all machines of {names} {targets}?")
         } else {
             format!("Delete {names} {targets}, and release {their} machines?")

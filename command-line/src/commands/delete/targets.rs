@@ -40,7 +40,7 @@ pub(super) async fn reject_unresolved_targets(
     let ((culprit, _), cause) = found
         .iter()
         .zip(&errors)
-        .find_map(|(it, error)| Some((it, error.as_ref()?)))?;
+        .find_map(|(target, error)| Some((target, error.as_ref()?)))?;
     let hint = match is_gone(cause) {
         true if culprit.document.is_some() => {
             "add `--ignore-not-found` to skip the documents that have nothing to delete"
@@ -107,10 +107,10 @@ impl DeleteArguments {
         let kinds = Vec::from_iter(
             requested
                 .iter()
-                .map(|it| it.kind.unwrap_or(DocumentKind::Cluster)),
+                .map(|operand| operand.kind.unwrap_or(DocumentKind::Cluster)),
         );
         inapplicable_options::reject_options_of_other_kinds(&given, &kinds)?;
-        if self.force.is_some() && kinds.iter().any(|it| *it != DocumentKind::Cluster) {
+        if self.force.is_some() && kinds.iter().any(|kind| *kind != DocumentKind::Cluster) {
             let error = Error::invalid_input("`--force` applies only to clusters");
             return Err(error.with_hint(
                 "delete gateways and machine pools in a separate command, without `--force`",

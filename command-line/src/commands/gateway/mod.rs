@@ -89,7 +89,7 @@ pub(super) async fn resolve_gateway_name(
     match gateways.find(name_or_uid).await {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             let gateway = gateways.get(name_or_uid).await;
-            Ok(gateway.map_or_else(|_| name_or_uid.to_owned(), |it| it.metadata.name))
+            Ok(gateway.map_or_else(|_| name_or_uid.to_owned(), |gateway| gateway.metadata.name))
         }
         gateway => Ok(gateway?.metadata.name),
     }

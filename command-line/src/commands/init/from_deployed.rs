@@ -96,7 +96,7 @@ pub(super) async fn run(
             .into_iter()
             .chain(option)
             .chain(["--pool", &pool]);
-        let names = machines.iter().map(|it| it.hostname.as_str());
+        let names = machines.iter().map(|machine| machine.hostname.as_str());
         log!(
             "  {}",
             sdk_transport::Suggestion::command(words.chain(names))
@@ -143,19 +143,19 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
             Some(selection.tags.first().map_or("workers", String::as_str)),
             groups
                 .keys()
-                .any(|it| it.resource_pool != group.resource_pool)
+                .any(|other| other.resource_pool != group.resource_pool)
                 .then_some(&*group.resource_pool),
             groups
                 .keys()
-                .any(|it| it.series != group.series)
+                .any(|other| other.series != group.series)
                 .then_some(&*group.series),
         ];
 
         let words = parts
             .into_iter()
             .flatten()
-            .flat_map(|it| it.split(|it: char| !it.is_ascii_alphanumeric()));
-        let mut name = Vec::from_iter(words.filter(|it| !it.is_empty()))
+            .flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphanumeric()));
+        let mut name = Vec::from_iter(words.filter(|word| !word.is_empty()))
             .join("-")
             .to_lowercase();
         if !name.starts_with(char::is_alphabetic) {
@@ -166,7 +166,7 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
 
         let mut candidates = std::iter::once(name.to_owned())
             .chain((2..=groups.len()).map(|number| format!("{name}-{number}")));
-        names.extend(candidates.find(|it| !names.contains(it)));
+        names.extend(candidates.find(|candidate| !names.contains(candidate)));
     }
     names
 }
@@ -174,7 +174,7 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
 fn yaml_list<'a>(items: impl IntoIterator<Item = &'a String>) -> String {
     format!(
         "[{}]",
-        Vec::from_iter(items.into_iter().map(|it| quote_yaml(it))).join(", ")
+        Vec::from_iter(items.into_iter().map(|item| quote_yaml(item))).join(", ")
     )
 }
 
@@ -187,7 +187,7 @@ fn render_pool(
     let mut lines = Vec::from_iter(machines.chunks(8).map(|machines| {
         format!(
             "  # {}",
-            one_line(&Vec::from_iter(machines.iter().map(|it| &*it.hostname)).join(", "))
+            one_line(&Vec::from_iter(machines.iter().map(|machine| &*machine.hostname)).join(", "))
         )
     }));
 
@@ -230,17 +230,20 @@ fn render_pool(
 /// Returns the constraints that the least capable machine meets, so that an update does not deploy a smaller one. A
 /// machine that has not reported its hardware to MAAS is ignored.
 fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
-    let boot_disk_gb = |it: &Machine| {
-        let boot = it.boot_disk.as_ref().or(it.physicalblockdevice_set.first());
+    let boot_disk_gb = |machine: &Machine| {
+        let boot = machine
+            .boot_disk
+            .as_ref()
+            .or(machine.physicalblockdevice_set.first());
         boot.map_or(0, |disk| disk.size / 1_000_000_000)
     };
     let values = |of: fn(&Machine) -> u64| {
-        let values = machines.iter().map(|it| of(it));
+        let values = machines.iter().map(|machine| of(machine));
         BTreeSet::from_iter(values.filter(|value| *value > 0))
     };
     let fields = [
-        ("min_cpu", values(|it| it.cpu_count.into())),
-        ("min_memory_mib", values(|it| it.memory)),
+        ("min_cpu", values(|machine| machine.cpu_count.into())),
+        ("min_memory_mib", values(|machine| machine.memory)),
         ("min_disk_gb", values(boot_disk_gb)),
     ];
 
@@ -255,7 +258,7 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
         }
     }
 
-    let architectures = BTreeSet::from_iter(machines.iter().map(|it| &it.architecture));
+    let architectures = BTreeSet::from_iter(machines.iter().map(|machine| &machine.architecture));
     if let [arch] = *Vec::from_iter(architectures)
         && !arch.is_empty()
     {

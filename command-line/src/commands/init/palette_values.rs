@@ -46,18 +46,21 @@ pub(super) async fn fetch_cluster_values(
         async { palette.tenant().gateways().list().await?.complete() },
     )?;
 
-    let mut profiles = Vec::from_iter(profiles.into_iter().map(|it| it.metadata.name));
+    let mut profiles = Vec::from_iter(profiles.into_iter().map(|profile| profile.metadata.name));
     profiles.dedup();
 
     // An account belongs to one gateway and one MAAS region.
-    let is_for_region = |it: &&CloudAccount| {
-        maas_url.starts_with(&format!("{}/", it.spec.api_endpoint.trim_end_matches('/')))
+    let is_for_region = |account: &&CloudAccount| {
+        maas_url.starts_with(&format!(
+            "{}/",
+            account.spec.api_endpoint.trim_end_matches('/')
+        ))
     };
     let account_of = |gateway: &Gateway| {
         accounts
             .iter()
             .filter(is_for_region)
-            .find(|it| it.gateway_uid() == Some(&gateway.metadata.uid))
+            .find(|account| account.gateway_uid() == Some(&gateway.metadata.uid))
     };
     // A gateway may reach this region by another URL. `check` verifies that.
     let own_account_of = |gateway: &Gateway| {
@@ -75,18 +78,26 @@ pub(super) async fn fetch_cluster_values(
     let existing = gateways
         .first()
         .and_then(|gateway| account_of(gateway).or_else(|| own_account_of(gateway)))
-        .map(|it| it.metadata.name.clone());
+        .map(|account| account.metadata.name.clone());
     let mut new_names =
         std::iter::once("maas".to_owned()).chain((2..).map(|number| format!("maas-{number}")));
-    let account = existing
-        .or_else(|| new_names.find(|name| accounts.iter().all(|it| it.metadata.name != *name)));
+    let account = existing.or_else(|| {
+        new_names.find(|name| {
+            accounts
+                .iter()
+                .all(|account| account.metadata.name != *name)
+        })
+    });
 
     Ok(TemplateValues::from([
         ("profile", profiles),
         ("account", Vec::from_iter(account)),
         (
             "gateway",
-            gateways.into_iter().map(|it| it.metadata.name).collect(),
+            gateways
+                .into_iter()
+                .map(|gateway| gateway.metadata.name)
+                .collect(),
         ),
     ]))
 }
@@ -100,17 +111,21 @@ pub(super) async fn fetch_pack_versions(palette: &Client) -> Result<TemplateValu
             .collect_all()
             .await?
             .complete()?;
-        let Some(registry) = families.iter().flat_map(|it| &it.spec.registries).next() else {
+        let Some(registry) = families
+            .iter()
+            .flat_map(|family| &family.spec.registries)
+            .next()
+        else {
             continue;
         };
         let tags = packs
             .versions(name, &registry.uid, &PackVersionFilter::new().cloud("maas"))
             .await?
             .tags;
-        let mut versions = Vec::from_iter(tags.into_iter().map(|it| it.version));
-        versions.sort_by_cached_key(|it| {
+        let mut versions = Vec::from_iter(tags.into_iter().map(|tag| tag.version));
+        versions.sort_by_cached_key(|version| {
             Reverse(Vec::from_iter(
-                it.split('.').map(|number| number.parse::<u32>().ok()),
+                version.split('.').map(|number| number.parse::<u32>().ok()),
             ))
         });
         versions.dedup();

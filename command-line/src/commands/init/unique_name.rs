@@ -34,10 +34,13 @@ pub(crate) async fn fetch_names_in_use(
             .complete()?
             .into_iter();
         return Ok(profiles
-            .map(|it| {
+            .map(|profile| {
                 (
-                    it.metadata.name.clone(),
-                    format!("cluster profile \"{}\" already exists", it.metadata.name),
+                    profile.metadata.name.clone(),
+                    format!(
+                        "cluster profile \"{}\" already exists",
+                        profile.metadata.name
+                    ),
                 )
             })
             .collect());

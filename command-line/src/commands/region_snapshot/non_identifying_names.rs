@@ -171,7 +171,7 @@ pub(super) fn is_non_identifying_name(kind: &str, name: &str) -> bool {
 /// Whether this is an architecture or a kernel of Ubuntu, such as `amd64`, `ga-22.04` or `hwe-w`.
 pub(super) fn is_architecture_or_kernel_name(word: &str) -> bool {
     let character = word.strip_prefix("hwe-").unwrap_or_default();
-    let is_old = character.len() == 1 && character.bytes().all(|it| it.is_ascii_lowercase());
+    let is_old = character.len() == 1 && character.bytes().all(|byte| byte.is_ascii_lowercase());
     ARCHITECTURES.contains(&word) || is_old || matches_non_identifying_name_pattern(word)
 }
 
@@ -180,8 +180,8 @@ fn is_disk_name(name: &str) -> bool {
     let letters = ["sd", "vd", "xvd"]
         .iter()
         .find_map(|prefix| name.strip_prefix(prefix));
-    letters.is_some_and(|it| {
-        (1..=2).contains(&it.len()) && it.bytes().all(|it| it.is_ascii_lowercase())
+    letters.is_some_and(|letters| {
+        (1..=2).contains(&letters.len()) && letters.bytes().all(|byte| byte.is_ascii_lowercase())
     })
 }
 

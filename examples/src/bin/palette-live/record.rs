@@ -83,7 +83,9 @@ impl PhaseChanges {
 
     fn into_sorted_events(mut self) -> Vec<(Phase, ObservedMachine)> {
         let place = |(what, _): &(Phase, ObservedMachine)| {
-            SIMULTANEOUS_EVENT_ORDER.iter().position(|it| it == what)
+            SIMULTANEOUS_EVENT_ORDER
+                .iter()
+                .position(|event| event == what)
         };
         self.missed.sort_by_key(place);
         self.seen.sort_by_key(place);
@@ -195,7 +197,11 @@ impl Recorder {
         let t_ms = self.palette.clock().now().as_millisecond() - self.started_ms;
         self.now = desired;
 
-        let exists = |uid: &str| machines.iter().any(|(_, it)| it.metadata.uid == uid);
+        let exists = |uid: &str| {
+            machines
+                .iter()
+                .any(|(_, machine)| machine.metadata.uid == uid)
+        };
         let mut phase_changes = PhaseChanges::default();
         self.machines.retain(|uid, seen| {
             let stays = exists(uid);
@@ -259,7 +265,7 @@ impl Recorder {
     /// Returns the cluster's desired state, and each pool's machines, oldest first.
     async fn fetch_cluster_state(&self) -> Result<(DesiredState, Vec<(String, Machine)>), Error> {
         let cluster = ignore_not_found(self.palette.cluster(&self.cluster_uid).get().await)?;
-        let cluster = cluster.filter(|it| it.state() != Some(&ClusterState::Deleted));
+        let cluster = cluster.filter(|cluster| cluster.state() != Some(&ClusterState::Deleted));
         let Some(cluster) = cluster else {
             let desired = DesiredState {
                 is_deleted: true,
@@ -284,9 +290,13 @@ impl Recorder {
                 collect_all_pages(listed.machines(&MachineFilter::default())).await,
             )?;
             let mut listed = listed.unwrap_or_default();
-            listed.retain(|it| it.status.instance_state != Some(MachineState::Deleted));
+            listed.retain(|machine| machine.status.instance_state != Some(MachineState::Deleted));
             listed.sort_by_key(|machine| machine.metadata.creation_timestamp);
-            machines.extend(listed.into_iter().map(|it| (pool.name.clone(), it)));
+            machines.extend(
+                listed
+                    .into_iter()
+                    .map(|machine| (pool.name.clone(), machine)),
+            );
         }
 
         let desired = DesiredState {
@@ -303,7 +313,7 @@ impl Recorder {
             return name.clone();
         }
         let mut pools = self.now.pools.iter();
-        let is_control_plane = pools.any(|it| it.name == pool && it.is_control_plane);
+        let is_control_plane = pools.any(|known| known.name == pool && known.is_control_plane);
         let workers = self.pools.values().filter(|name| *name != CONTROL_PLANE);
         let name = match workers.count() {
             _ if is_control_plane => CONTROL_PLANE.to_owned(),
@@ -408,8 +418,13 @@ impl Recorder {
             changes.push("profiles or packs changed".to_owned());
         }
         for (pool, name) in &self.pools {
-            let find =
-                |desired: &DesiredState| desired.pools.iter().find(|it| it.name == *pool).cloned();
+            let find = |desired: &DesiredState| {
+                desired
+                    .pools
+                    .iter()
+                    .find(|candidate| candidate.name == *pool)
+                    .cloned()
+            };
             changes.push(match (find(&self.before), find(&self.now)) {
                 (Some(before), Some(now)) => {
                     format!("{name}: {}", describe_pool_change(&before, &now))
@@ -460,7 +475,8 @@ fn describe_pool_change(before: &NodePool, now: &NodePool) -> String {
 
 fn phase_of(machine: &Machine) -> Phase {
     let maintenance = machine.status.maintenance_status.as_ref();
-    let is_cordoned = maintenance.is_some_and(|it| it.action == "cordon" && it.state != "Failed");
+    let is_cordoned = maintenance
+        .is_some_and(|maintenance| maintenance.action == "cordon" && maintenance.state != "Failed");
     match machine.status.instance_state {
         Some(MachineState::Deleting) => Phase::Deleting,
         Some(MachineState::Failed) => Phase::Failed,

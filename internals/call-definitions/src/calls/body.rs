@@ -21,12 +21,16 @@ pub(super) fn resolve_arguments(
     calls: &Ident,
     index: usize,
 ) -> TokenStream {
-    let arguments = Vec::from_iter(arguments.iter().filter(|it| it.may_contain_names()));
+    let arguments = Vec::from_iter(
+        arguments
+            .iter()
+            .filter(|argument| argument.may_contain_names()),
+    );
     if arguments.is_empty() {
         return TokenStream::new();
     }
 
-    let names = Vec::from_iter(arguments.iter().map(|it| &it.name));
+    let names = Vec::from_iter(arguments.iter().map(|argument| &argument.name));
     let texts = Vec::from_iter(names.iter().map(ToString::to_string));
     let (client, keys) = match is_client {
         true => (quote! { this }, None),

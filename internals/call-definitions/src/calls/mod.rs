@@ -185,7 +185,7 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         let request = request
             .as_ref()
             .map_or_else(|| quote! { None }, RequestAttribute::operation_tokens);
-        let name = exported_as.map_or_else(|| name.to_string(), |it| it.value());
+        let name = exported_as.map_or_else(|| name.to_string(), |literal| literal.value());
         entries.push(quote! {
             ::sdk_transport::definition::Entry {
                 definition: ::sdk_transport::definition::Definition {

@@ -308,7 +308,7 @@ fn take_fields(args: &mut CallArgs, record: &Record, set: SetOptionFn<'_>) -> Re
         // Null leaves an optional field at its default.
         if let Some(value) = args
             .remove(name)
-            .filter(|it| !(is_optional && it.is_null()))
+            .filter(|value| !(is_optional && value.is_null()))
         {
             set(name, value).map_err(|error| {
                 Error::invalid_input(message![Suggestion::argument(name), format!(": {error}")])

@@ -146,7 +146,9 @@ impl HttpClient {
         let status = response.status();
         let clean = |text: &str| self.redactor.clean(text).into_owned();
 
-        let proxy = self.proxy().filter(|it| it.can_respond_for(&shared.origin));
+        let proxy = self
+            .proxy()
+            .filter(|proxy| proxy.can_respond_for(&shared.origin));
         if let Some(proxy) = proxy
             && status == StatusCode::PROXY_AUTHENTICATION_REQUIRED
         {
@@ -185,7 +187,7 @@ impl HttpClient {
             && is_proxy_page(&redacted)
         {
             let title = web_page::title(&String::from_utf8_lossy(redacted.body()))
-                .map(|it| format!(": {it}"));
+                .map(|title| format!(": {title}"));
             failure.message = format!(
                 "the proxy returned {status} instead of a response from the API{}",
                 title.unwrap_or_default()

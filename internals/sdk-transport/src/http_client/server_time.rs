@@ -20,7 +20,9 @@ impl ServerTime {
         if headers.contains_key(header::AGE) {
             return;
         }
-        let date = headers.get(header::DATE).and_then(|it| it.to_str().ok());
+        let date = headers
+            .get(header::DATE)
+            .and_then(|value| value.to_str().ok());
         let Some(date) = date.and_then(|text| DATE_PARSER.parse_timestamp(text).ok()) else {
             return;
         };

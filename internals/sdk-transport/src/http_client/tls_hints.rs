@@ -43,7 +43,7 @@ const HINTS: [(&[&str], &str); 9] = [
 ];
 
 pub(super) fn tls_hint(error: &str, options: &TlsOptions, has_own_ca: bool) -> Message {
-    let has = |parts: &[&str]| parts.iter().any(|it| error.contains(it));
+    let has = |parts: &[&str]| parts.iter().any(|part| error.contains(part));
     if let Some((_, hint)) = HINTS.iter().find(|(parts, _)| has(parts)) {
         return (*hint).into();
     }

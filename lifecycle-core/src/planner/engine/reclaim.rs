@@ -76,7 +76,7 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
         let wanted = &self.fleet.clusters[d.cluster_at].pools[d.pool_at];
         let k = self
             .find_lower_priority_candidate(d.class, wanted)
-            .filter(|(_, it)| !it.at.waits_for_window(it.node));
+            .filter(|(_, candidate)| !candidate.at.waits_for_window(candidate.node));
         // Reclaiming a machine destroys its node. Wait instead if another machine becomes free before that node could
         // be recreated.
         let creation_s = self.fleet.index.policy.timings.creation_p50_s();

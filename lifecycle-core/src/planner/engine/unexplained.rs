@@ -151,7 +151,7 @@ fn explain_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut Decisio
 
     let hands_off = if index.policy.remediation || unready.is_some() {
         let left_alone = node.left_alone;
-        left_alone.map(|it| (format!("it is {}", it.why), it.back))
+        left_alone.map(|exemption| (format!("it is {}", exemption.why), exemption.back))
     } else {
         Some((
             "`remediation` is disabled in the policy".to_owned(),

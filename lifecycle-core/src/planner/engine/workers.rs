@@ -455,22 +455,22 @@ fn pools_allowed_to_update(
     let cluster = &fleet.clusters[cluster_at];
     let mut outdated = Vec::from_iter(
         RuleContext::for_all_pools(fleet, cluster)
-            .filter(|it| !it.pool.is_cp && it.pool.outdated > 0),
+            .filter(|context| !context.pool.is_cp && context.pool.outdated > 0),
     );
     // A pool that waits for a window must not delay a repair in another pool.
-    outdated.stable_sort_by_key(|it| {
+    outdated.stable_sort_by_key(|context| {
         (
-            it.update_waits_for_window(),
-            cluster.spec.update_order_index(&it.pool.spec.id),
+            context.update_waits_for_window(),
+            cluster.spec.update_order_index(&context.pool.spec.id),
         )
     });
 
-    let rolling = outdated
-        .iter()
-        .filter(|it| !suspension::is_suspended(out, it.pool) && !only_waits_for_machine(it, out));
+    let rolling = outdated.iter().filter(|context| {
+        !suspension::is_suspended(out, context.pool) && !only_waits_for_machine(context, out)
+    });
     rolling
         .take(to_usize(fleet.index.policy.max_pools_rolling.max(1)))
-        .map(|it| it.pool_at)
+        .map(|context| context.pool_at)
         .collect()
 }
 
@@ -497,10 +497,9 @@ fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
     };
     let is_returning = |node: &NodeView<'_>| {
         node.phase.is_draining()
-            && out
-                .current_cluster_actions()
-                .iter()
-                .any(|it| matches!(&it.verb, Verb::CancelDrain { node: id } if id == node.id))
+            && out.current_cluster_actions().iter().any(
+                |action| matches!(&action.verb, Verb::CancelDrain { node: id } if id == node.id),
+            )
     };
     let is_done = |node: &NodeView<'_>| {
         node.up_to_date && (node.phase.is_live_and_not_draining() || is_returning(node))

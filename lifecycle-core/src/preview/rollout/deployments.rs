@@ -18,7 +18,7 @@ pub(super) fn group_into_deployments<'w>(
     let is_zoned = |pool: &PoolSpec| pool.has_deployment_per_zone(cluster.managed_by);
     let specs = cluster
         .pools()
-        .flat_map(|it| it.split_into_deployments(cluster.managed_by));
+        .flat_map(|pool| pool.split_into_deployments(cluster.managed_by));
     let mut deployments = Vec::from_iter(specs.map(|spec| Deployment {
         spec,
         nodes: Vec::new(),
@@ -29,7 +29,7 @@ pub(super) fn group_into_deployments<'w>(
         .observed
         .nodes
         .iter()
-        .filter(|it| it.cluster == cluster.id)
+        .filter(|node| node.cluster == cluster.id)
     {
         let machine = node
             .system_id
@@ -40,18 +40,20 @@ pub(super) fn group_into_deployments<'w>(
             .as_ref()
             .or(machine.map(|index| &world.observed.machines[index].zone));
 
-        let was_zoned = before.and_then(|it| it.pool(&node.pool)).map(is_zoned);
-        let owns_node = |it: &Deployment<'_>| match (is_zoned(&it.spec), zone) {
-            _ if it.is_removed => true,
+        let was_zoned = before
+            .and_then(|earlier| earlier.pool(&node.pool))
+            .map(is_zoned);
+        let owns_node = |deployment: &Deployment<'_>| match (is_zoned(&deployment.spec), zone) {
+            _ if deployment.is_removed => true,
             (is_zoned, _) if was_zoned == Some(!is_zoned) => false,
             (false, _) => true,
-            (true, Some(zone)) => it.spec.azs.contains(zone),
-            (true, None) => it.nodes.len() < to_usize(it.spec.size),
+            (true, Some(zone)) => deployment.spec.azs.contains(zone),
+            (true, None) => deployment.nodes.len() < to_usize(deployment.spec.size),
         };
 
         match deployments
             .iter_mut()
-            .find(|it| it.spec.id == node.pool && owns_node(it))
+            .find(|deployment| deployment.spec.id == node.pool && owns_node(deployment))
         {
             Some(owner) => owner.nodes.push(node),
             None => deployments.push(Deployment {

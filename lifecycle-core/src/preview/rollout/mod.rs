@@ -147,7 +147,7 @@ impl Pool {
         let mut candidates = free.iter_mut().skip(self.next_free);
         candidates.find_map(|machine| {
             self.next_free += 1;
-            machine.take_if(|it| it.fits(&self.spec))
+            machine.take_if(|machine| machine.fits(&self.spec))
         })
     }
 
@@ -297,8 +297,11 @@ impl Cluster {
         before: &[ClusterSpec],
         times: NodeStepDurations,
     ) -> Self {
-        let pools =
-            deployments::group_into_deployments(w, spec, before.iter().find(|it| it.id == spec.id));
+        let pools = deployments::group_into_deployments(
+            w,
+            spec,
+            before.iter().find(|earlier| earlier.id == spec.id),
+        );
         let seen = w.observed.clusters.get(&spec.id);
         let runs = seen.is_some_and(ClusterObs::is_running_or_updating);
         let pools = pools.into_iter();
@@ -628,11 +631,11 @@ impl Cluster {
     /// Says how the zones of each rolling worker pool are updated.
     fn zone_notes(&self, plan: &Plan) -> Vec<String> {
         let drained = self.drained_pool_names(plan);
-        let pools = self.spec.workers.iter().filter(|it| {
-            it.azs.len() > 1
-                && it.size > 1
-                && drained.contains(&*it.id)
-                && self.created.contains_key(&it.id)
+        let pools = self.spec.workers.iter().filter(|pool| {
+            pool.azs.len() > 1
+                && pool.size > 1
+                && drained.contains(&*pool.id)
+                && self.created.contains_key(&pool.id)
         });
         let notes = pools.map(|PoolSpec { id, .. }| match self.spec.managed_by {
 ManagedBy::ClusterApi => format!("The zones of pool \"{id}\" are updated at the same time, each with the pool's strategy."),
@@ -647,7 +650,8 @@ _ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the 
             let pool = self.spec.pools().find(|pool| pool.id == node.pool);
             let target = pool.and_then(|pool| approved_target(&self.spec, pool));
             let made_from = node.revision.as_deref();
-            target.is_some_and(|target| made_from.is_some_and(|it| it != target.revision))
+            target
+                .is_some_and(|target| made_from.is_some_and(|revision| revision != target.revision))
         };
         let nodes = w.observed.nodes.iter();
         let nodes = nodes.filter(|node| node.cluster == self.spec.id);

@@ -59,7 +59,7 @@ impl Simulation {
     fn power_on_if_joining(&mut self, (cluster, node): (&str, &str)) {
         let is_joining = self
             .node_mut(cluster, node)
-            .is_some_and(|it| it.joined_ms.is_none());
+            .is_some_and(|node| node.joined_ms.is_none());
         if is_joining && let Some(machine) = self.node_machine_mut(cluster, node) {
             machine.power = Power::On;
         }
@@ -362,5 +362,6 @@ fn is_gone(observed: &Observed, node: &Node) -> bool {
     let index = node.system_id.as_deref();
     let index = index.and_then(|id| observed.machine_index(id));
     let owner = index.and_then(|index| observed.machines[index].owner.as_ref());
-    !owner.is_some_and(|it| it.node.as_ref() == Some(&node.id) && it.cluster == node.cluster)
+    !owner
+        .is_some_and(|owner| owner.node.as_ref() == Some(&node.id) && owner.cluster == node.cluster)
 }

@@ -71,7 +71,7 @@ impl AttemptRunner<'_, '_> {
     fn wait_for_fence_timeout(&self) -> Transition {
         let policy = self.pool.policy.repair.as_ref();
         let may_be_fenced =
-            policy.is_some_and(|it| it.fence) || self.decision.incident.fence.is_set;
+            policy.is_some_and(|policy| policy.fence) || self.decision.incident.fence.is_set;
         if may_be_fenced
             && self.machine.power != Power::On
             && !self.has_phase_lasted(FENCE_TIMEOUT_MS)
@@ -98,7 +98,9 @@ impl AttemptRunner<'_, '_> {
 
         let transition = self.power_on_after_late_shutdown();
         if matches!(transition, Stay(Some(Action::PowerOn))) {
-            self.update_shutdown(|it| (it.is_complete, it.has_tried_power_on) = (true, true));
+            self.update_shutdown(|shutdown| {
+                (shutdown.is_complete, shutdown.has_tried_power_on) = (true, true)
+            });
         }
         transition
     }

@@ -53,7 +53,7 @@ impl BootstrapCluster {
         let address = server
             .address()
             .parse()
-            .map(|it| crate::plan::endpoints::normalize_url(&it));
+            .map(|url| crate::plan::endpoints::normalize_url(&url));
         Ok(Some(Self {
             label: format!("\"{name}\" at {}", address.unwrap_or_default()),
             server,
@@ -70,7 +70,7 @@ impl BootstrapCluster {
     async fn check_permissions(&self) -> Result<(), Error> {
         let writes = WRITTEN_RESOURCES
             .into_iter()
-            .flat_map(|it| [("create", it), ("patch", it)]);
+            .flat_map(|resource| [("create", resource), ("patch", resource)]);
         let needed = Vec::from_iter(writes.chain([("get", "secrets"), ("list", "pods")]));
         let allowed = try_join_all(
             needed
@@ -104,7 +104,7 @@ impl BootstrapCluster {
         let Some(other) = self
             .read_pairing()
             .await?
-            .filter(|it| it.gateway != gateway)
+            .filter(|pairing| pairing.gateway != gateway)
         else {
             return Ok(());
         };
@@ -117,7 +117,7 @@ impl BootstrapCluster {
             .complete()?;
         if gateways
             .iter()
-            .all(|it| it.metadata.uid != other.uid || it.is_running())
+            .all(|gateway| gateway.metadata.uid != other.uid || gateway.is_running())
         {
             return Ok(());
         }
@@ -219,9 +219,9 @@ impl BootstrapCluster {
         }
         let values = ["data", "stringData"]
             .into_iter()
-            .filter_map(|it| object[it].as_object())
+            .filter_map(|field| object[field].as_object())
             .flatten();
-        for text in values.filter_map(|(_, it)| it.as_str()) {
+        for text in values.filter_map(|(_, value)| value.as_str()) {
             for form in [text.to_owned(), BASE64_STANDARD.encode(text)]
                 .into_iter()
                 .chain(decode(text))
@@ -249,15 +249,15 @@ impl BootstrapCluster {
             return format!("none in {}", Vec::from_iter(namespaces.clone()).join(", "));
         }
 
-        pods.sort_by_cached_key(|it| pod_fault(it).is_none());
+        pods.sort_by_cached_key(|pod| pod_fault(pod).is_none());
         let described = pods.iter().take(MAX_DESCRIBED_PODS).map(|pod| {
             let [namespace, name, phase] =
                 ["/metadata/namespace", "/metadata/name", "/status/phase"]
-                    .map(|it| text_at(pod, it));
+                    .map(|pointer| text_at(pod, pointer));
             format!(
                 "{namespace}/{name} is {phase}{}",
                 pod_fault(pod)
-                    .map(|it| format!(" ({it})"))
+                    .map(|fault| format!(" ({fault})"))
                     .unwrap_or_default()
             )
         });
@@ -291,12 +291,17 @@ fn restart_for_new_pairing(object: &mut Value, pairing: &Pairing) {
 fn pod_fault(pod: &Value) -> Option<String> {
     let items = |name: &str| pod["status"][name].as_array().into_iter().flatten();
     let containers = items("initContainerStatuses").chain(items("containerStatuses"));
-    let states = containers.flat_map(|it| [&it["state"]["waiting"], &it["state"]["terminated"]]);
-    let conditions = items("conditions").filter(|it| it["status"] == "False");
+    let states = containers.flat_map(|container| {
+        [
+            &container["state"]["waiting"],
+            &container["state"]["terminated"],
+        ]
+    });
+    let conditions = items("conditions").filter(|condition| condition["status"] == "False");
 
     let fault = states
         .chain(conditions)
-        .find(|it| !matches!(text_at(it, "/reason"), "" | "Completed"))?;
+        .find(|state| !matches!(text_at(state, "/reason"), "" | "Completed"))?;
     Some(
         format!(
             "{}: {}",

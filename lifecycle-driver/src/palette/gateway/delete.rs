@@ -77,7 +77,7 @@ fn check_gateway_unused(name: &str, clusters: &[ClusterSummary]) -> Result<(), E
         return Ok(());
     };
 
-    let names = Vec::from_iter(clusters.iter().map(|it| &*it.metadata.name));
+    let names = Vec::from_iter(clusters.iter().map(|cluster| &*cluster.metadata.name));
     let message = format!("cannot delete gateway \"{name}\" while clusters use it");
     Err(Error::new(ErrorKind::StateConflict, message)
         .with_evidence("used by", names.join(", "))

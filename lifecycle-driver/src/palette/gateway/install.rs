@@ -251,7 +251,9 @@ async fn run_gateway_install(
         if problems.iter().any(Problem::is_error) {
             return Err(problems_to_error(&problems));
         }
-        problems.into_iter().for_each(|it| report.warn(it));
+        problems
+            .into_iter()
+            .for_each(|problem| report.warn(problem));
 
         let packs = network_pack_overrides(&context.palette, document, published_packs(&profile))?;
         let copy = published_copy(&profile);
@@ -291,7 +293,7 @@ async fn run_gateway_install(
     let installed_tags = stored
         .pools
         .last()
-        .map(|it| it.tags.clone())
+        .map(|pool| pool.tags.clone())
         .unwrap_or_default();
     let mut cluster = installed_gateway_to_cluster_document(document, stored.pools.pop());
     if creates_cluster {

@@ -186,7 +186,7 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
             // Do not print a name that may be the secret itself, given by mistake.
             match variable
                 .chars()
-                .all(|it| matches!(it, 'A'..='Z' | '0'..='9' | '_'))
+                .all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_'))
             {
                 true => format!("environment variable {variable}"),
                 false => "the given environment variable".to_owned(),

@@ -60,7 +60,11 @@ fn proxy_values(palette: &Client, proxy: &Proxy) -> Result<[String; 3], Error> {
 /// Reports the settings for which the gateway's profile has no value. Without its proxy, a gateway cannot reach Palette.
 pub(super) fn check_profile_supports(document: &GatewayDocument, packs: &[Pack]) -> Vec<Problem> {
     let check = |path: &str, mut keys: Vec<&str>| {
-        keys.retain(|key| !packs.iter().any(|it| has_yaml_key_line(&it.values, key)));
+        keys.retain(|key| {
+            !packs
+                .iter()
+                .any(|pack| has_yaml_key_line(&pack.values, key))
+        });
         let message = format!(
             "cannot set `{}`: the gateway's cluster profile has no value {}",
             &path[1..],
@@ -103,8 +107,9 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
     };
 
     let credentials = proxy_values(palette, proxy).err();
-    let mut problems =
-        Vec::from_iter(credentials.map(|it| Problem::from_error(&it).with_path("/proxy/password")));
+    let mut problems = Vec::from_iter(
+        credentials.map(|error| Problem::from_error(&error).with_path("/proxy/password")),
+    );
     if proxy.ca_certificate.is_some() {
         let message = "the gateway's nodes will not trust `proxy.ca_certificate`".to_owned();
         problems.push(needs_vendor_installer("/proxy/ca_certificate", message).into_warning());
@@ -146,7 +151,7 @@ pub(super) fn check_installed_proxy(
     let mut parts = addresses
         .into_iter()
         .chain(proxy.no_proxy.iter().map(String::as_str));
-    let is_applied = parts.all(|part| stored.packs().any(|it| it.values.contains(part)));
+    let is_applied = parts.all(|part| stored.packs().any(|pack| pack.values.contains(part)));
     let message =
         "the gateway's packs do not have this `proxy`, and it cannot be set after the installation"
             .to_owned();

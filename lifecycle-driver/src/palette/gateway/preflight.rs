@@ -63,7 +63,7 @@ pub(crate) async fn preflight_gateway(
     let existing = palette.as_ref().ok().and_then(|(_, existing)| *existing);
     let mut checks = vec![check_gateway_document(
         gateway,
-        existing.is_none_or(|it| it.size == 0),
+        existing.is_none_or(|existing| existing.size == 0),
     )];
     checks.extend(endpoint_checks);
 
@@ -73,7 +73,7 @@ pub(crate) async fn preflight_gateway(
                 Some(_) => Box::pin(check_stored_key(&scoped, gateway)).await,
                 None => check_maas_api_key(context, gateway, inventory),
             });
-            if let Some(size @ 1..) = existing.map(|it| it.size) {
+            if let Some(size @ 1..) = existing.map(|existing| existing.size) {
                 cluster.control_plane.size = gateway.size.saturating_sub(size);
                 // The existing nodes and the API endpoint already have their addresses.
                 for subnet in inventory.subnets.iter_mut().flatten() {
@@ -88,7 +88,7 @@ pub(crate) async fn preflight_gateway(
         Ok((user, existing)) => {
             checks.push(Check::passed(CheckName::PaletteKey, user.clone()));
             checks.push(check_gateway_name(gateway, *existing));
-            if gateway.proxy.is_some() && existing.is_none_or(|it| it.size == 0) {
+            if gateway.proxy.is_some() && existing.is_none_or(|existing| existing.size == 0) {
                 let problems = Box::pin(check_proxy(&scoped.palette, gateway)).await;
                 let summary = if problems.iter().any(Problem::is_error) {
                     "the proxy cannot be set"
@@ -142,7 +142,7 @@ fn check_gateway_machines(
 ) -> Check {
     let mut sent = cluster.clone();
     // The installation request has no tags.
-    if existing.is_none_or(|it| it.size == 0) {
+    if existing.is_none_or(|existing| existing.size == 0) {
         sent.control_plane.machines.tags.clear();
     }
     let machines = inventory.machines.as_deref().unwrap_or_default();
@@ -367,7 +367,8 @@ fn check_clock_skew(
     let mut compared = Vec::new();
     for (server, log) in servers {
         let response = log.last();
-        let Some(date) = response.and_then(|it| rfc2822::parse(it.headers.get("date")?).ok())
+        let Some(date) =
+            response.and_then(|response| rfc2822::parse(response.headers.get("date")?).ok())
         else {
             continue;
         };

@@ -38,7 +38,10 @@ impl Registration<'_> {
         let earlier = sdk_transport::file::read_to_string(self.file).unwrap_or_default();
         let earlier = Some(earlier).filter(|text| is_manifest_for_gateway(name, text));
         let mut own = Vec::from_iter(earlier.as_deref().and_then(parse_gateway_uid));
-        if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
+        if let Some(at) = waiting
+            .iter()
+            .position(|gateway| own.contains(&gateway.metadata.uid))
+        {
             return Ok(waiting.remove(at));
         }
         let has_manifest_without_uid = earlier.is_some() && own.is_empty();
@@ -46,10 +49,10 @@ impl Registration<'_> {
             return Err(ambiguous_gateway_error(name, &waiting));
         }
 
-        let registered = waiting.iter().position(|it| {
+        let registered = waiting.iter().position(|gateway| {
             stored
                 .as_ref()
-                .is_some_and(|own| own.uid == it.metadata.uid)
+                .is_some_and(|own| own.uid == gateway.metadata.uid)
         });
         let registered = registered.map(|at| waiting.remove(at));
         for other in &waiting {
@@ -87,14 +90,14 @@ impl Registration<'_> {
             return Ok(None);
         };
         let is_configured = |uid: &str| {
-            gateways
-                .iter()
-                .any(|it| it.metadata.uid == uid && !it.spec.cloud_account_uid.is_empty())
+            gateways.iter().any(|gateway| {
+                gateway.metadata.uid == uid && !gateway.spec.cloud_account_uid.is_empty()
+            })
         };
         Ok(bootstrap
             .read_pairing()
             .await?
-            .filter(|it| it.gateway == self.name && !is_configured(&it.uid)))
+            .filter(|pairing| pairing.gateway == self.name && !is_configured(&pairing.uid)))
     }
 
     /// Returns `None` if Palette no longer has the same manifest for the code.
@@ -185,10 +188,9 @@ impl Registration<'_> {
         others: &[Gateway],
     ) -> Result<Option<Gateway>, Error> {
         let all = self.context.palette.gateways().list().await?.complete()?;
-        match all
-            .iter()
-            .find(|it| it.metadata.uid == new && !it.spec.cloud_account_uid.is_empty())
-        {
+        match all.iter().find(|gateway| {
+            gateway.metadata.uid == new && !gateway.spec.cloud_account_uid.is_empty()
+        }) {
             // Concurrent runs with one bootstrap cluster share a manifest.
             Some(same) if same.metadata.name == self.name => return Ok(Some(same.clone())),
             Some(taken) => return Err(gateway_taken_by_other_install_error(self.name, taken)),
@@ -206,14 +208,17 @@ impl Registration<'_> {
             );
         }
         let mut waiting = gateways_without_cloud_account(all);
-        if let Some(at) = waiting.iter().position(|it| own.contains(&it.metadata.uid)) {
+        if let Some(at) = waiting
+            .iter()
+            .position(|gateway| own.contains(&gateway.metadata.uid))
+        {
             return Ok(Some(waiting.remove(at)));
         }
 
-        waiting.retain(|it| {
+        waiting.retain(|gateway| {
             others
                 .iter()
-                .all(|other| other.metadata.uid != it.metadata.uid)
+                .all(|other| other.metadata.uid != gateway.metadata.uid)
         });
         if new.is_empty() && !waiting.is_empty() {
             return Err(ambiguous_gateway_error(self.name, &waiting));
@@ -294,7 +299,10 @@ fn rename_suggestion(uid: &str, name: &str) -> Suggestion {
 }
 
 fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
-    let uids: Vec<&str> = waiting.iter().map(|it| &*it.metadata.uid).collect();
+    let uids: Vec<&str> = waiting
+        .iter()
+        .map(|gateway| &*gateway.metadata.uid)
+        .collect();
     let message = format!(
         "cannot tell which registered gateway is \"{name}\": the manifest has no gateway UID"
     );

@@ -47,7 +47,9 @@ impl VendorInstaller {
     }
 
     fn optional(&mut self, prompt: &'static str, answer: Option<impl ToString>) {
-        let answer = answer.map(|it| it.to_string()).filter(|it| !it.is_empty());
+        let answer = answer
+            .map(|answer| answer.to_string())
+            .filter(|answer| !answer.is_empty());
         self.answer(prompt, answer.as_deref().unwrap_or("(leave blank)"));
     }
 
@@ -111,7 +113,7 @@ fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     let shares = gateway
         .maas
         .as_ref()
-        .is_some_and(|it| it.share_with_projects);
+        .is_some_and(|maas| maas.share_with_projects);
     guide.yes_no("Share PCG Cloud Account across platform Projects", shares);
     guide.answer("Cloud Type", "MAAS");
     guide.answer("Private Cloud Gateway Name", &gateway.name);
@@ -119,8 +121,8 @@ fn cli_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     guide.answer("MAAS Domain", &gateway.domain);
 
     let patching = gateway.machine_management.as_ref();
-    let patches = patching.is_some_and(|it| it.patch_on_boot);
-    let reboots = patching.is_some_and(|it| it.reboot_if_required);
+    let patches = patching.is_some_and(|patching| patching.patch_on_boot);
+    let reboots = patching.is_some_and(|patching| patching.reboot_if_required);
     guide.yes_no("Patch OS on boot", patches);
     guide.yes_no("Reboot nodes once OS patch is applied", reboots);
 
@@ -141,9 +143,15 @@ fn container_install_guide(gateway: &GatewayDocument) -> VendorInstaller {
     guide.answer("Cloud Type", "MAAS");
     guide.answer("Name", &gateway.name);
     let palette = gateway.palette.as_ref();
-    guide.optional("Endpoint", palette.map(|it| &it.url));
-    guide.optional("Username", palette.and_then(|it| it.user.as_ref()));
-    guide.secret("Password", palette.and_then(|it| it.password.as_ref()));
+    guide.optional("Endpoint", palette.map(|palette| &palette.url));
+    guide.optional(
+        "Username",
+        palette.and_then(|palette| palette.user.as_ref()),
+    );
+    guide.secret(
+        "Password",
+        palette.and_then(|palette| palette.password.as_ref()),
+    );
     guide.answer("Private Cloud Gateway", "(the pairing code from Palette)");
     guide.answer_network_and_account(gateway);
     guide.answer_placement(gateway);

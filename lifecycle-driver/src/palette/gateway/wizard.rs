@@ -56,7 +56,7 @@ pub(crate) async fn next_wizard_step(
         // A later answer can invalidate an earlier one. For example, the pod CIDR must be in `no_proxy`.
         let findings = validate_draft_document(&document);
         for entry in &answered {
-            let is_own = |it: &&Finding| is_under_json_path(&it.path, entry.path);
+            let is_own = |finding: &&Finding| is_under_json_path(&finding.path, entry.path);
             let problems =
                 Vec::from_iter(findings.iter().filter(is_own).cloned().map(Problem::from));
             if !problems.is_empty() {
@@ -175,7 +175,12 @@ async fn fetch_answer_choices_and_default(
         "/machines/availability_zones" => {
             let machines = list_usable_machines(context, document).await?;
             let zones = list_zones(&context.maas).await?;
-            let fit = |zone: &str| machines.iter().filter(|it| it.zone == zone).count();
+            let fit = |zone: &str| {
+                machines
+                    .iter()
+                    .filter(|machine| machine.zone == zone)
+                    .count()
+            };
             let choices = zones.iter().map(|zone| placement_choice(zone, fit(zone)));
             (choices.collect(), json!([]))
         }
@@ -185,7 +190,7 @@ async fn fetch_answer_choices_and_default(
             let fit = |pool: &str| {
                 machines
                     .iter()
-                    .filter(|it| it.resource_pool == pool)
+                    .filter(|machine| machine.resource_pool == pool)
                     .count()
             };
             pools.sort_by_cached_key(|pool| (Reverse(fit(pool)), pool.clone()));
@@ -235,7 +240,7 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
         let overlaps = |range: IpNet| {
             taken
                 .iter()
-                .any(|it| it.contains(&range) || range.contains(it))
+                .any(|used| used.contains(&range) || range.contains(used))
         };
         range.parse().is_ok_and(|range| !overlaps(range))
     });

@@ -164,7 +164,7 @@ async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile, _: Permit) -> 
             .await?;
     }
 
-    let packs = desired.packs.iter().map(|it| updated_pack(it, stored));
+    let packs = desired.packs.iter().map(|pack| updated_pack(pack, stored));
     handle
         .update(
             &UpdateClusterProfile::new()

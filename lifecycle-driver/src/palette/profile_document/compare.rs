@@ -49,10 +49,10 @@ impl ContentDiff {
     pub(super) fn new(profile: &str, current: &ProfileContent, desired: &ProfileContent) -> Self {
         let mut diff = Self::default();
         if !current.packs.is_empty() {
-            let settings = |it: &ProfileContent| {
+            let settings = |content: &ProfileContent| {
                 let mut metadata = palette_client::Metadata::default();
-                metadata.labels.clone_from(&it.labels);
-                json!({"type": it.kind, "description": it.description, "tags": metadata.tags()})
+                metadata.labels.clone_from(&content.labels);
+                json!({"type": content.kind, "description": content.description, "tags": metadata.tags()})
             };
             for field in diff_fields(&settings(current), &settings(desired)) {
                 diff.settings
@@ -72,7 +72,7 @@ impl ContentDiff {
         for PackContent { pack, .. } in current
             .packs
             .iter()
-            .filter(|it| desired.pack(&it.pack.name).is_none())
+            .filter(|stored| desired.pack(&stored.pack.name).is_none())
         {
             diff.add(
                 Part::Pack(pack.name.clone()),
@@ -84,10 +84,21 @@ impl ContentDiff {
 
         diff.compare_variables(&current.definitions(), &desired.definitions());
 
-        let packs = [current, desired].map(|it| it.packs.iter().map(|it| &*it.pack.name).collect());
+        let packs = [current, desired].map(|content| {
+            content
+                .packs
+                .iter()
+                .map(|entry| &*entry.pack.name)
+                .collect()
+        });
         diff.compare_order(Part::PackOrder, "pack order", &packs);
-        let variables =
-            [current, desired].map(|it| it.variables.iter().map(|it| &*it.name).collect());
+        let variables = [current, desired].map(|content| {
+            content
+                .variables
+                .iter()
+                .map(|variable| &*variable.name)
+                .collect()
+        });
         diff.compare_order(Part::VariableOrder, "variable order", &variables);
         diff
     }
@@ -99,7 +110,7 @@ impl ContentDiff {
     /// Compares the order of the names that both lists have.
     fn compare_order(&mut self, part: Part, subject: &str, [old, new]: &[Vec<&str>; 2]) {
         let [old, new] = [(old, new), (new, old)].map(|(names, others)| {
-            Vec::from_iter(names.iter().copied().filter(|it| others.contains(it))).join(", ")
+            Vec::from_iter(names.iter().copied().filter(|name| others.contains(name))).join(", ")
         });
         if old != new {
             self.add(part, Update, subject, format!("{old} → {new}"));
@@ -149,7 +160,7 @@ impl ContentDiff {
     ) {
         let (pack, subject) = (&desired.pack, format!("pack {}", desired.pack.name));
         let part = || Part::Pack(pack.name.clone());
-        match current.map(|it| &it.pack) {
+        match current.map(|current| &current.pack) {
             None if pack.resolved_version().is_empty() => {}
             None => self.add(part(), Add, &subject, pack.resolved_version()),
             Some(old) if !old.has_version_of(pack) => self.add(
@@ -183,11 +194,11 @@ impl ContentDiff {
             Some(_) => {}
         }
         // A new version of the pack is listed in place of its values.
-        if current.is_some_and(|it| !same_pack_values(&it.pack.values, &pack.values)) {
+        if current.is_some_and(|current| !same_pack_values(&current.pack.values, &pack.values)) {
             self.parts.insert(Part::Values(pack.name.clone()));
         }
 
-        let old_values = current.map_or(&desired.defaults, |it| &it.pack.values);
+        let old_values = current.map_or(&desired.defaults, |current| &current.pack.values);
         self.pack_values.extend(list_value_changes(
             profile,
             &pack.name,
@@ -196,7 +207,7 @@ impl ContentDiff {
         self.settings
             .extend(value_settings(&pack.name, old_values, &pack.values));
 
-        let manifests = current.map_or(&[][..], |it| &it.manifests);
+        let manifests = current.map_or(&[][..], |current| &current.manifests);
         for manifest in &desired.manifests {
             let detail = format!("manifest {}", manifest.name);
             let Some(old) = manifests.iter().find(|old| old.name == manifest.name) else {
@@ -216,10 +227,12 @@ impl ContentDiff {
                 self.bind_earlier_value(&subject, &detail, Some(old_lines));
             }
         }
-        for removed in manifests
-            .iter()
-            .filter(|old| desired.manifests.iter().all(|it| it.name != old.name))
-        {
+        for removed in manifests.iter().filter(|old| {
+            desired
+                .manifests
+                .iter()
+                .all(|manifest| manifest.name != old.name)
+        }) {
             self.add(
                 part(),
                 Remove,
@@ -235,7 +248,11 @@ impl ContentDiff {
         desired: &[VariableDefinition],
     ) {
         for variable in desired {
-            let Some(mut old) = current.iter().find(|it| it.name == variable.name).cloned() else {
+            let Some(mut old) = current
+                .iter()
+                .find(|old| old.name == variable.name)
+                .cloned()
+            else {
                 self.add(Part::Variables, Add, "variable", &variable.name);
                 continue;
             };
@@ -265,7 +282,7 @@ impl ContentDiff {
 
         for removed in current
             .iter()
-            .filter(|old| desired.iter().all(|it| it.name != old.name))
+            .filter(|old| desired.iter().all(|variable| variable.name != old.name))
         {
             self.add(Part::Variables, Remove, "variable", &removed.name);
         }

@@ -39,7 +39,7 @@ pub(crate) async fn export_profile(
         .spec
         .published
         .as_ref()
-        .filter(|it| !matches!(&*it.cloud_type, "" | "all" | "maas"))
+        .filter(|published| !matches!(&*published.cloud_type, "" | "all" | "maas"))
     {
         warn(&format!(
             "the document omits the cloud type \"{}\"; a new version would be for MAAS",
@@ -54,7 +54,7 @@ pub(crate) async fn export_profile(
         .variables(content.definitions());
     document.kind = serde_json::from_value(content.kind.as_str().into()).unwrap_or_default();
     warn_of_inherited_settings(&document, &content);
-    document.description = Some(content.description).filter(|it| !it.is_empty());
+    document.description = Some(content.description).filter(|description| !description.is_empty());
 
     for pack in content.packs {
         document
@@ -62,7 +62,11 @@ pub(crate) async fn export_profile(
             .push(export_pack(palette, pack, &registries).await?);
     }
 
-    for variable in document.variables.iter_mut().filter(|it| it.sensitive) {
+    for variable in document
+        .variables
+        .iter_mut()
+        .filter(|variable| variable.sensitive)
+    {
         if variable.default_value.take().is_some() {
             warn(&format!(
                 "the document omits the default of sensitive variable \"{}\"",
@@ -80,7 +84,7 @@ fn warn_of_inherited_settings(document: &ProfileDocument, content: &ProfileConte
         content
             .annotations
             .keys()
-            .map(|it| format!("annotation \"{it}\"")),
+            .map(|key| format!("annotation \"{key}\"")),
     );
     if matches!(&*content.cloud_type, "all" | "maas")
         && content.cloud_type != default_cloud_type(document)
@@ -89,7 +93,7 @@ fn warn_of_inherited_settings(document: &ProfileDocument, content: &ProfileConte
     }
     for variable in &content.variables {
         let fields = inexpressible_fields(variable).into_iter();
-        omitted.extend(fields.map(|it| format!("`{it}` of variable \"{}\"", variable.name)));
+        omitted.extend(fields.map(|field| format!("`{field}` of variable \"{}\"", variable.name)));
     }
 
     if !omitted.is_empty() {
@@ -111,7 +115,7 @@ async fn export_pack(
     for manifest in entry
         .manifests
         .iter_mut()
-        .filter(|it| is_manifest_path(&it.content))
+        .filter(|manifest| is_manifest_path(&manifest.content))
     {
         manifest.content.push('\n');
     }
@@ -120,8 +124,8 @@ async fn export_pack(
         entry.version = Some(pack.requested_tag().to_owned());
         entry.registry = registries
             .iter()
-            .find(|it| it.uid == pack.registry_uid)
-            .map(|it| it.name.clone());
+            .find(|registry| registry.uid == pack.registry_uid)
+            .map(|registry| registry.name.clone());
     }
 
     if has_masked_value(&pack.values) {
@@ -150,7 +154,9 @@ async fn export_pack(
         Some([patch, append]) => {
             (entry.presets, entry.patch, entry.append) = (presets, patch, append);
         }
-        None => entry.values = Some(as_inline_values(pack.values)).filter(|it| !it.is_empty()),
+        None => {
+            entry.values = Some(as_inline_values(pack.values)).filter(|values| !values.is_empty())
+        }
     }
     Ok(entry)
 }

@@ -25,7 +25,7 @@ pub(super) async fn build_content(
     current: &ProfileContent,
     problems: &mut Vec<Problem>,
 ) -> Result<ProfileContent, Error> {
-    let registries = match document.packs.iter().any(|it| it.registry.is_some()) {
+    let registries = match document.packs.iter().any(|pack| pack.registry.is_some()) {
         true => palette.registries().list().await?.complete()?,
         false => Vec::new(),
     };
@@ -34,7 +34,7 @@ pub(super) async fn build_content(
     for (index, entry) in document.packs.iter().enumerate() {
         let (path, current) = (
             format!("/packs/{index}"),
-            current.pack(&entry.name).map(|it| &it.pack),
+            current.pack(&entry.name).map(|content| &content.pack),
         );
         let mut pack = match find_pack(
             palette,
@@ -56,18 +56,18 @@ pub(super) async fn build_content(
             pack.presets = palette.pack_presets(&pack).await?;
         }
 
-        let values = entry.values.as_deref().filter(|it| !it.is_empty());
+        let values = entry.values.as_deref().filter(|values| !values.is_empty());
         let values = ValuesEntry {
             path,
             pack: &pack,
-            stored: current.map_or("", |it| &it.values),
+            stored: current.map_or("", |current| &current.values),
             values,
             presets: &entry.presets,
             patch: entry.patch.as_ref(),
             append: entry.append.as_ref(),
         };
         if let Some(old) =
-            current.filter(|it| entry.values.is_some() && it.pack_uid != pack.pack_uid)
+            current.filter(|current| entry.values.is_some() && current.pack_uid != pack.pack_uid)
         {
             problems.extend(values.outdated_values_warning(
                 &palette.default_pack_values(&old.pack_uid).await?,
@@ -117,14 +117,15 @@ async fn find_pack(
 
     let Some(version) = &entry.version else {
         let tag = current
-            .filter(|it| it.kind == Some(PackType::Manifest))
+            .filter(|current| current.kind == Some(PackType::Manifest))
             .map_or("", Pack::requested_tag);
         return Ok(unlisted_pack(entry, PackType::Manifest, tag, ""));
     };
 
-    let current = current.filter(|pack| registry.is_none_or(|it| it.uid == pack.registry_uid));
+    let current =
+        current.filter(|pack| registry.is_none_or(|registry| registry.uid == pack.registry_uid));
     // A pack stays usable after its registry has withdrawn it, and a tag such as `1.33.x` does not move.
-    if let Some(current) = current.filter(|it| it.requested_tag() == version) {
+    if let Some(current) = current.filter(|current| current.requested_tag() == version) {
         let mut pack = current.clone();
         pack.values = palette.default_pack_values(&pack.pack_uid).await?;
         let would_lose_values =
@@ -135,8 +136,8 @@ async fn find_pack(
     }
 
     let registry_uid = registry
-        .map(|it| &*it.uid)
-        .or(current.map(|it| &*it.registry_uid));
+        .map(|registry| &*registry.uid)
+        .or(current.map(|current| &*current.registry_uid));
     match (
         palette
             .find_pack(&entry.name, version, registry_uid, cloud)
@@ -172,11 +173,11 @@ fn find_registry<'a>(
 ) -> Result<&'a Registry, Error> {
     let matching = registries
         .iter()
-        .filter(|it| it.name == name || it.uid == name);
+        .filter(|registry| registry.name == name || registry.uid == name);
     matching
-        .min_by_key(|it| current.is_none_or(|pack| pack.registry_uid != it.uid))
+        .min_by_key(|registry| current.is_none_or(|pack| pack.registry_uid != registry.uid))
         .ok_or_else(|| {
-            let hint = did_you_mean_hint(name, registries.iter().map(|it| &*it.name));
+            let hint = did_you_mean_hint(name, registries.iter().map(|registry| &*registry.name));
             Error::new(
                 ErrorKind::NotFound,
                 format!("registry \"{name}\" not found"),

@@ -67,7 +67,11 @@ impl ProfileFile {
             }
         }
 
-        for manifest in document.packs.iter_mut().flat_map(|it| &mut it.manifests) {
+        for manifest in document
+            .packs
+            .iter_mut()
+            .flat_map(|pack| &mut pack.manifests)
+        {
             if is_manifest_path(&manifest.content) {
                 manifest.content = files.read(
                     &manifest.content,
@@ -116,7 +120,7 @@ impl ProfileSelector {
     /// Returns whether this selects the version that a deletion plan lists as `NAME VERSION`.
     pub(crate) fn selects_label(&self, label: &str) -> bool {
         label.rsplit_once(' ').is_some_and(|(name, version)| {
-            name == self.name && self.version.as_ref().is_none_or(|it| it == version)
+            name == self.name && self.version.as_ref().is_none_or(|own| own == version)
         })
     }
 }
@@ -130,7 +134,7 @@ impl From<&str> for ProfileSelector {
         ]
         .into_iter();
         let (scope, rest) = scopes
-            .find_map(|it| Some((it, text.strip_prefix(&format!("{it}/"))?)))
+            .find_map(|scope| Some((scope, text.strip_prefix(&format!("{scope}/"))?)))
             .unzip();
         let rest = rest.unwrap_or(text);
         let (name, version) = rest.rsplit_once('@').unzip();

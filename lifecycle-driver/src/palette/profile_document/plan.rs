@@ -63,14 +63,16 @@ pub(crate) async fn plan_profile(
 
     let document = file.with_inline_files()?;
     let versions = ProfileVersions::fetch(context, &file.into()).await?;
-    let stored = versions.find(|it| it == document.version).await?;
-    let published = stored.as_ref().filter(|it| it.is_published());
+    let stored = versions.find(|version| version == document.version).await?;
+    let published = stored.as_ref().filter(|stored| stored.is_published());
     let previous = versions
-        .find(|it| published.is_none() && parse_version(it) < parse_version(&document.version))
+        .find(|version| {
+            published.is_none() && parse_version(version) < parse_version(&document.version)
+        })
         .await?;
-    let compared = published.or(previous.as_ref().filter(|it| it.is_published()));
+    let compared = published.or(previous.as_ref().filter(|previous| previous.is_published()));
     let (context, nothing) = (versions.context, ProfileContent::default());
-    let current = compared.map_or(&nothing, |it| &it.content);
+    let current = compared.map_or(&nothing, |compared| &compared.content);
 
     let desired = build_content(&context.palette, &document, current, &mut problems).await?;
     let mut diff = ContentDiff::default();
@@ -107,7 +109,7 @@ pub(crate) async fn plan_profile(
         problems.extend(
             stored
                 .iter()
-                .flat_map(|it| validate_edit(it, &desired, &diff)),
+                .flat_map(|stored| validate_edit(stored, &desired, &diff)),
         );
         if !problems.iter().any(Problem::is_error) {
             problems.extend(
@@ -124,13 +126,13 @@ pub(crate) async fn plan_profile(
 
     let problems = problems
         .into_iter()
-        .map(|it| it.with_position(&file.positions));
+        .map(|problem| problem.with_position(&file.positions));
     let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
 
     let key = context.digest_key().await?;
     let mut effect = Effect::for_document(&document.name, &document, context.endpoints(), key);
     // A plan to create the version also covers the draft that an interrupted run has left.
-    effect.base.uid = published.map(|it| it.uid().to_owned());
+    effect.base.uid = published.map(|published| published.uid().to_owned());
     if published.is_none() || !diff.changes.is_empty() {
         effect.settings = resolved_packs(&desired);
     }
@@ -145,7 +147,7 @@ pub(crate) async fn plan_profile(
         version: document.version.clone(),
         is_new: published.is_none(),
         feasible: blockers.is_empty(),
-        compared_with: compared.map(|it| it.profile.spec.version.clone()),
+        compared_with: compared.map(|compared| compared.profile.spec.version.clone()),
         changes: diff.changes,
         pack_values: diff.pack_values,
         agreement: blockers.is_empty().then(|| effect.to_saved_plan()),
@@ -171,7 +173,7 @@ fn tolerate_drift(edits: &DocumentEdits<'_>, diff: &mut ContentDiff, problems: &
         // For example, a pack was pushed again without a preset that the document selects.
         *problems = problems.drain(..).map(Problem::into_warning).collect();
     }
-    if diff.changes.is_empty() || diff.parts.iter().any(|it| edits.is_edited(it)) {
+    if diff.changes.is_empty() || diff.parts.iter().any(|part| edits.is_edited(part)) {
         return;
     }
 
@@ -211,8 +213,8 @@ fn digest_drift(edits: &DocumentEdits<'_>, diff: &ContentDiff) -> Option<String>
 /// Returns the registry's pack for each entry. A tag such as `1.33.x` can move to another pack.
 fn resolved_packs(desired: &ProfileContent) -> PlannedSettings {
     let mut settings = PlannedSettings::default();
-    let packs = desired.packs.iter().map(|it| &it.pack);
-    for pack in packs.filter(|it| it.kind != Some(PackType::Manifest)) {
+    let packs = desired.packs.iter().map(|content| &content.pack);
+    for pack in packs.filter(|pack| pack.kind != Some(PackType::Manifest)) {
         let path = format!("packs/{}", escape_pointer(&pack.name));
         settings.set(format!("{path}/version"), pack.resolved_version());
         if !pack.pack_uid.is_empty() {
@@ -229,12 +231,17 @@ impl ProfilePlan {
 
         let mut published = ClusterProfileTemplate::default();
         published.cloud_type = self.desired.cloud_type;
-        published.packs = self.desired.packs.into_iter().map(|it| it.pack).collect();
+        published.packs = self
+            .desired
+            .packs
+            .into_iter()
+            .map(|content| content.pack)
+            .collect();
 
         let mut profile = ClusterProfile::default();
         profile.metadata.uid = self.stored.map_or_else(
             || format!("planned-{}", agreement.id),
-            |it| it.profile.metadata.uid,
+            |stored| stored.profile.metadata.uid,
         );
         profile.metadata.annotations.insert(
             "scope".to_owned(),
@@ -277,12 +284,17 @@ pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Pref
         Ok(ProfilePlan {
             desired, preview, ..
         }) => {
-            let packs = Vec::from_iter(desired.packs.iter().map(|it| describe_pack(&it.pack)));
+            let packs = Vec::from_iter(
+                desired
+                    .packs
+                    .iter()
+                    .map(|content| describe_pack(&content.pack)),
+            );
             let summary = preview.view(false).summary;
             let (of_packs, others) = [preview.blockers, preview.warnings]
                 .concat()
                 .into_iter()
-                .partition(|it| it.path.starts_with("/packs"));
+                .partition(|problem| problem.path.starts_with("/packs"));
             let preflight = preflight.with_check(Check::new(
                 CheckName::ClusterProfile,
                 packs.join(", "),

@@ -40,13 +40,13 @@ fn split_overrides(pack: &ProfilePack) -> [(String, Vec<String>); 3] {
         pack.patch.as_ref().map(Patch::to_string),
         pack.append.as_ref().map(Patch::to_string),
     ];
-    texts.map(|it| split_credentials(&it.unwrap_or_default()))
+    texts.map(|text| split_credentials(&text.unwrap_or_default()))
 }
 
 impl DocumentRecord {
     pub(super) fn of(document: &ProfileDocument) -> Self {
         let mut variables = document.variables.clone();
-        for variable in variables.iter_mut().filter(|it| it.sensitive) {
+        for variable in variables.iter_mut().filter(|variable| variable.sensitive) {
             variable.default_value.iter_mut().for_each(String::clear);
         }
 
@@ -61,16 +61,18 @@ impl DocumentRecord {
             ),
             (
                 Part::PackOrder,
-                Value::from_iter(document.packs.iter().map(|it| &*it.name)),
+                Value::from_iter(document.packs.iter().map(|pack| &*pack.name)),
             ),
             (Part::Variables, json!(variables)),
         ];
         for pack in &document.packs {
             // Palette masks nothing in a manifest, so its digest reveals nothing new.
-            let manifests = pack
-                .manifests
-                .iter()
-                .map(|it| (&it.name, Vec::from_iter(it.content.trim().lines())));
+            let manifests = pack.manifests.iter().map(|manifest| {
+                (
+                    &manifest.name,
+                    Vec::from_iter(manifest.content.trim().lines()),
+                )
+            });
             parts.push((
                 Part::Pack(pack.name.clone()),
                 json!([pack.version, pack.registry, BTreeMap::from_iter(manifests)]),
@@ -84,7 +86,7 @@ impl DocumentRecord {
         let profile = format!("{}@{}", document.name, document.version);
         let digests = parts
             .iter()
-            .map(|(part, it)| (key_of(part), keyed_digest(&profile, &it.to_string())));
+            .map(|(part, value)| (key_of(part), keyed_digest(&profile, &value.to_string())));
         Self {
             digests: digests.collect(),
             profile,
@@ -114,12 +116,12 @@ impl<'a> DocumentEdits<'a> {
     ) -> Self {
         let requested = DocumentRecord::of(document);
         let text = stored.profile.metadata.annotations.get(RECORD_ANNOTATION);
-        let recorded = text.and_then(|it| serde_json::from_str::<DocumentRecord>(it).ok());
+        let recorded = text.and_then(|json| serde_json::from_str::<DocumentRecord>(json).ok());
         Self {
             document,
             stored: &stored.content,
             desired,
-            recorded: recorded.filter(|it| it.profile == requested.profile),
+            recorded: recorded.filter(|record| record.profile == requested.profile),
             requested,
         }
     }
@@ -168,13 +170,17 @@ impl<'a> DocumentEdits<'a> {
     }
 
     fn only_adds_nulls(&self, pack: &str) -> Option<bool> {
-        let [stored, desired] = self.values(pack)?.map(|it| Values::parse(it).ok());
+        let [stored, desired] = self.values(pack)?.map(|text| Values::parse(text).ok());
         Some(stored?.changes_to(&desired?).iter().all(Change::adds_null))
     }
 
     /// The record has no credentials, so a credential of the document that Palette shows differently counts as edited.
     fn sets_other_credential(&self, pack: &str) -> bool {
-        let entries = self.document.packs.iter().filter(|it| it.name == pack);
+        let entries = self
+            .document
+            .packs
+            .iter()
+            .filter(|entry| entry.name == pack);
         let own = Vec::from_iter(
             entries
                 .flat_map(split_overrides)
@@ -183,7 +189,7 @@ impl<'a> DocumentEdits<'a> {
         self.values(pack).is_some_and(|[stored, desired]| {
             pack_values::changed_credentials(stored, desired)
                 .iter()
-                .any(|it| own.contains(it))
+                .any(|path| own.contains(path))
         })
     }
 
@@ -192,7 +198,7 @@ impl<'a> DocumentEdits<'a> {
             .desired
             .variables
             .iter()
-            .filter(|it| it.is_sensitive && !it.default_value.is_empty());
+            .filter(|variable| variable.is_sensitive && !variable.default_value.is_empty());
         secrets.any(|new| {
             self.stored.variables.iter().any(|old| {
                 old.name == new.name

@@ -12,7 +12,7 @@ use super::stored::{PackContent, ProfileContent, RECORD_ANNOTATION, StoredProfil
 use super::variables::to_request;
 
 fn non_empty(text: &str) -> Option<String> {
-    Some(text.to_owned()).filter(|it| !it.is_empty())
+    Some(text.to_owned()).filter(|text| !text.is_empty())
 }
 
 fn new_pack(
@@ -20,10 +20,10 @@ fn new_pack(
         pack, manifests, ..
     }: &PackContent,
 ) -> ProfilePackOptions {
-    let manifests = manifests.iter().map(|it| {
+    let manifests = manifests.iter().map(|manifest| {
         NewManifestOptions::new()
-            .name(&it.name)
-            .content(&it.content)
+            .name(&manifest.name)
+            .content(&manifest.content)
     });
 
     let mut request = ProfilePackOptions::new()
@@ -53,8 +53,8 @@ pub(super) fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> Pac
         .draft
         .iter()
         .chain(&spec.published)
-        .flat_map(|it| &it.packs)
-        .find(|it| it.name == new.name);
+        .flat_map(|template| &template.packs)
+        .find(|pack| pack.name == new.name);
 
     let manifests = new.manifests.into_iter().map(|manifest| {
         let mut request = ManifestOptions::new()
@@ -64,7 +64,7 @@ pub(super) fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> Pac
             Some(
                 pack.manifests
                     .iter()
-                    .find(|it| it.name == manifest.name)?
+                    .find(|stored| stored.name == manifest.name)?
                     .uid
                     .clone(),
             )
@@ -88,7 +88,7 @@ pub(super) fn create_request(
         document
             .description
             .clone()
-            .map(|it| ("description".to_owned(), it)),
+            .map(|description| ("description".to_owned(), description)),
     );
     annotations.insert(
         RECORD_ANNOTATION.to_owned(),
@@ -113,7 +113,7 @@ pub(super) fn import_request(
     registries: &[Registry],
 ) -> Value {
     let packs = desired.packs.iter().map(|PackContent { pack, manifests, .. }| {
-        let registry = registries.iter().find(|it| it.uid == pack.registry_uid).cloned().unwrap_or_default();
+        let registry = registries.iter().find(|registry| registry.uid == pack.registry_uid).cloned().unwrap_or_default();
         let registry = json!({"uid": pack.registry_uid, "name": registry.name, "kind": registry.kind, "isPrivate": registry.is_private});
         json!({
             "name": pack.name, "type": pack.kind, "layer": pack.layer, "tag": pack.tag, "version": pack.resolved_version(),
@@ -123,7 +123,7 @@ pub(super) fn import_request(
 
     let variables = desired.variables.iter().map(|variable| {
         let options = variable.options.iter();
-        let options = options.map(|it| json!({"value": it.value, "label": it.label, "default": it.is_default}));
+        let options = options.map(|option| json!({"value": option.value, "label": option.label, "default": option.is_default}));
         json!({
             "name": variable.name, "displayName": variable.display_name, "defaultValue": variable.default_value,
             "format": variable.format, "inputType": variable.input_type, "regex": variable.regex,

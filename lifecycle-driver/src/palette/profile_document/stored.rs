@@ -57,7 +57,7 @@ impl ProfileContent {
     }
 
     pub(super) fn pack(&self, name: &str) -> Option<&PackContent> {
-        self.packs.iter().find(|it| it.pack.name == name)
+        self.packs.iter().find(|content| content.pack.name == name)
     }
 }
 
@@ -74,14 +74,16 @@ impl StoredProfile {
         sort_as_in_console(&mut variables);
 
         let (spec, mut packs) = (&profile.spec, Vec::new());
-        for pack in spec.published.iter().flat_map(|it| &it.packs) {
+        for pack in spec.published.iter().flat_map(|published| &published.packs) {
             // Palette answers from the draft, which may lack the pack.
             let manifests =
                 crate::problem::none_if_not_found(handle.published_manifests(pack).await)?
                     .into_iter()
                     .flatten();
             let manifests = manifests
-                .map(|it| PackManifest::new(it.name, it.content.unwrap_or_default()))
+                .map(|manifest| {
+                    PackManifest::new(manifest.name, manifest.content.unwrap_or_default())
+                })
                 .collect();
             packs.push(PackContent {
                 pack: pack.clone(),
@@ -94,19 +96,19 @@ impl StoredProfile {
             .published
             .iter()
             .chain(&spec.draft)
-            .find_map(|it| it.kind.as_ref());
+            .find_map(|template| template.kind.as_ref());
         let mut annotations = profile.metadata.annotations.clone();
         annotations.retain(|name, _| {
             !COMPUTED_ANNOTATIONS
                 .iter()
                 .chain(&VERSION_ANNOTATIONS)
-                .any(|it| it == name)
+                .any(|known| known == name)
         });
         let content = ProfileContent {
             cloud_type: spec
                 .published
                 .as_ref()
-                .map(|it| it.cloud_type.clone())
+                .map(|published| published.cloud_type.clone())
                 .unwrap_or_default(),
             annotations,
             kind: kind.map(ToString::to_string).unwrap_or_default(),
@@ -136,10 +138,10 @@ impl StoredProfile {
         let status = &mut self.profile.status;
         status
             .in_use_clusters
-            .retain(|it| !forecast.is_cluster_deleted(&it.uid));
+            .retain(|cluster| !forecast.is_cluster_deleted(&cluster.uid));
         status
             .in_use_cluster_uids
-            .retain(|it| !forecast.is_cluster_deleted(it));
+            .retain(|uid| !forecast.is_cluster_deleted(uid));
     }
 
     /// Returns the error for editing or deleting this version while it is in use.
@@ -155,7 +157,7 @@ impl StoredProfile {
             .in_use_clusters
             .iter()
             .chain(&status.in_use_cluster_templates);
-        let mut users = Vec::from_iter(references.map(|it| it.name.clone()));
+        let mut users = Vec::from_iter(references.map(|reference| reference.name.clone()));
         if users.is_empty() {
             users.clone_from(&status.in_use_cluster_uids);
         }
@@ -205,13 +207,15 @@ impl ProfileVersions {
             .list(&ClusterProfileFilter::new().name(&selector.name));
         let all = pages.collect_all().await?.complete()?;
         let mut listed = list_versions(&all, &selector.name);
-        listed.retain(|it| has_project || it.scope != ProfileScope::Project);
+        listed.retain(|version| has_project || version.scope != ProfileScope::Project);
 
-        let scope = selector.scope.or(listed.first().map(|it| it.scope));
+        let scope = selector
+            .scope
+            .or(listed.first().map(|version| version.scope));
         let versions = listed
             .iter()
-            .filter(|it| Some(it.scope) == scope)
-            .map(|it| (it.text.to_owned(), it.uid.to_owned()))
+            .filter(|version| Some(version.scope) == scope)
+            .map(|version| (version.text.to_owned(), version.uid.to_owned()))
             .collect();
         Ok(Self { context, versions })
     }
@@ -235,7 +239,7 @@ impl ProfileVersions {
 
     /// Reads the selected version, or the highest if the selector has none.
     pub(super) async fn require(&self, selector: &ProfileSelector) -> Result<StoredProfile, Error> {
-        self.find(|it| selector.version.as_ref().is_none_or(|version| version == it)).await?.ok_or_else(|| {
+        self.find(|candidate| selector.version.as_ref().is_none_or(|version| version == candidate)).await?.ok_or_else(|| {
             Error::new(ErrorKind::NotFound, format!("cluster profile \"{selector}\" not found"))
                 .with_evidence("versions", self.list())
                 .with_hint("check the name, the version and the Palette project; write a tenant's profile as `tenant/NAME@VERSION`")

@@ -63,14 +63,14 @@ pub(super) fn validate_content(
         desired
             .packs
             .iter()
-            .filter(|it| it.pack.layer.as_ref() == Some(layer))
+            .filter(|content| content.pack.layer.as_ref() == Some(layer))
             .count()
     };
     let wrong = Vec::from_iter(
         CORE_LAYERS
             .iter()
-            .filter(|it| count(it) != 1)
-            .map(|it| format!("{} for `{it}`", count(it))),
+            .filter(|layer| count(layer) != 1)
+            .map(|layer| format!("{} for `{layer}`", count(layer))),
     );
     if kind != ProfileType::AddOn && !wrong.is_empty() {
         let message = format!(
@@ -87,7 +87,7 @@ pub(super) fn validate_content(
     if let Some(index) = desired
         .variables
         .iter()
-        .position(|it| it.default_value == MASK)
+        .position(|variable| variable.default_value == MASK)
     {
         reject(
             format!("/variables/{index}/default_value"),
@@ -126,12 +126,9 @@ pub(super) fn validate_edit(
     }
 
     for (index, variable) in desired.definitions().iter().enumerate() {
-        if stored
-            .content
-            .definitions()
-            .iter()
-            .any(|it| it.name == variable.name && omits_secret_default(it, variable))
-        {
+        if stored.content.definitions().iter().any(|definition| {
+            definition.name == variable.name && omits_secret_default(definition, variable)
+        }) {
             let message = format!(
                 "changing the variables would erase the default of sensitive variable \"{}\"",
                 variable.name
@@ -150,7 +147,7 @@ pub(super) fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec
     let mut problems = Vec::from_iter(
         check_tags(&document.tags)
             .err()
-            .map(|it| Problem::from_error(&it).with_path("/tags")),
+            .map(|error| Problem::from_error(&error).with_path("/tags")),
     );
     if document.scope == Some(ProfileScope::System) {
         problems.push(
@@ -189,7 +186,8 @@ pub(super) fn validate_texts(current: &ProfileContent, desired: &ProfileContent)
         }
 
         // The document alone does not show what the registry's values refer to.
-        let mut defined = BTreeSet::from_iter(desired.variables.iter().map(|it| &*it.name));
+        let mut defined =
+            BTreeSet::from_iter(desired.variables.iter().map(|variable| &*variable.name));
         defined.extend(referenced_variables(defaults));
         problems.extend(check_variable_references(
             &path,
@@ -200,8 +198,12 @@ pub(super) fn validate_texts(current: &ProfileContent, desired: &ProfileContent)
 
         for (index, manifest) in manifests.iter().enumerate() {
             let path = format!("{path}/manifests/{index}");
-            let stored =
-                current.and_then(|it| it.manifests.iter().find(|it| it.name == manifest.name));
+            let stored = current.and_then(|content| {
+                content
+                    .manifests
+                    .iter()
+                    .find(|stored| stored.name == manifest.name)
+            });
             if stored.is_none() {
                 problems.extend(check_dns_label(&path, &manifest.name));
             }
@@ -213,7 +215,8 @@ pub(super) fn validate_texts(current: &ProfileContent, desired: &ProfileContent)
                 &manifest.content,
                 &defined,
             ));
-            let is_stored = stored.is_some_and(|it| it.content.trim() == manifest.content.trim());
+            let is_stored =
+                stored.is_some_and(|stored| stored.content.trim() == manifest.content.trim());
             if !is_stored && let Err(error) = check_syntax(&manifest.content) {
                 let message = format!("manifest \"{}\" is not valid YAML: {error}", manifest.name);
                 problems.push(
@@ -229,7 +232,7 @@ pub(super) fn validate_texts(current: &ProfileContent, desired: &ProfileContent)
 fn check_dns_label(path: &str, name: &str) -> Option<Problem> {
     let has_valid_characters = name
         .chars()
-        .all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-');
+        .all(|letter| letter.is_ascii_lowercase() || letter.is_ascii_digit() || letter == '-');
     let is_valid =
         has_valid_characters && (1..=63).contains(&name.len()) && name.trim_matches('-') == name;
     (!is_valid).then(|| {
@@ -249,22 +252,23 @@ pub(super) async fn validate_with_palette(
     desired: &ProfileContent,
     stored: Option<&StoredProfile>,
 ) -> Vec<Problem> {
-    let texts = desired.packs.iter().flat_map(|it| {
-        it.manifests
+    let texts = desired.packs.iter().flat_map(|content| {
+        content
+            .manifests
             .iter()
-            .map(|it| &it.content)
-            .chain([&it.pack.values])
+            .map(|manifest| &manifest.content)
+            .chain([&content.pack.values])
     });
     let secrets = desired
         .variables
         .iter()
-        .filter(|it| it.is_sensitive)
-        .map(|it| it.default_value.clone());
+        .filter(|variable| variable.is_sensitive)
+        .map(|variable| variable.default_value.clone());
     let validation = Validation::new(context, "the profile", texts, secrets.collect());
     let locate = |name: &str| {
         Some(format!(
             "/packs/{}",
-            document.packs.iter().position(|it| it.name == name)?
+            document.packs.iter().position(|pack| pack.name == name)?
         ))
     };
 

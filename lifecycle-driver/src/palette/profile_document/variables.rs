@@ -19,20 +19,22 @@ fn normalize(mut variable: VariableDefinition) -> VariableDefinition {
         &mut variable.default_value,
         &mut variable.regex,
     ] {
-        text.take_if(|it| it.is_empty());
+        text.take_if(|text| text.is_empty());
     }
-    variable.display_name.take_if(|it| *it == variable.name);
-    variable.format.take_if(|it| it == DEFAULT_FORMAT);
+    variable.display_name.take_if(|name| *name == variable.name);
+    variable.format.take_if(|format| format == DEFAULT_FORMAT);
     variable
         .option_labels
         .retain(|value, label| !label.is_empty() && label != value);
-    variable.option_descriptions.retain(|_, it| !it.is_empty());
+    variable
+        .option_descriptions
+        .retain(|_, description| !description.is_empty());
     variable.multiline &= variable.options.is_empty();
     variable
 }
 
 pub(super) fn sort_as_in_console(variables: &mut [ProfileVariable]) {
-    variables.sort_by_key(|it| it.extra.get(ORDER).and_then(Value::as_i64));
+    variables.sort_by_key(|variable| variable.extra.get(ORDER).and_then(Value::as_i64));
 }
 
 /// Returns the part of a variable that a document can express.
@@ -50,9 +52,9 @@ pub(super) fn to_definition(stored: &ProfileVariable) -> VariableDefinition {
         )
         .default_value(&stored.default_value)
         .regex(&stored.regex)
-        .options(options.clone().map(|it| &it.value))
-        .option_labels(options.clone().map(|it| (&it.value, &it.label)))
-        .option_descriptions(options.map(|it| (&it.value, &it.description)))
+        .options(options.clone().map(|option| &option.value))
+        .option_labels(options.clone().map(|option| (&option.value, &option.label)))
+        .option_descriptions(options.map(|option| (&option.value, &option.description)))
         .required(stored.required)
         .sensitive(stored.is_sensitive)
         .immutable(stored.immutable)
@@ -69,15 +71,19 @@ pub(super) fn build_variables(
     let mut variables = Vec::from_iter(definitions.iter().map(|definition| {
         build_variable(
             definition,
-            current.iter().find(|it| it.name == definition.name),
+            current.iter().find(|stored| stored.name == definition.name),
         )
     }));
 
     let is_rearranged = variables
         .iter()
-        .map(|it| &it.name)
-        .ne(current.iter().map(|it| &it.name));
-    if is_rearranged && current.iter().any(|it| it.extra.contains_key(ORDER)) {
+        .map(|variable| &variable.name)
+        .ne(current.iter().map(|variable| &variable.name));
+    if is_rearranged
+        && current
+            .iter()
+            .any(|variable| variable.extra.contains_key(ORDER))
+    {
         for (index, variable) in variables.iter_mut().enumerate() {
             variable.extra.insert(ORDER.to_owned(), json!(index + 1));
         }
@@ -90,7 +96,7 @@ fn build_variable(
     current: Option<&ProfileVariable>,
 ) -> ProfileVariable {
     let named = normalize(definition.clone());
-    if let Some(current) = current.filter(|it| to_definition(it) == named) {
+    if let Some(current) = current.filter(|current| to_definition(current) == named) {
         return current.clone();
     }
 
@@ -118,14 +124,14 @@ fn build_options(
     current: &[VariableChoice],
 ) -> Vec<VariableChoice> {
     let options = definition.options.iter().map(|value| {
-        let known = current.iter().find(|it| it.value == *value);
+        let known = current.iter().find(|option| option.value == *value);
         let mut option = known.cloned().unwrap_or_default();
         option.value.clone_from(value);
         option.label.clone_from(
             definition
                 .option_labels
                 .get(value)
-                .or(known.map(|it| &it.label))
+                .or(known.map(|option| &option.label))
                 .unwrap_or(value),
         );
         if let Some(description) = definition.option_descriptions.get(value) {
@@ -144,8 +150,8 @@ fn set_default(variable: &mut ProfileVariable, default: String) {
     }
 
     let options = &mut variable.options;
-    let by_label = options.iter().position(|it| it.label == default);
-    let selected = by_label.or_else(|| options.iter().position(|it| it.value == default));
+    let by_label = options.iter().position(|option| option.label == default);
+    let selected = by_label.or_else(|| options.iter().position(|option| option.value == default));
     variable.default_value = default;
     for (index, option) in options.iter_mut().enumerate() {
         option.is_default = Some(index) == selected && !variable.default_value.is_empty();
@@ -156,7 +162,7 @@ fn set_default(variable: &mut ProfileVariable, default: String) {
 }
 
 pub(super) fn to_request(variable: &ProfileVariable) -> VariableOptions {
-    let non_empty = |text: &String| Some(text.clone()).filter(|it| !it.is_empty());
+    let non_empty = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
     let options = variable.options.iter().map(|option| {
         let mut request = VariableChoiceOptions::new()
             .value(&option.value)
@@ -189,10 +195,10 @@ pub(super) fn inexpressible_fields(stored: &ProfileVariable) -> Vec<String> {
     let differences = crate::plan::diff::diff_fields(&json!(stored), &json!(rebuilt));
     let lost = differences
         .iter()
-        .filter(|it| ![json!(null), json!(""), json!(false)].contains(&it.current));
+        .filter(|difference| ![json!(null), json!(""), json!(false)].contains(&difference.current));
     // The document has the order as that of its list.
     lost.map(crate::plan::diff::FieldDiff::name)
-        .filter(|it| it.rsplit('/').next() != Some(ORDER))
+        .filter(|name| name.rsplit('/').next() != Some(ORDER))
         .collect()
 }
 

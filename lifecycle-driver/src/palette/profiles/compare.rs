@@ -86,12 +86,12 @@ impl<'a> ProfileComparison<'a> {
             BTreeSet::from_iter(
                 packs
                     .iter()
-                    .filter(|it| nodes_replaced_by_pack_version(it) != ReplacedNodes::Nothing)
+                    .filter(|pack| nodes_replaced_by_pack_version(pack) != ReplacedNodes::Nothing)
                     .map(describe_pack),
             )
         };
-        self.attached().is_none_or(|it| {
-            versions(&it.copy.packs) != versions(published_packs(&self.resolved.profile))
+        self.attached().is_none_or(|attached| {
+            versions(&attached.copy.packs) != versions(published_packs(&self.resolved.profile))
         })
     }
 
@@ -154,7 +154,7 @@ impl<'a> ProfileComparison<'a> {
             if !resolved.is_attached() {
                 continue;
             }
-            let hidden = match self.attached().and_then(|it| it.pack(name)) {
+            let hidden = match self.attached().and_then(|attached| attached.pack(name)) {
                 Some(current) if current.values.is_empty() => "values",
                 Some(current)
                     if has_masked_value(&current.values) && !has_masked_value(&own.values) =>
@@ -178,7 +178,8 @@ impl<'a> ProfileComparison<'a> {
             return;
         };
 
-        let mut defined = BTreeSet::from_iter(definitions.iter().map(|it| &*it.name));
+        let mut defined =
+            BTreeSet::from_iter(definitions.iter().map(|definition| &*definition.name));
         defined.extend(::pack_values::referenced_variables(&pack.values));
         self.request_problems.extend(check_variable_references(
             path, &pack.name, values, &defined,
@@ -205,7 +206,7 @@ impl<'a> ProfileComparison<'a> {
                 removed
                     .manifests
                     .iter()
-                    .map(|it| format!("remove manifest {}", it.name)),
+                    .map(|manifest| format!("remove manifest {}", manifest.name)),
             );
         }
 
@@ -223,12 +224,14 @@ impl<'a> ProfileComparison<'a> {
     fn compare_pack(&mut self, pack: &Pack) {
         let (entry, name) = (&self.resolved.entry, &pack.name);
         let own = entry.desired.packs.iter().find(|own| own.name == *name);
-        let current = self.attached().and_then(|it| it.pack(name));
-        let overridden =
-            current.filter(|current| self.attached().is_some_and(|it| it.overrides(current)));
+        let current = self.attached().and_then(|attached| attached.pack(name));
+        let overridden = current.filter(|current| {
+            self.attached()
+                .is_some_and(|attached| attached.overrides(current))
+        });
         let was_named = self
             .attached()
-            .is_some_and(|it| it.applied.packs.contains(name));
+            .is_some_and(|attached| attached.applied.packs.contains(name));
 
         // An override stays if no document made it, or if it differs from the profile only in a password.
         let is_unmanaged = entry.is_addon() && !was_named;
@@ -239,8 +242,8 @@ impl<'a> ProfileComparison<'a> {
             own.is_none() && (is_unmanaged || differs_only_in_password())
         });
         let values = own
-            .map(|it| &it.values)
-            .or(kept.map(|it| &it.values))
+            .map(|own| &own.values)
+            .or(kept.map(|kept| &kept.values))
             .unwrap_or(&pack.values);
 
         let texts = [&*pack.values, &current.unwrap_or(pack).values, values];
@@ -289,8 +292,10 @@ impl<'a> ProfileComparison<'a> {
         if kept.is_some() && !self.resolved.is_attached() {
             self.details
                 .push(format!("keep the cluster's {name} values"));
-            let source = self.attached().and_then(|it| it.source_pack(name));
-            if source.is_some_and(|it| !same_pack_values(&it.values, &pack.values)) {
+            let source = self
+                .attached()
+                .and_then(|attached| attached.source_pack(name));
+            if source.is_some_and(|source| !same_pack_values(&source.values, &pack.values)) {
                 let message = format!(
                     "the cluster's own values of pack \"{name}\" replace those of the new profile version"
                 );
@@ -306,16 +311,16 @@ impl<'a> ProfileComparison<'a> {
         let mut options = pack_request(pack);
         let other_tag = own
             .and_then(|own| own.tag.clone())
-            .filter(|it| it != pack.resolved_version());
+            .filter(|tag| tag != pack.resolved_version());
         options.tag = other_tag.or(options.tag);
         options.values = self
             .sendable_values(pack, current, values)
-            .filter(|it| !it.is_empty());
+            .filter(|values| !values.is_empty());
         self.update.packs.push(options);
         self.update.names_packs |= own.is_some() || kept.is_some() || is_reset;
 
-        let is_masked =
-            current.is_some_and(|it| has_masked_value(&it.values)) && has_masked_value(values);
+        let is_masked = current.is_some_and(|current| has_masked_value(&current.values))
+            && has_masked_value(values);
         if is_masked && pack_values(values) == pack_values(&pack.values) {
             let message = format!(
                 "pack \"{name}\" will use the profile's passwords, because Palette masks the cluster's"
@@ -339,9 +344,10 @@ impl<'a> ProfileComparison<'a> {
     ) -> Option<String> {
         if !has_masked_value(values) {
             // Equivalent values keep the cluster's text, so that no nodes are replaced.
-            let equivalent = current
-                .filter(|it| !has_masked_value(&it.values) && same_pack_values(&it.values, values));
-            return Some(equivalent.map_or(values, |it| &it.values).to_owned());
+            let equivalent = current.filter(|current| {
+                !has_masked_value(&current.values) && same_pack_values(&current.values, values)
+            });
+            return Some(equivalent.map_or(values, |pack| &pack.values).to_owned());
         }
 
         if pack_values(values) != pack_values(&pack.values) {
@@ -372,7 +378,9 @@ impl<'a> ProfileComparison<'a> {
             return;
         };
 
-        let known = definitions.iter().map(|it| it.name.as_str());
+        let known = definitions
+            .iter()
+            .map(|definition| definition.name.as_str());
         for name in desired
             .variables
             .keys()
@@ -388,25 +396,28 @@ impl<'a> ProfileComparison<'a> {
 
         let values = self
             .attached()
-            .and_then(|it| it.variables.as_deref())
+            .and_then(|attached| attached.variables.as_deref())
             .unwrap_or_default();
         for definition in definitions {
             let name = &definition.name;
-            let current = values.iter().find(|it| it.name == *name);
+            let current = values.iter().find(|variable| variable.name == *name);
             match (
                 desired.secret_variables.get(name),
                 desired.variables.get(name),
             ) {
                 (Some(secret), _) => self.compare_secret(name, secret),
                 (None, Some(value)) if value != MASK => self.compare_value(name, value, current),
-                _ => self.compare_omitted(definition, current.filter(|it| it.is_overridden())),
+                _ => self.compare_omitted(
+                    definition,
+                    current.filter(|variable| variable.is_overridden()),
+                ),
             }
             self.check_changed_variable(definition);
         }
 
-        let dropped = values
-            .iter()
-            .filter(|it| it.is_overridden() && known.clone().all(|name| name != it.name));
+        let dropped = values.iter().filter(|variable| {
+            variable.is_overridden() && known.clone().all(|name| name != variable.name)
+        });
         for Variable { name, .. } in dropped {
             self.details.push(format!("remove variable {name}"));
             self.settings.set(variable_path(name), REMOVED);
@@ -477,7 +488,7 @@ impl<'a> ProfileComparison<'a> {
     fn compare_secret(&mut self, name: &str, secret: &SecretVariable) {
         let sent = self
             .attached()
-            .and_then(|it| it.applied.secrets.get(name)?.version);
+            .and_then(|attached| attached.applied.secrets.get(name)?.version);
         if sent != Some(secret.version) {
             self.add_variable_change(
                 name,
@@ -511,9 +522,10 @@ impl<'a> ProfileComparison<'a> {
     fn compare_omitted(&mut self, definition: &Variable, current: Option<&Variable>) {
         let (entry, name) = (&self.resolved.entry, &definition.name);
         let needs_value = definition.is_required && definition.default.is_empty();
-        let applied = self.attached().map(|it| &it.applied);
-        let is_managed = !entry.is_addon() || applied.is_some_and(|it| it.variables.contains(name));
-        let is_secret = applied.is_some_and(|it| it.secrets.contains_key(name));
+        let applied = self.attached().map(|attached| &attached.applied);
+        let is_managed =
+            !entry.is_addon() || applied.is_some_and(|applied| applied.variables.contains(name));
+        let is_secret = applied.is_some_and(|applied| applied.secrets.contains_key(name));
 
         let message = match current {
             // Palette stores a default as the cluster's value and masks both, so the user may be unable to supply it.

@@ -71,7 +71,10 @@ fn export_profile(
     let name = &profile.copy.name;
     let versions = [&profile.copy.profile_version, &profile.source.spec.version];
     let mut exported = ProfileReference::new().name(name).scope(profile.scope());
-    exported.version = versions.into_iter().find(|it| !it.is_empty()).cloned();
+    exported.version = versions
+        .into_iter()
+        .find(|version| !version.is_empty())
+        .cloned();
 
     if profile.has_pending_update {
         warnings.push(format!("profile \"{name}\" has a pending update; the document has the pack values from before that update"));
@@ -92,10 +95,10 @@ fn export_profile(
                 Some([patch, append]) => {
                     exported
                         .patches
-                        .extend(patch.map(|it| (pack.name.clone(), it)));
+                        .extend(patch.map(|patch| (pack.name.clone(), patch)));
                     exported
                         .appends
-                        .extend(append.map(|it| (pack.name.clone(), it)));
+                        .extend(append.map(|additions| (pack.name.clone(), additions)));
                     String::new()
                 }
             };
@@ -113,8 +116,8 @@ fn export_profile(
     for variable in profile.variables.iter().flatten() {
         let secret = profile.applied.secrets.get(&variable.name);
         if let Some((env, version)) = secret
-            .filter(|it| !it.env.is_empty())
-            .and_then(|it| Some((&it.env, it.version?)))
+            .filter(|secret| !secret.env.is_empty())
+            .and_then(|secret| Some((&secret.env, secret.version?)))
         {
             exported.secret_variables.insert(
                 variable.name.clone(),
@@ -165,7 +168,10 @@ pub(crate) async fn omitted_manifests(
             ));
         };
         for manifest in &own {
-            match inherited.iter().find(|it| it.name == manifest.name) {
+            match inherited
+                .iter()
+                .find(|original| original.name == manifest.name)
+            {
                 None => omit("", &manifest.name),
                 Some(it) if it.content != manifest.content => {
                     omit("the cluster's own content for ", &it.name);
@@ -175,7 +181,7 @@ pub(crate) async fn omitted_manifests(
         }
         for removed in inherited
             .iter()
-            .filter(|it| own.iter().all(|own| own.name != it.name))
+            .filter(|manifest| own.iter().all(|own| own.name != manifest.name))
         {
             omit("that the cluster lacks ", &removed.name);
         }

@@ -38,12 +38,12 @@ pub(crate) async fn fetch_attached_profiles(
     let attached = stored.profiles.iter().zip(sources).map(|(copy, source)| {
         let of_profile = |all: &Vec<Variable>| {
             all.iter()
-                .filter(|it| it.profile_uid == copy.uid)
+                .filter(|variable| variable.profile_uid == copy.uid)
                 .cloned()
                 .collect()
         };
         let variables: Option<Vec<_>> = details.variables.as_ref().map(of_profile);
-        let names = variables.iter().flatten().map(|it| &*it.name);
+        let names = variables.iter().flatten().map(|variable| &*variable.name);
         AttachedProfile {
             cluster_uid: stored.uid.clone(),
             cluster_name: stored.name.clone(),
@@ -115,25 +115,27 @@ fn position_of_attached(
     attached: &[AttachedProfile],
 ) -> Option<usize> {
     if !entry.is_addon() {
-        return attached.iter().position(|it| !it.is_addon());
+        return attached.iter().position(|profile| !profile.is_addon());
     }
 
     let desired = &entry.desired;
     let is_other_entry = |profile: &AttachedProfile| {
         let (scope, mut addons) = (Some(profile.scope()), document.addon_profiles.iter());
-        scope != desired.scope && addons.any(|it| it.name == profile.copy.name && it.scope == scope)
+        scope != desired.scope
+            && addons.any(|addon| addon.name == profile.copy.name && addon.scope == scope)
     };
 
     let candidates = attached.iter().enumerate();
-    let candidates =
-        candidates.filter(|(_, it)| it.is_addon() && has_name(it, entry) && !is_other_entry(it));
-    let best = candidates.min_by_key(|(_, it)| {
-        let is_other_version = desired.version.as_ref() != Some(&it.copy.profile_version);
+    let candidates = candidates.filter(|(_, profile)| {
+        profile.is_addon() && has_name(profile, entry) && !is_other_entry(profile)
+    });
+    let best = candidates.min_by_key(|(_, profile)| {
+        let is_other_version = desired.version.as_ref() != Some(&profile.copy.profile_version);
         (
-            desired.scope != Some(it.scope()),
-            !it.applied.attached,
+            desired.scope != Some(profile.scope()),
+            !profile.applied.attached,
             is_other_version,
-            it.scope(),
+            profile.scope(),
         )
     });
     best.map(|(index, _)| index)
@@ -194,11 +196,14 @@ async fn resolve(
 
     let same = attached
         .as_ref()
-        .filter(|it| it.copy.uid == profile.metadata.uid);
+        .filter(|attached| attached.copy.uid == profile.metadata.uid);
     // Terraform can raise a profile's version in place. A document that names the new version asks for that update.
-    let pending = same.filter(|it| {
-        let (desired, current) = (entry.desired.version.as_ref(), &it.copy.profile_version);
-        it.has_pending_update
+    let pending = same.filter(|attached| {
+        let (desired, current) = (
+            entry.desired.version.as_ref(),
+            &attached.copy.profile_version,
+        );
+        attached.has_pending_update
             && desired.is_none_or(|version| version == current || current.is_empty())
     });
 
@@ -218,7 +223,7 @@ async fn resolve(
     let mut value_problems =
         expand_patches(palette, &mut entry, &editable, attached.as_ref()).await?;
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
-    value_problems.retain(|it| it.is_error() || pending.is_none());
+    value_problems.retain(|problem| problem.is_error() || pending.is_none());
     value_problems.extend(check_version_is_written(
         context,
         &entry,
@@ -284,7 +289,7 @@ fn find_planned<'a>(context: &'a Context, uid: &str) -> Option<&'a PlannedProfil
     context
         .planned_profiles
         .iter()
-        .find(|it| it.profile.metadata.uid == uid)
+        .find(|planned| planned.profile.metadata.uid == uid)
 }
 
 fn read_secrets(palette: &Client, entry: &ProfileEntry) -> BTreeMap<String, Secret> {
@@ -325,11 +330,11 @@ impl Catalog<'_> {
             );
         }
 
-        let current = attached.filter(|it| {
-            has_name(it, entry) && desired.scope.is_none_or(|scope| scope == it.scope())
+        let current = attached.filter(|attached| {
+            has_name(attached, entry) && desired.scope.is_none_or(|scope| scope == attached.scope())
         });
-        if let Some(current) =
-            current.filter(|it| desired.version.as_ref() == Some(&it.copy.profile_version))
+        if let Some(current) = current
+            .filter(|attached| desired.version.as_ref() == Some(&attached.copy.profile_version))
         {
             return Ok(Ok(current.source.clone()));
         }
@@ -337,13 +342,13 @@ impl Catalog<'_> {
         let scope = desired.scope.or(current.map(AttachedProfile::scope));
         let all = self.list().await?;
         let versions = list_versions(all, desired.name.as_deref().unwrap_or_default());
-        let oldest = current.and_then(|it| parse_version(&it.copy.profile_version));
-        let is_candidate = |it: &&ProfileVersion<'_>| {
+        let oldest = current.and_then(|attached| parse_version(&attached.copy.profile_version));
+        let is_candidate = |listed: &&ProfileVersion<'_>| {
             let is_selected = match &desired.version {
-                Some(version) => version == it.text,
-                None => !it.is_prerelease() && it.parsed >= oldest,
+                Some(version) => version == listed.text,
+                None => !listed.is_prerelease() && listed.parsed >= oldest,
             };
-            is_selected && scope.is_none_or(|scope| scope == it.scope)
+            is_selected && scope.is_none_or(|scope| scope == listed.scope)
         };
 
         let mut draft = None;
@@ -407,10 +412,10 @@ fn missing_profile_problem(
 
     let (inside, outside): (Vec<_>, Vec<_>) = versions
         .iter()
-        .partition(|it| scope.is_none_or(|scope| scope == it.scope));
+        .partition(|listed| scope.is_none_or(|scope| scope == listed.scope));
     let in_other_scope = outside
         .iter()
-        .find(|it| inside.is_empty() || version == Some(it.text));
+        .find(|listed| inside.is_empty() || version == Some(listed.text));
     if let Some((scope, other)) = scope.zip(in_other_scope) {
         let version = version.map_or_else(String::new, |version| format!("version {version} "));
         let hint = format!(
@@ -420,7 +425,7 @@ fn missing_profile_problem(
         return problem("scope", &format!("{version}not found in the {scope} scope")).hint(hint);
     }
 
-    let known: Vec<&str> = inside.iter().map(|it| it.text).collect();
+    let known: Vec<&str> = inside.iter().map(|listed| listed.text).collect();
     match version {
         Some(version) => problem("version", &format!("has no version {version}"))
             .hint(did_you_mean_hint(version, known)),

@@ -169,7 +169,7 @@ impl ResolvedProfile {
     pub(crate) fn is_attached(&self) -> bool {
         self.attached
             .as_ref()
-            .is_some_and(|it| it.copy.uid == self.uid())
+            .is_some_and(|attached| attached.copy.uid == self.uid())
     }
 
     /// Returns text such as `add-on profile "metallb"`.
@@ -190,22 +190,27 @@ pub(crate) struct ObservedProfiles {
 
 impl ObservedProfiles {
     pub(crate) fn at(&self, path: &str) -> Option<&ResolvedProfile> {
-        self.resolved.iter().find(|it| it.entry.path == path)
+        self.resolved
+            .iter()
+            .find(|resolved| resolved.entry.path == path)
     }
 
     pub(crate) fn cluster_profile(&self) -> Option<&ClusterProfile> {
-        self.at(CLUSTER_PROFILE).map(|it| &it.profile)
+        self.at(CLUSTER_PROFILE).map(|resolved| &resolved.profile)
     }
 
     pub(crate) fn value_changes(&self) -> Vec<lifecycle_core::PackValueChange> {
         self.resolved
             .iter()
-            .flat_map(|it| compare::ProfileComparison::new(it).value_changes)
+            .flat_map(|resolved| compare::ProfileComparison::new(resolved).value_changes)
             .collect()
     }
 
     pub(crate) fn attached(&self) -> impl Iterator<Item = &AttachedProfile> {
-        let listed = self.resolved.iter().filter_map(|it| it.attached.as_ref());
+        let listed = self
+            .resolved
+            .iter()
+            .filter_map(|resolved| resolved.attached.as_ref());
         listed.chain(&self.unlisted)
     }
 }

@@ -48,18 +48,18 @@ pub(super) async fn expand_patches(
     let appends = std::mem::take(&mut entry.desired.appends);
     let presets = std::mem::take(&mut entry.desired.presets);
     for name in patches.keys().chain(appends.keys()).chain(presets.keys()) {
-        if entry.desired.packs.iter().all(|it| it.name != *name) {
+        if entry.desired.packs.iter().all(|pack| pack.name != *name) {
             entry.desired.packs.push(PackOverride::new(name, ""));
         }
     }
 
-    let replaced = attached.filter(|it| it.copy.uid != profile.metadata.uid);
+    let replaced = attached.filter(|attached| attached.copy.uid != profile.metadata.uid);
     let mut problems = Vec::new();
     for (index, own) in entry.desired.packs.iter_mut().enumerate() {
         // The comparison reports an unknown pack.
         let Some(pack) = published_packs(profile)
             .iter()
-            .find(|it| it.name == own.name)
+            .find(|pack| pack.name == own.name)
         else {
             continue;
         };
@@ -73,9 +73,9 @@ pub(super) async fn expand_patches(
             path: format!("{}/packs/{index}", entry.path),
             pack: &pack,
             stored: attached
-                .and_then(|it| it.pack(&pack.name))
-                .map_or("", |it| &it.values),
-            values: Some(&*own.values).filter(|it| !it.is_empty()),
+                .and_then(|attached| attached.pack(&pack.name))
+                .map_or("", |stored| &stored.values),
+            values: Some(&*own.values).filter(|values| !values.is_empty()),
             presets: presets.get(&own.name).map_or(&[], Vec::as_slice),
             patch: patches.get(&own.name),
             append: appends.get(&own.name),

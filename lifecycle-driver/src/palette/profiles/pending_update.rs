@@ -30,9 +30,9 @@ pub(super) async fn find_removed_overrides(
     let managed = offered
         .packs
         .iter()
-        .filter(|it| !entry.is_addon() || attached.applied.packs.contains(&it.name));
+        .filter(|pack| !entry.is_addon() || attached.applied.packs.contains(&pack.name));
     let wanted = Vec::from_iter(
-        managed.map(|it| (&*it.name, desired_pack_values(it, Some(&entry.desired)))),
+        managed.map(|pack| (&*pack.name, desired_pack_values(pack, Some(&entry.desired)))),
     );
     palette
         .cluster(&attached.cluster_uid)

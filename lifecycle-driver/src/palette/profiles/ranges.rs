@@ -40,7 +40,7 @@ pub(crate) fn read_range(values: &str, key: &str, variables: &[(&str, &str)]) ->
         .next()
         .unwrap_or_default();
     text.split([',', ' ', '"', '\''])
-        .filter_map(|it| it.parse().ok())
+        .filter_map(|word| word.parse().ok())
         .collect()
 }
 
@@ -57,7 +57,7 @@ fn desired_range(resolved: &ResolvedProfile, update: &ProfileUpdate, key: &str) 
         .definitions
         .iter()
         .flatten()
-        .map(|it| (&*it.name, &*it.default));
+        .map(|definition| (&*definition.name, &*definition.default));
     read_range(values, key, &Vec::from_iter(set.chain(defaults)))
 }
 
@@ -70,7 +70,7 @@ fn current_range(resolved: &ResolvedProfile, key: &str) -> Vec<IpNet> {
         .variables
         .iter()
         .flatten()
-        .map(|it| (&*it.name, it.effective_value()));
+        .map(|variable| (&*variable.name, variable.effective_value()));
     read_range(
         pack.map_or("", |pack| &pack.values),
         key,
@@ -148,18 +148,18 @@ pub(crate) fn check_range_overlaps(
         Some(subnet) => vec![("the machine subnet", subnet)],
         None => subnets
             .iter()
-            .map(|it| (POSSIBLE_SUBNET, it.cidr))
+            .map(|subnet| (POSSIBLE_SUBNET, subnet.cidr))
             .collect(),
     };
-    taken.extend(network.pod_cidr.map(|it| ("pod_cidr", it)));
-    taken.extend(network.service_cidr.map(|it| ("service_cidr", it)));
+    taken.extend(network.pod_cidr.map(|cidr| ("pod_cidr", cidr)));
+    taken.extend(network.service_cidr.map(|cidr| ("service_cidr", cidr)));
 
     let mut problems = Vec::new();
     for (key, field) in ranges_from_profile(document) {
         for range in desired_range(resolved, update, key) {
             for (name, other) in taken
                 .iter()
-                .filter(|(_, it)| it.contains(&range) || range.contains(it))
+                .filter(|(_, other)| other.contains(&range) || range.contains(other))
             {
                 let message =
                     format!("the Kubernetes pack's {key} {range} overlaps {name} {other}");

@@ -57,7 +57,7 @@ pub(crate) fn profile_options(
     options.replaces = resolved
         .attached
         .as_ref()
-        .map(|it| it.copy.uid.clone())
+        .map(|attached| attached.copy.uid.clone())
         .filter(|uid| uid != resolved.uid());
     options
 }
@@ -93,7 +93,7 @@ pub(crate) async fn profile_options_with_manifests(
     for pack in published_packs(&resolved.profile) {
         let Some(current) = attached
             .pack(&pack.name)
-            .filter(|it| !it.manifests.is_empty())
+            .filter(|current| !current.manifests.is_empty())
         else {
             continue;
         };
@@ -111,9 +111,9 @@ pub(crate) async fn profile_options_with_manifests(
                 None => Vec::new(),
             };
             let is_inherited = |own: &ManifestOptions| {
-                inherited.iter().any(|it| {
-                    it.name == own.name
-                        && (it.content == own.content || attached.has_pending_update)
+                inherited.iter().any(|manifest| {
+                    manifest.name == own.name
+                        && (manifest.content == own.content || attached.has_pending_update)
                 })
             };
             manifests.retain(|own| !is_inherited(own));
@@ -125,14 +125,18 @@ pub(crate) async fn profile_options_with_manifests(
                 .cluster_profile(resolved.uid())
                 .published_manifests(pack)
                 .await?;
-            published.retain(|it| manifests.iter().all(|own| own.name != it.name));
+            published.retain(|manifest| manifests.iter().all(|own| own.name != manifest.name));
             manifests.splice(0..0, published);
         }
 
         if options.packs.is_empty() {
             options.packs.clone_from(&update.packs);
         }
-        if let Some(listed) = options.packs.iter_mut().find(|it| it.name == pack.name) {
+        if let Some(listed) = options
+            .packs
+            .iter_mut()
+            .find(|listed| listed.name == pack.name)
+        {
             listed.manifests = manifests;
         }
     }
@@ -190,7 +194,7 @@ fn record_before_update(resolved: &ResolvedProfile) -> ProfileRecord {
     resolved
         .attached
         .as_ref()
-        .map(|it| it.applied.clone())
+        .map(|attached| attached.applied.clone())
         .unwrap_or_default()
 }
 
@@ -281,7 +285,7 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
     }
 
     let mut variables = variable_values(resolved, update);
-    variables.retain(|it| update.changed_variables.contains(&it.name));
+    variables.retain(|variable| update.changed_variables.contains(&variable.name));
     if update.needs_profile_request {
         send_profile(sender, resolved, update).await?;
         let replaces = comparison
@@ -294,9 +298,11 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         let is_immutable = |name: &str| {
             definitions
                 .iter()
-                .any(|it| it.name == name && it.is_immutable)
+                .any(|definition| definition.name == name && definition.is_immutable)
         };
-        variables.retain(|it| resolved.secrets.contains_key(&it.name) && !is_immutable(&it.name));
+        variables.retain(|variable| {
+            resolved.secrets.contains_key(&variable.name) && !is_immutable(&variable.name)
+        });
     }
 
     if !variables.is_empty() {
@@ -311,8 +317,8 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         if let Some(replaced) = resolved
             .attached
             .as_ref()
-            .map(|it| profile_key(&it.source))
-            .filter(|it| *it != key)
+            .map(|attached| profile_key(&attached.source))
+            .filter(|replaced| *replaced != key)
         {
             store_applied_profile(&cluster, &replaced, ProfileRecord::default(), sender.report)
                 .await?;
@@ -330,12 +336,15 @@ async fn send_profile(
     let (context, diff) = (sender.context, sender.diff);
     let profile =
         profile_options_with_manifests(&context.palette, diff.uid(), resolved, update).await?;
-    let replaced = resolved.attached.as_ref().map(|it| &it.copy.uid);
+    let replaced = resolved
+        .attached
+        .as_ref()
+        .map(|attached| &attached.copy.uid);
     // Resolving the cluster's notifications would dismiss the pending updates of its other profiles.
     let others_are_current = diff
         .profiles
         .attached()
-        .all(|it| !it.has_pending_update || Some(&it.copy.uid) == replaced);
+        .all(|attached| !attached.has_pending_update || Some(&attached.copy.uid) == replaced);
 
     sender
         .cluster()
@@ -352,7 +361,11 @@ async fn send_profile(
     {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
             let stored = fetch_cluster(context, diff.uid()).await?;
-            if stored.profiles.iter().any(|it| it.uid == resolved.uid()) {
+            if stored
+                .profiles
+                .iter()
+                .any(|profile| profile.uid == resolved.uid())
+            {
                 return Ok(());
             }
             Err(error
@@ -366,7 +379,10 @@ async fn send_profile(
 /// Detaches the add-on profile with this key if it is still attached, and removes its record.
 pub(crate) async fn detach_profile(sender: &UpdateSender<'_>, key: &str) -> Result<(), Error> {
     let (cluster, unlisted) = (sender.cluster(), &sender.diff.profiles.unlisted);
-    if let Some(profile) = unlisted.iter().find(|it| profile_key(&it.source) == key) {
+    if let Some(profile) = unlisted
+        .iter()
+        .find(|profile| profile_key(&profile.source) == key)
+    {
         let step = format!(
             "{} (cluster): detaching add-on profile {}",
             sender.document.name, profile.copy.name
@@ -395,7 +411,10 @@ async fn wait_until_agent_has_profile(
         let cluster = sender.cluster().get().await?;
         let waited_ms = context.now_ms().saturating_sub(start_ms);
         let may_request_repave = replaces_nodes && waited_ms < REPAVE_REQUEST_DELAY_MS;
-        let apply = cluster.status.as_ref().and_then(|it| it.spc_apply.as_ref());
+        let apply = cluster
+            .status
+            .as_ref()
+            .and_then(|status| status.spc_apply.as_ref());
         let status = cluster_to_status(&cluster, start_ms);
         let is_downloaded = apply.is_none_or(|apply| apply.can_be_applied);
         let is_running = ClusterState::from_status(&status) == ClusterState::Running;

@@ -93,7 +93,7 @@ fn content_digest(resolved: &ResolvedProfile) -> String {
     }
 
     let packs = published_packs(&resolved.profile).iter().map(|pack| {
-        let manifests = Vec::from_iter(pack.manifests.iter().map(|it| &it.name));
+        let manifests = Vec::from_iter(pack.manifests.iter().map(|manifest| &manifest.name));
         json!([
             pack.name,
             pack.pack_uid,
@@ -102,7 +102,7 @@ fn content_digest(resolved: &ResolvedProfile) -> String {
         ])
     });
     let variables = resolved.definitions.iter().flatten();
-    let variables = variables.map(|it| json!([it.name, it.default]));
+    let variables = variables.map(|variable| json!([variable.name, variable.default]));
     let content = json!([Vec::from_iter(packs), Vec::from_iter(variables)]);
     keyed_digest(resolved.uid(), &content.to_string())
 }

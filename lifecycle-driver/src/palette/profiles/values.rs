@@ -90,7 +90,7 @@ impl ValuesEntry<'_> {
     fn check_text(&self, text: &str) -> Result<(), Box<Problem>> {
         if [self.stored, &self.pack.values]
             .iter()
-            .any(|it| it.trim_end() == text.trim_end())
+            .any(|values| values.trim_end() == text.trim_end())
         {
             return Ok(());
         }
@@ -117,14 +117,14 @@ impl ValuesEntry<'_> {
         let mut selected = Vec::<&PackPreset>::new();
         for (index, name) in self.presets.iter().enumerate() {
             let field = format!("presets/{index}");
-            let Some(preset) = offered.iter().find(|it| it.name == *name) else {
+            let Some(preset) = offered.iter().find(|preset| preset.name == *name) else {
                 let message = format!("pack \"{pack}\" has no preset \"{}\"", redact_key(name));
                 let hint = match offered.is_empty() {
                     true => "remove `presets`: Palette lists none for this version of the pack"
                         .to_owned(),
                     false => format!(
                         "use one of: {}",
-                        Vec::from_iter(offered.iter().map(|it| &*it.name)).join(", ")
+                        Vec::from_iter(offered.iter().map(|preset| &*preset.name)).join(", ")
                     ),
                 };
                 return Err(self
@@ -174,7 +174,7 @@ impl ValuesEntry<'_> {
             review
                 .unknown_paths
                 .iter()
-                .map(|it| self.unknown_path_warning(edit, it)),
+                .map(|unknown| self.unknown_path_warning(edit, unknown)),
         );
 
         let edited = match edit {
@@ -183,7 +183,7 @@ impl ValuesEntry<'_> {
                     review
                         .dropped_entries
                         .iter()
-                        .map(|it| self.dropped_entries_warning(it)),
+                        .map(|dropped| self.dropped_entries_warning(dropped)),
                 );
                 values.patched(tree, self.pack.helm_scope(&values))
             }
@@ -259,7 +259,7 @@ impl ValuesEntry<'_> {
         old_version: &str,
     ) -> Option<Problem> {
         let [values, old, new] =
-            [self.values?, old_defaults, &self.pack.values].map(|it| Values::parse(it).ok());
+            [self.values?, old_defaults, &self.pack.values].map(|text| Values::parse(text).ok());
         self.values_warning(
             &values?.outdated_paths(&old?, &new?),
             &format!("keeps the old values of version {old_version} at"),
@@ -297,7 +297,7 @@ pub(crate) fn derive_edits(defaults: &str, pack: &Pack) -> Option<[Option<Patch>
         &Values::parse(&pack.values).ok()?,
         pack.helm_scope(&defaults),
     )?;
-    Some([edits.patch, edits.append].map(|it| (!it.is_empty()).then_some(Patch::Object(it))))
+    Some([edits.patch, edits.append].map(|edit| (!edit.is_empty()).then_some(Patch::Object(edit))))
 }
 
 /// Returns an error for each variable that `text` refers to, and that is not among `defined`.
@@ -309,7 +309,7 @@ pub(crate) fn check_variable_references(
 ) -> Vec<Problem> {
     let undefined = referenced_variables(text)
         .into_iter()
-        .filter(|it| !defined.contains(it));
+        .filter(|name| !defined.contains(name));
     let problems = undefined.map(|name| {
         let message =
             format!("pack \"{pack}\" uses variable \"{name}\", which the profile does not define");
@@ -330,7 +330,7 @@ pub(crate) fn changed_paths(old: &str, new: &str) -> Option<Vec<Path>> {
     let changes = Values::parse(old)
         .ok()?
         .changes_to(&Values::parse(new).ok()?);
-    Some(changes.iter().map(|it| it.path().clone()).collect())
+    Some(changes.iter().map(|change| change.path().clone()).collect())
 }
 
 /// Lists the changes from `old` to `new`. Those that differ from `defaults` come first, because the user wrote them.
@@ -345,7 +345,7 @@ pub(crate) fn list_value_changes(
     }
 
     let overridden = BTreeSet::from_iter(changed_paths(defaults, new).unwrap_or_default());
-    changes.sort_by_cached_key(|it| !overridden.contains(it.path()));
+    changes.sort_by_cached_key(|change| !overridden.contains(change.path()));
 
     Vec::from_iter(changes.iter().map(|change| {
         let mut listed = PackValueChange::default();

@@ -37,7 +37,7 @@ pub(crate) fn list_versions<'a>(
             .spec
             .versions
             .iter()
-            .map(|it| (&it.version, &it.uid));
+            .map(|version| (&version.version, &version.uid));
         let own = others.chain([(&profile.spec.version, &profile.metadata.uid)]);
         versions.extend(
             own.filter(|(_, uid)| !uid.is_empty())
@@ -50,8 +50,8 @@ pub(crate) fn list_versions<'a>(
         );
     }
 
-    versions.sort_by_key(|it| (it.scope, Reverse(it.parsed.clone()), it.uid));
-    versions.dedup_by_key(|it| it.uid);
+    versions.sort_by_key(|version| (version.scope, Reverse(version.parsed.clone()), version.uid));
+    versions.dedup_by_key(|version| version.uid);
     versions
 }
 

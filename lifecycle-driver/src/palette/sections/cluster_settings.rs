@@ -194,14 +194,17 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
         }),
     });
 
-    let profile_uid = stored.infra_profile().map(|it| &it.uid);
+    let profile_uid = stored.infra_profile().map(|profile| &profile.uid);
     let variables = sources.details.variables.iter().flatten();
-    let variables = variables.filter(|it| Some(&it.profile_uid) == profile_uid);
-    let variables = Vec::from_iter(variables.map(|it| (&*it.name, it.effective_value())));
+    let variables = variables.filter(|variable| Some(&variable.profile_uid) == profile_uid);
+    let variables =
+        Vec::from_iter(variables.map(|variable| (&*variable.name, variable.effective_value())));
     let ranges = read_pod_and_service_cidrs(stored, &variables);
 
     let addresses = sources.status.nodes.iter().flat_map(|node| &node.addresses);
-    let addresses: Vec<IpAddr> = addresses.filter_map(|it| it.parse().ok()).collect();
+    let addresses: Vec<IpAddr> = addresses
+        .filter_map(|address| address.parse().ok())
+        .collect();
     current.network = NetworkDocument {
         machine_subnet: current.network.machine_subnet.map(|subnet| {
             let is_in_use = addresses.iter().any(|address| subnet.contains(address));

@@ -179,7 +179,9 @@ pub(crate) fn compute_changes(sources: &DiffSources<'_>, document: &ClusterDocum
 
     let mut supported = Vec::new();
     for field in diff_fields(&current, &desired) {
-        let is_gateway_field = GATEWAY_FIELDS.iter().any(|it| field.path.starts_with(it));
+        let is_gateway_field = GATEWAY_FIELDS
+            .iter()
+            .any(|prefix| field.path.starts_with(prefix));
         let is_mentioned = !is_gateway_cluster(document) || is_gateway_field;
         if sources.details.is_field_unreadable(&field.path) || !is_mentioned {
             continue;
@@ -275,7 +277,7 @@ pub(crate) fn adjust_for_pending_repave(
     let profile_step = changes
         .steps
         .iter_mut()
-        .find(|it| it.request == UpdateRequest::Profile);
+        .find(|step| step.request == UpdateRequest::Profile);
     if let Some(step) = profile_step
         && document_reverts_pending_repave(reasons, desired, profile)
     {

@@ -128,7 +128,8 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
 
     let min = &pool.instance_type;
     let properties = pool.machine_pool_properties.as_ref();
-    let is_arm = properties.and_then(|it| it.arch_type.as_ref()) == Some(&Architecture::Arm64);
+    let is_arm = properties.and_then(|properties| properties.arch_type.as_ref())
+        == Some(&Architecture::Arm64);
     let machines = MachineRequirements {
         resource_pool: pool.resource_pool.clone(),
         availability_zones: keep_order_if_same_items(
@@ -336,7 +337,9 @@ impl NodePoolSpec {
         options.min_disk_gib = Some(disk).filter(|size| *size > 0);
         options.architecture = match machines.arch == Arch::Arm64 {
             true => Some(Architecture::Arm64),
-            false => options.architecture.filter(|it| *it != Architecture::Arm64),
+            false => options
+                .architecture
+                .filter(|architecture| *architecture != Architecture::Arm64),
         };
 
         (options.max_surge, options.max_unavailable) = (None, None);

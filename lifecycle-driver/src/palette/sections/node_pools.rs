@@ -93,7 +93,7 @@ fn compare_pools(comparison: &FieldComparison<'_>, updates: PoolUpdates, changes
             continue;
         }
 
-        if let Some(current) = current.filter(|it| it.is_control_plane) {
+        if let Some(current) = current.filter(|current| current.is_control_plane) {
             changes.problems.extend(
                 check_palette_control_plane_size(current.size, pool.size).map(Problem::from),
             );

@@ -21,7 +21,7 @@ pub(crate) fn same_pack_values(one: &str, other: &str) -> bool {
     // The normalization falls back to the text if it cannot read a macro.
     one == other
         || same_normalized_values(one, other, pack_values)
-        || changed_paths(one, other).is_some_and(|it| it.is_empty())
+        || changed_paths(one, other).is_some_and(|paths| paths.is_empty())
 }
 
 pub(crate) fn same_normalized_values(
@@ -181,7 +181,7 @@ fn yaml_has_values(text: &str, desired: &[(&str, String)]) -> bool {
     let tree = parse_yaml_or_null(text);
     desired.iter().all(|(name, value)| {
         let found = find_nested_values_by_key(&tree, name);
-        !found.is_empty() && found.iter().all(|it| it.as_str() == Some(value))
+        !found.is_empty() && found.iter().all(|leaf| leaf.as_str() == Some(value))
     })
 }
 
@@ -241,7 +241,7 @@ fn replace_nested_values_by_key(value: &mut Value, name: &str, desired: &str) {
         }
         Value::Array(items) => items
             .iter_mut()
-            .for_each(|it| replace_nested_values_by_key(it, name, desired)),
+            .for_each(|item| replace_nested_values_by_key(item, name, desired)),
         _ => {}
     }
 }

@@ -67,7 +67,7 @@ pub(crate) fn validate_profile(
         .spec
         .published
         .as_ref()
-        .map_or("", |it| &it.cloud_type);
+        .map_or("", |published| &published.cloud_type);
     if !matches!(cloud, "" | "all" | "maas") && !resolved.is_attached() {
         return reject(
             &format!("is for cloud type \"{cloud}\", not for MAAS"),
@@ -131,9 +131,9 @@ fn check_lxd_support(
         ));
 
     // A cluster that already runs this way must stay manageable.
-    let already_runs = stored.is_some_and(|it| {
-        (it.config.enable_lxd_vm || it.pools.iter().any(|pool| pool.use_lxd_vm))
-            && it.packs().any(|pack| pack.name == kubernetes.name)
+    let already_runs = stored.is_some_and(|stored| {
+        (stored.config.enable_lxd_vm || stored.pools.iter().any(|pool| pool.use_lxd_vm))
+            && stored.packs().any(|pack| pack.name == kubernetes.name)
     });
     Some(if already_runs {
         problem.into_warning()
@@ -199,7 +199,7 @@ fn add_cluster_profile_step(
     let from = resolved
         .attached
         .as_ref()
-        .map(|it| format!("{} {}", it.copy.name, it.copy.profile_version));
+        .map(|attached| format!("{} {}", attached.copy.name, attached.copy.profile_version));
     changes.steps.push(ChangeStep {
         request: UpdateRequest::Profile,
         change: Change::Profile {
@@ -220,7 +220,7 @@ pub(crate) fn addon_change(resolved: &ResolvedProfile, profile: ProfileCompariso
     let from = resolved
         .attached
         .as_ref()
-        .map(|it| it.copy.profile_version.clone());
+        .map(|attached| attached.copy.profile_version.clone());
     Change::AddonProfile {
         name: resolved.profile.metadata.name.clone(),
         to: match profile.update.needs_profile_request {
@@ -250,10 +250,13 @@ fn add_addon_step(
 /// detached is removed too, or a later `apply` would detach the profile after a user has attached it again.
 fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
     let profiles = sources.profiles;
-    let listed = profiles
-        .resolved
-        .iter()
-        .flat_map(|it| it.attached.iter().map(|it| &it.source).chain([&it.profile]));
+    let listed = profiles.resolved.iter().flat_map(|resolved| {
+        resolved
+            .attached
+            .iter()
+            .map(|attached| &attached.source)
+            .chain([&resolved.profile])
+    });
     let listed: Vec<String> = listed.map(profile_key).collect();
 
     for (key, applied) in &sources.stored.applied_profiles.0 {
@@ -264,14 +267,16 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
         let attached = profiles
             .unlisted
             .iter()
-            .find(|it| profile_key(&it.source) == *key);
-        let packs = attached.into_iter().flat_map(|it| &it.copy.packs);
+            .find(|attached| profile_key(&attached.source) == *key);
+        let packs = attached
+            .into_iter()
+            .flat_map(|attached| &attached.copy.packs);
         let change = Change::AddonProfile {
             name: key
                 .split_once('/')
                 .map_or(&**key, |(_, name)| name)
                 .to_owned(),
-            from: attached.map(|it| it.copy.profile_version.clone()),
+            from: attached.map(|attached| attached.copy.profile_version.clone()),
             to: None,
             details: packs.map(|pack| format!("remove {}", pack.name)).collect(),
         };
@@ -289,8 +294,9 @@ fn add_detach_steps(sources: &DiffSources<'_>, changes: &mut ChangeSet) {
 
 /// Reports a profile change that was saved with "apply later". The next profile request supersedes that change.
 fn check_deferred_change(cluster: &str, changes: &mut ChangeSet) {
-    let has_step =
-        |is_match: fn(&UpdateRequest) -> bool| changes.steps.iter().any(|it| is_match(&it.request));
+    let has_step = |is_match: fn(&UpdateRequest) -> bool| {
+        changes.steps.iter().any(|step| is_match(&step.request))
+    };
     let hint = message![
         "apply the change in the Palette UI, or with ",
         Suggestion::ClusterCall("apply_changes").for_object(cluster)
@@ -300,11 +306,11 @@ fn check_deferred_change(cluster: &str, changes: &mut ChangeSet) {
         Problem::new(Code::Unsupported, CLUSTER_PROFILE, message).hint(hint)
     };
 
-    let problem = if has_step(|it| *it == UpdateRequest::Profile) {
+    let problem = if has_step(|request| *request == UpdateRequest::Profile) {
         problem("this update supersedes").into_warning()
-    } else if has_step(|it| {
+    } else if has_step(|request| {
         matches!(
-            it,
+            request,
             UpdateRequest::AddonProfile(_) | UpdateRequest::DetachProfile(_)
         )
     }) {
@@ -370,7 +376,7 @@ pub(super) fn changes_only_values(reason: &RepaveReason) -> bool {
     let packs = reason
         .pack
         .as_ref()
-        .and_then(|it| it.current.as_ref().zip(it.target.as_ref()));
+        .and_then(|pack| pack.current.as_ref().zip(pack.target.as_ref()));
     packs.is_some_and(|(before, after)| packs_differ_only_in_values(before, after))
 }
 

@@ -155,7 +155,7 @@ pub(crate) async fn send_schedule_update(
                 .stored
                 .settings
                 .os_patch_config()
-                .and_then(|it| it.once_after);
+                .and_then(|config| config.once_after);
             options.once_after = once_after.filter(|time| *time > sender.context.clock.now());
             cluster.set_os_patch_policy(&options).await
         }
@@ -213,6 +213,9 @@ pub(crate) fn to_os_patch_policy(policy: &OsPatching) -> OsPatchPolicy {
     let mut options = OsPatchPolicy::default()
         .on_boot(policy.patch_on_boot)
         .reboot_if_required(policy.reboot_if_required);
-    options.schedule = policy.schedule.as_ref().map(|it| it.as_str().to_owned());
+    options.schedule = policy
+        .schedule
+        .as_ref()
+        .map(|schedule| schedule.as_str().to_owned());
     options
 }

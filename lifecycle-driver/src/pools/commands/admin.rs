@@ -30,14 +30,17 @@ pub(crate) async fn remove_machine(ctx: &Context, name: &str, machine: &str) -> 
     // The members are read last, so that the write follows directly on the read that decides it.
     let system_id = find_machine(ctx, machine)
         .await?
-        .map(|it| it.system_id.clone());
+        .map(|machine| machine.system_id.clone());
     let snapshot = read_members_and_log_other_owners(ctx, name).await?;
     let failure = format!("cannot remove {machine}");
     snapshot.check_owner(&failure)?;
 
-    let is_match = |it: &Member| system_id.as_ref() == Some(&it.system_id);
-    let Some(found) = snapshot.member_machines().find(|it| is_match(it)) else {
-        let names: Vec<&str> = snapshot.members().map(|(it, _)| &*it.hostname).collect();
+    let is_match = |member: &Member| system_id.as_ref() == Some(&member.system_id);
+    let Some(found) = snapshot.member_machines().find(|member| is_match(member)) else {
+        let names: Vec<&str> = snapshot
+            .members()
+            .map(|(member, _)| &*member.hostname)
+            .collect();
         let message = format!("machine {machine} not found in machine pools \"{name}\"");
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_evidence("available", names.join(", "))
@@ -62,7 +65,7 @@ pub(crate) async fn readmit_machine(ctx: &Context, name: &str, machine: &str) ->
     let now = ctx.now_ms();
     let mut readmitted = snapshot.readmission_times();
     readmitted.retain(|_, at_ms| *at_ms > now.saturating_sub(EXCLUSION_MS));
-    readmitted.extend(found.iter().map(|it| (it.system_id.clone(), now)));
+    readmitted.extend(found.iter().map(|machine| (machine.system_id.clone(), now)));
     annotate_machines(ctx, &targets, &transitions::readmit(&readmitted)).await?;
     annotate_machines(ctx, &leaving, &transitions::cancel_removal())
         .await
@@ -86,10 +89,15 @@ pub(crate) async fn begin_maintenance(
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
     update_tag(ctx, tag, MAINTENANCE_COMMENT, &options).await?;
     let interrupted = list_machines_in_unfinished_maintenance_setup(ctx, &found).await?;
-    let free = found.iter().filter(|it| it.status == NodeStatus::Ready);
+    let free = found
+        .iter()
+        .filter(|machine| machine.status == NodeStatus::Ready);
     let mark_broken = |machine| mark_free_machine_broken(ctx, machine, MAINTENANCE_COMMENT);
     try_join_all(interrupted.iter().chain(free).map(mark_broken)).await?;
-    Ok(found.iter().map(|it| it.hostname.clone()).collect())
+    Ok(found
+        .iter()
+        .map(|machine| machine.hostname.clone())
+        .collect())
 }
 
 pub(crate) async fn end_maintenance(
@@ -102,8 +110,8 @@ pub(crate) async fn end_maintenance(
     found.retain(|machine| machine.is_in_maintenance);
 
     // Remove the tag last, so that a repeated call finds the machines after an interruption.
-    let is_marked = |it: &&Member| {
-        it.status == NodeStatus::Broken && it.error_description == MAINTENANCE_COMMENT
+    let is_marked = |machine: &&Member| {
+        machine.status == NodeStatus::Broken && machine.error_description == MAINTENANCE_COMMENT
     };
     let fixed = found.iter().filter(is_marked).map(async |machine| {
         let handle = ctx.maas.machine(&machine.system_id);
@@ -131,7 +139,10 @@ pub(crate) async fn end_maintenance(
         }
     }
 
-    Ok(found.iter().map(|it| it.hostname.clone()).collect())
+    Ok(found
+        .iter()
+        .map(|machine| machine.hostname.clone())
+        .collect())
 }
 
 /// Marks a free machine broken, so that no MAAS client allocates it.
@@ -167,7 +178,7 @@ async fn list_machines_in_unfinished_maintenance_setup(
     ctx: &Context,
     machines: &[Member],
 ) -> Result<Vec<Member>, Error> {
-    let is_allocated = |it: &Member| it.status == NodeStatus::Allocated;
+    let is_allocated = |machine: &Member| machine.status == NodeStatus::Allocated;
     if !machines.iter().any(is_allocated) {
         return Ok(Vec::new());
     }
@@ -175,7 +186,11 @@ async fn list_machines_in_unfinished_maintenance_setup(
         .agent_name([MAINTENANCE_AGENT])
         .status([NodeStatus::Allocated]);
     let mut allocated = list_members(ctx, &allocated).await?;
-    allocated.retain(|it| machines.iter().any(|other| other.system_id == it.system_id));
+    allocated.retain(|machine| {
+        machines
+            .iter()
+            .any(|other| other.system_id == machine.system_id)
+    });
     let caller = ctx.identity.resolve_caller(&allocated).await?;
     allocated.retain(|machine| caller.owns(machine));
     Ok(allocated)
@@ -202,7 +217,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
 
     // An older annotation would count as resumed, and the clocks of two hosts can differ.
     let paused_ms = snapshot
-        .stored_times(|it| it.resumed)
+        .stored_times(|member| member.resumed)
         .fold(ctx.now_ms(), Millis::max);
     let updates = transitions::pause(paused_ms);
     let is_annotated = annotate_machines(ctx, &targets, &updates).await?;

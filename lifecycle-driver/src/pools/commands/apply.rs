@@ -92,7 +92,7 @@ pub(crate) async fn run_apply(
     if preview
         .plan
         .schedule
-        .is_none_or(|it| it.waits_until_ms.is_none())
+        .is_none_or(|schedule| schedule.waits_until_ms.is_none())
     {
         report.set_eta(preview.plan.duration_p50_s);
     }

@@ -169,12 +169,12 @@ async fn protection_blockers(
         .await?;
 
     let mut members = snapshot.member_machines();
-    let keeping = members.find(|it| {
+    let keeping = members.find(|member| {
         state
             .observer
             .protections
-            .of(it, it.pool_name())
-            .forbids_erasing(it)
+            .of(member, member.pool_name())
+            .forbids_erasing(member)
     });
     if let Some(machine) = keeping
         && region_erases_disks(ctx).await?

@@ -74,15 +74,19 @@ async fn preserved_disk_names(
     let mut lists = DiskLists::default();
     if machines
         .iter()
-        .any(|it| Protection::is_possible(it, pool, &settings))
+        .any(|member| Protection::is_possible(member, pool, &settings))
     {
         lists.read(ctx, &pool_tag(name, pool)).await?;
     }
     let protections = machines
         .iter()
-        .map(|it| Protection::derive(it, pool, &settings, &lists));
-    let protections = Vec::from_iter(protections.filter(|it| it.same_machine));
-    let disks = BTreeSet::from_iter(protections.iter().flat_map(|it| it.keep_disks.clone()));
+        .map(|member| Protection::derive(member, pool, &settings, &lists));
+    let protections = Vec::from_iter(protections.filter(|protection| protection.same_machine));
+    let disks = BTreeSet::from_iter(
+        protections
+            .iter()
+            .flat_map(|protection| protection.keep_disks.clone()),
+    );
     Ok((!protections.is_empty()).then(|| disks.into_iter().collect()))
 }
 

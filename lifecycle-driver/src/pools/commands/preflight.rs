@@ -154,7 +154,10 @@ pub(crate) async fn check_maas_support(
 }
 
 fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
-    let has_repair_tests = pool.repair.as_ref().is_some_and(|it| !it.tests.is_empty());
+    let has_repair_tests = pool
+        .repair
+        .as_ref()
+        .is_some_and(|repair| !repair.tests.is_empty());
     let fields = [
         ("same_machine", pool.same_machine),
         ("tests", !pool.tests.is_empty()),
@@ -216,7 +219,7 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
 
     let version = ctx.maas.version().await?.major_minor();
     // Before MAAS 3.5, the options of a release request took precedence over these settings.
-    if version.is_some_and(|it| it < (3, 5)) {
+    if version.is_some_and(|version| version < (3, 5)) {
         return Ok(());
     }
     let Some(pool) = secure else {
@@ -279,7 +282,12 @@ async fn check_test_scripts(ctx: &Context, document: &PoolsDocument) -> Result<(
 /// Reports pools with members that the document lacks. They may belong to another document with the same name.
 pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> Option<Problem> {
     let name = &file.document.name;
-    let is_listed = |pool: &String| file.document.pools.iter().any(|it| it.name == *pool);
+    let is_listed = |pool: &String| {
+        file.document
+            .pools
+            .iter()
+            .any(|template| template.name == *pool)
+    };
     let members = snapshot.members();
     let pools = members.filter_map(|(_, owner)| owner.pool.as_ref());
     let missing = BTreeSet::from_iter(pools.filter(|pool| !is_listed(pool)).cloned());

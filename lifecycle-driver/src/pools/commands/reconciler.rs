@@ -60,7 +60,9 @@ pub(crate) async fn sleep_until_next_poll(
 
             let changed = state.observer.cache.poll_events(&ctx.maas).await;
             let mut members = state.progress.last_status().machines.iter();
-            if changed.map_or(true, |ids| members.any(|it| ids.contains(&it.system_id))) {
+            if changed.map_or(true, |ids| {
+                members.any(|member| ids.contains(&member.system_id))
+            }) {
                 return;
             }
         }
@@ -110,7 +112,7 @@ impl<'a> PoolsReconciler<'a> {
         // After any other error, the time is up or MAAS cannot be used.
         if outcome
             .as_ref()
-            .is_err_and(|it| matches!(it.kind(), ErrorKind::Refused | ErrorKind::FailedState))
+            .is_err_and(|error| matches!(error.kind(), ErrorKind::Refused | ErrorKind::FailedState))
         {
             let repairs = std::mem::take(&mut self.state.repairs);
             Box::pin(end_own_steps(ctx, desired, repairs, report)).await;
@@ -255,12 +257,12 @@ impl Reconciler for PoolsReconciler<'_> {
             .last_status()
             .nodes
             .iter()
-            .filter(|it| !it.ready);
-        let waiting = Vec::from_iter(nodes.map(|it| format!("{} ({})", it.name, it.state)));
+            .filter(|node| !node.ready);
+        let waiting = Vec::from_iter(nodes.map(|node| format!("{} ({})", node.name, node.state)));
         let mut error =
             Error::new(ErrorKind::Timeout, message).with_evidence("not ready", waiting.join(", "));
         // While machines are in progress, the other steps only wait for their turn.
-        if let Some(plan) = self.last_plan.as_ref().filter(|it| !it.is_progressing) {
+        if let Some(plan) = self.last_plan.as_ref().filter(|plan| !plan.is_progressing) {
             error = with_causes(error, plan, &self.state);
         }
         error.with_hint(message!["repeat ", Retry, " to resume"])

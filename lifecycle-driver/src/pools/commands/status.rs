@@ -64,14 +64,15 @@ pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
     let mut status = snapshot.to_status_with_pause();
     for repair in &mut status.repairs {
         let mut plans = repairs.latest.machines.iter();
-        if let Some(plan) = plans.find(|it| {
-            it.hostname == repair.name && it.decision.incident.fence != it.input.incident.fence
+        if let Some(plan) = plans.find(|plan| {
+            plan.hostname == repair.name
+                && plan.decision.incident.fence != plan.input.incident.fence
         }) {
             repair.reason = with_fence_state(plan.reason(), &plan.decision.incident.fence);
         }
 
         let mut members = snapshot.member_machines();
-        if let Some(machine) = members.find(|it| it.hostname == repair.name)
+        if let Some(machine) = members.find(|member| member.hostname == repair.name)
             && snapshot.health_failure(machine).is_none()
             && snapshot.is_stored_failure_refuted(machine)
         {
@@ -96,8 +97,8 @@ fn has_windows_or_fencing(document: &PoolsDocument) -> bool {
         || document
             .pools
             .iter()
-            .flat_map(|it| &it.repair)
-            .any(|it| it.fence)
+            .flat_map(|pool| &pool.repair)
+            .any(|repair| repair.fence)
 }
 
 /// Returns the next opening, if the windows are closed and the document's plan needs one.
@@ -106,7 +107,7 @@ async fn window_awaited_by_apply(ctx: &Context, file: &PoolsFile) -> Option<Mill
     let openings = ctx.calendar(Some(file))?.openings(now_ms, 0);
     if openings
         .iter()
-        .any(|it| (it.start_ms..it.end_ms).contains(&now_ms))
+        .any(|opening| (opening.start_ms..opening.end_ms).contains(&now_ms))
     {
         return None;
     }
@@ -129,7 +130,7 @@ pub(crate) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>
     let statuses = [&deploying[..], &INSTALLED_STATUSES, &RELEASE_STATUSES].concat();
     let in_use = MachineFilter::new().status(statuses);
     let mut machines = list_members(ctx, &in_use).await?;
-    machines.retain(|it| it.assignment.is_some() && !has_left_pool(it));
+    machines.retain(|machine| machine.assignment.is_some() && !has_left_pool(machine));
     let caller = ctx.identity.resolve_caller(&machines).await?;
     let mut by_name: BTreeMap<String, Vec<Member>> = BTreeMap::new();
     for machine in machines {

@@ -226,7 +226,7 @@ impl ContinuousReconciler<'_> {
         let has_policy = |pool: &str| {
             self.desired
                 .as_ref()
-                .is_some_and(|it| it.has_policy_for(pool))
+                .is_some_and(|desired| desired.has_policy_for(pool))
         };
         let lacks_events = |pool: &MachinePool| has_policy(&pool.name) || pool.bounds().is_some();
         let polls = match self.loaded.0.document.pools.iter().any(lacks_events) {
@@ -245,7 +245,7 @@ impl ContinuousReconciler<'_> {
             if plan
                 .awaited_window
                 .as_ref()
-                .is_some_and(|it| self.ctx.now_ms() >= it.opens_ms)
+                .is_some_and(|window| self.ctx.now_ms() >= window.opens_ms)
             {
                 return;
             }
@@ -340,7 +340,7 @@ impl ContinuousReconciler<'_> {
             }
         } else if self.reported.insert("done".to_owned()) {
             let machines = format_count(plan.status.nodes.len(), "machine");
-            let unhealthy = plan.status.repairs.iter().map(|it| it.name.clone());
+            let unhealthy = plan.status.repairs.iter().map(|repair| repair.name.clone());
             // Released examples stop a watch when they find this phrase, so it must not change.
             report.report_up_to_date(
                 format!("all is as described: {machines}"),

@@ -28,19 +28,20 @@ impl AdoptedMembers {
     pub(crate) fn system_ids(&self, name: &str) -> BTreeSet<String> {
         let documents = self.lock();
         let seen = documents.get(name);
-        seen.map(|it| it.system_ids.clone()).unwrap_or_default()
+        seen.map(|seen| seen.system_ids.clone()).unwrap_or_default()
     }
 
     /// Adds the machines that were `found`, and forgets those that are `gone`.
     pub(crate) fn update(&self, name: &str, found: BTreeSet<String>, gone: &BTreeSet<String>) {
         let mut documents = self.lock();
         let seen = documents.entry(name.to_owned()).or_default();
-        seen.system_ids.retain(|it| !gone.contains(it));
+        seen.system_ids
+            .retain(|system_id| !gone.contains(system_id));
         seen.system_ids.extend(found);
     }
 
     pub(crate) fn is_search_due(&self, name: &str, now_ms: Millis) -> bool {
-        let searched_ms = self.lock().get(name).and_then(|it| it.searched_ms);
+        let searched_ms = self.lock().get(name).and_then(|seen| seen.searched_ms);
         searched_ms.is_none_or(|at_ms| now_ms - at_ms >= SEARCH_INTERVAL_MS)
     }
 

@@ -42,7 +42,10 @@ impl DesiredState {
 
     /// Returns the policy under which the operation starts repair steps in a pool.
     pub(crate) fn repair_policy(&self, pool: &str) -> Option<&Repair> {
-        let written = self.templates.get(pool).and_then(|it| it.repair.as_ref());
+        let written = self
+            .templates
+            .get(pool)
+            .and_then(|template| template.repair.as_ref());
         match &self.purpose {
             Purpose::Apply | Purpose::Delete | Purpose::Service | Purpose::Adopt => None,
             Purpose::Watch | Purpose::Status => written,
@@ -58,9 +61,14 @@ impl DesiredState {
 
     /// Whether repairs also handle powered-off machines, which the engine would otherwise power on or replace.
     pub(crate) fn repairs_powered_off_machines(&self, pool: &str) -> bool {
-        let powers_on = |it: &Repair| it.restart_after_s.or(it.power_cycle_after_s).is_some();
+        let powers_on = |policy: &Repair| {
+            policy
+                .restart_after_s
+                .or(policy.power_cycle_after_s)
+                .is_some()
+        };
         self.repair_policy(pool)
-            .is_some_and(|it| self.purpose.is_repair() || powers_on(it))
+            .is_some_and(|policy| self.purpose.is_repair() || powers_on(policy))
     }
 
     /// Whether the operation covers a pool. A repair skips the pools that have no policy. A machine without a pool may be
@@ -69,7 +77,7 @@ impl DesiredState {
         match pool {
             _ if !self.purpose.is_repair() => true,
             Some(pool) => self.has_policy_for(pool),
-            None => self.spec.pools().any(|it| self.has_policy_for(&it.id)),
+            None => self.spec.pools().any(|pool| self.has_policy_for(&pool.id)),
         }
     }
 
@@ -99,7 +107,7 @@ impl DesiredState {
             let template = Template {
                 pool: pool.clone(),
                 user_data: texts.get(&pool.name).cloned(),
-                revision: planned.map_or_else(String::new, |it| it.revision.clone()),
+                revision: planned.map_or_else(String::new, |planned| planned.revision.clone()),
             };
             (pool.name.clone(), template)
         });

@@ -98,7 +98,7 @@ impl PoolsFile {
         let path = pool
             .user_data
             .as_ref()
-            .filter(|it| !is_inline_user_data(it))?;
+            .filter(|user_data| !is_inline_user_data(user_data))?;
         self.folder.join(path.trim()).canonicalize().ok()
     }
 

@@ -40,7 +40,7 @@ impl KnownMembers {
 
     pub(crate) fn has_searched(&self, name: &str) -> bool {
         self.lock()
-            .is_some_and(|documents| documents.get(name).is_some_and(|it| it.has_searched))
+            .is_some_and(|documents| documents.get(name).is_some_and(|known| known.has_searched))
     }
 
     pub(crate) fn add(&self, name: &str, system_ids: BTreeSet<String>, source: MemberSource) {

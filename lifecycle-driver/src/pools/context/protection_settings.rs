@@ -58,6 +58,6 @@ impl Settings {
 
     /// Returns a pool's `erase`, or `None` if the document does not have the pool.
     pub(crate) fn erase_of(&self, pool: &str) -> Option<Erase> {
-        self.pools.get(pool).map(|it| it.erase)
+        self.pools.get(pool).map(|settings| settings.erase)
     }
 }

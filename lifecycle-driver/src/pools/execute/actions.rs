@@ -154,7 +154,7 @@ impl<'a> Executor<'a> {
             if let Verb::Release { system_id, .. } = &action.verb {
                 let (purpose, now) = (&self.tick.desired.purpose, report.now_ms());
                 // After its first release request, a replaced machine is retried by the repair.
-                let is_replaced = target.is_some_and(|it| it.broken_reason.is_some());
+                let is_replaced = target.is_some_and(|machine| machine.broken_reason.is_some());
                 let is_due =
                     is_replaced || self.state.releases.is_attempt_due(system_id, purpose, now);
                 if !is_due {
@@ -162,7 +162,7 @@ impl<'a> Executor<'a> {
                     continue;
                 }
 
-                if let Some(machine) = target.filter(|it| self.needs_lease_for_hook(it)) {
+                if let Some(machine) = target.filter(|machine| self.needs_lease_for_hook(machine)) {
                     log_withheld(action, "`before_release` needs the lease first");
                     let result =
                         acquire_drain_lease(self.tick, &mut self.state.lease, machine).await;
@@ -241,7 +241,7 @@ impl<'a> Executor<'a> {
     pub(crate) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
         let snapshot = self.tick.snapshot;
         // The hook is only for machines that have been in use.
-        let has_joined = |it: &Member| it.joined.is_set();
+        let has_joined = |machine: &Member| machine.joined.is_set();
         if !snapshot.machine(system_id).is_some_and(has_joined) {
             return true;
         }
@@ -540,9 +540,11 @@ async fn did_allocation_succeed(
         .system_id([system_id.to_owned()])
         .agent_name([agent_name]);
     let found = list_members(ctx, &filter).await?;
-    let is_marked = |it: &Member| it.node_path.is_some();
+    let is_marked = |machine: &Member| machine.node_path.is_some();
     let caller = ctx.identity.resolve_caller(&found).await?;
-    Ok(found.iter().any(|it| caller.owns(it) && !is_marked(it)))
+    Ok(found
+        .iter()
+        .any(|machine| caller.owns(machine) && !is_marked(machine)))
 }
 
 /// Returns the progress line for an action, unless the action reports itself or is bookkeeping.

@@ -59,7 +59,10 @@ async fn reserve_ip(ctx: &Context, machine: &Member, address: &str) -> Result<()
 
     // An interrupted run may have reserved it already.
     let own = api.list(&IpAddressFilter::new().ip(address)).await?;
-    if own.iter().any(|it| it.ip.as_deref() == Some(address)) {
+    if own
+        .iter()
+        .any(|reserved| reserved.ip.as_deref() == Some(address))
+    {
         return Ok(());
     }
     if is_transient(&error) {

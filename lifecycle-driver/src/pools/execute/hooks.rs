@@ -18,7 +18,7 @@ pub(crate) async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id
     let Some(machine) = tick
         .snapshot
         .machine(system_id)
-        .filter(|it| is_rejoining(it))
+        .filter(|machine| is_rejoining(machine))
     else {
         return;
     };

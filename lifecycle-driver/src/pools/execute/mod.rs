@@ -162,11 +162,11 @@ pub(crate) async fn execute_plan(
     let targets = plan
         .actions
         .iter()
-        .filter_map(|it| snapshot.machine_for_action(it));
+        .filter_map(|action| snapshot.machine_for_action(action));
     let changing = snapshot
         .changing_machines()
         .chain(targets)
-        .map(|it| &it.system_id);
+        .map(|machine| &machine.system_id);
     state.observer.cache.set_activity(
         activity,
         changing

@@ -39,14 +39,16 @@ pub(crate) struct RolloutProgress {
 impl RolloutProgress {
     pub(crate) fn set_initial_machines(&mut self, snapshot: &Snapshot) {
         let machines = snapshot.member_machines();
-        let machines = machines.map(|it| (it.system_id.clone(), it.hostname.clone()));
+        let machines =
+            machines.map(|machine| (machine.system_id.clone(), machine.hostname.clone()));
         self.initial_machines = machines.collect();
     }
 
     pub(crate) fn take_machines_that_left_pools(&mut self, snapshot: &Snapshot) -> Hosts {
         let previous = self.last_status.machines.iter();
         let mut departed = std::mem::take(&mut self.initial_machines);
-        departed.extend(previous.map(|it| (it.system_id.clone(), it.hostname.clone())));
+        departed
+            .extend(previous.map(|machine| (machine.system_id.clone(), machine.hostname.clone())));
         departed.retain(|(id, _)| !snapshot.owners.contains_key(id));
         departed
     }
@@ -105,7 +107,7 @@ impl RolloutProgress {
         // A machine that is redeployed leaves its pool only until it is allocated again.
         let is_redeployed = |hostname: &str| {
             let machines = self.last_status.machines.iter();
-            let mut machines = machines.filter(|it| it.hostname == hostname);
+            let mut machines = machines.filter(|machine| machine.hostname == hostname);
             machines.any(|machine| {
                 decision.actions.iter().any(|action| {
                     matches!(&action.verb, Verb::Allocate { system_id, .. } if *system_id == machine.system_id)

@@ -32,7 +32,11 @@ pub(crate) struct Readiness {
 
 impl Readiness {
     pub(crate) fn is_waiting_for_any_machine(&self, now: Millis) -> bool {
-        self.is_counting || self.unready.values().any(|it| !it.is_overdue(now))
+        self.is_counting
+            || self
+                .unready
+                .values()
+                .any(|unready| !unready.is_overdue(now))
     }
 
     /// Counts the time since the last check towards each machine's replacement, unless the pools are held or its
@@ -48,7 +52,7 @@ impl Readiness {
 
         let replaceable = unready
             .iter_mut()
-            .filter(|(_, it)| it.on_timeout != TimeoutAction::Keep);
+            .filter(|(_, unready)| unready.on_timeout != TimeoutAction::Keep);
         for (system_id, state) in replaceable {
             let is_held = is_held || state.check == CheckOutcome::Unknown;
             let mut clock = previous.remove(system_id).unwrap_or_default();
@@ -83,7 +87,7 @@ impl Readiness {
         self.skip_missed_time(snapshot.at_ms);
 
         let mut unready = BTreeMap::new();
-        for (machine, owner) in snapshot.members().filter(|(it, _)| is_running(it)) {
+        for (machine, owner) in snapshot.members().filter(|(member, _)| is_running(member)) {
             let (id, Some(template)) = (&machine.system_id, tick.desired.pool_template(owner))
             else {
                 continue;
@@ -131,7 +135,7 @@ impl Readiness {
         observed: &Unready,
     ) -> Unready {
         let previous = self.unready.get(&machine.system_id);
-        if previous.is_none_or(|it| it.reason != observed.reason) {
+        if previous.is_none_or(|previous| previous.reason != observed.reason) {
             let label = tick.snapshot.label(machine);
             tick.report
                 .report_step(format!("{label}: not ready: {}", observed.reason));

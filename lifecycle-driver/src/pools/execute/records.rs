@@ -39,12 +39,12 @@ pub(crate) async fn restore_member_records(
     document: &PoolsDocument,
 ) -> Result<Vec<String>, Error> {
     let tag = adoption_tag(&snapshot.name);
-    let resumed_ms = snapshot.stored_times(|it| it.resumed).max();
+    let resumed_ms = snapshot.stored_times(|member| member.resumed).max();
 
     let mut changed = Vec::new();
     for pool in &document.pools {
         let members = snapshot.pool_members(&pool.name);
-        for machine in members.filter(|it| is_modifiable_and_staying_in_pool(it)) {
+        for machine in members.filter(|member| is_modifiable_and_staying_in_pool(member)) {
             let is_adopted = machine.adopted.is_set();
             let needs_tag = is_adopted && !machine.has_adoption_tag(&snapshot.name);
 
@@ -113,9 +113,9 @@ pub(crate) async fn save_member_list(
     snapshot: &Snapshot,
     former: FormerMembers,
 ) -> Result<(), Error> {
-    let is_outdated = |it: &&Member| match former {
-        FormerMembers::Remove => it.listed_members != snapshot.claimed_ids,
-        FormerMembers::Ignore => !it.listed_members.is_superset(&snapshot.claimed_ids),
+    let is_outdated = |member: &&Member| match former {
+        FormerMembers::Remove => member.listed_members != snapshot.claimed_ids,
+        FormerMembers::Ignore => !member.listed_members.is_superset(&snapshot.claimed_ids),
     };
     let Some(machine) = snapshot.oldest_modifiable_member().filter(is_outdated) else {
         return Ok(());
@@ -152,12 +152,12 @@ pub(crate) async fn save_size_overrides(
         let document_size = document_size.unwrap_or(pool.size);
         let known = known.get(&pool.name).copied();
         let known = known.filter(|entry| entry.applies_to(document_size));
-        let unchanged = known.filter(|it| (it.min, it.max) == (min, max));
+        let unchanged = known.filter(|known| (known.min, known.max) == (min, max));
         let changed = SizeOverride {
             min,
             max,
             document_size,
-            size: known.and_then(|it| it.size),
+            size: known.and_then(|known| known.size),
             at_ms: snapshot.at_ms,
         };
         Some((pool.name.clone(), unchanged.unwrap_or(changed)))
@@ -165,12 +165,14 @@ pub(crate) async fn save_size_overrides(
     let wanted: SizeOverrides = wanted.collect();
 
     // If a user has deleted the tag, the sizes would be lost with the annotations of the last member.
-    let needs_tag = wanted.values().any(|it| it.size.is_some())
-        && snapshot.member_machines().all(|it| it.leaving.is_set());
+    let needs_tag = wanted.values().any(|entry| entry.size.is_some())
+        && snapshot
+            .member_machines()
+            .all(|member| member.leaving.is_set());
     let sizes = (!wanted.is_empty()).then(|| wanted.clone());
     let wanted = serialize_size_overrides(&wanted);
     let tagged = snapshot.tagged_sizes.as_deref().or(needs_tag.then_some(""));
-    match tagged.filter(|it| *it != wanted) {
+    match tagged.filter(|tagged| *tagged != wanted) {
         Some(_) if wanted.is_empty() => drop(Setting::Sizes.delete(ctx, &snapshot.name).await?),
         Some(_) => drop(ignore_error_kinds(
             &[ErrorKind::Forbidden],

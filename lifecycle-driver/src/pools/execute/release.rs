@@ -68,11 +68,11 @@ impl Releases {
 
     pub(crate) fn is_attempt_due(&self, system_id: &str, purpose: &Purpose, now: Millis) -> bool {
         let pending = self.pending.get(system_id);
-        pending.is_none_or(|it| it.is_attempt_due(purpose.is_continuous(), now))
+        pending.is_none_or(|release| release.is_attempt_due(purpose.is_continuous(), now))
     }
 
     pub(crate) fn has_pending_retry(&self, now: Millis) -> bool {
-        self.pending.values().any(|it| it.will_retry(now))
+        self.pending.values().any(|release| release.will_retry(now))
     }
 
     pub(crate) fn record_attempt(&mut self, machine: &Member, error: Option<&Error>, now: Millis) {
@@ -159,11 +159,12 @@ pub(crate) async fn acquire_drain_lease(
     let own = lease.controller_id(report).clone();
     let now_ms = report.now_ms();
     // Another controller may have started or cancelled a repair step since the snapshot.
-    let step = |it: &Member| {
-        it.incident
+    let step = |member: &Member| {
+        member
+            .incident
             .attempt
             .as_ref()
-            .map(|it| (it.step, it.phase.clone()))
+            .map(|attempt| (attempt.step, attempt.phase.clone()))
     };
     let is_handled_by_other =
         || step(&now) != step(machine) || other_lease_holder(&now, &own, now_ms).is_some();
@@ -297,7 +298,9 @@ pub(crate) async fn release_machine(
     }
 
     let mut comment = lease.holder(report).to_annotations().to_vec();
-    comment.extend(node_settings_to_keep(tick, machine, departure).map(|it| it.to_comment_entry()));
+    comment.extend(
+        node_settings_to_keep(tick, machine, departure).map(|settings| settings.to_comment_entry()),
+    );
     if let Some(annotations) = annotations_to_keep(tick.desired, machine) {
         releases
             .user_annotations
@@ -328,7 +331,7 @@ fn node_settings_to_keep(
     }
     let template = tick.desired.templates.get(machine.pool_name());
     let policy = template
-        .and_then(|it| it.repair.clone())
+        .and_then(|template| template.repair.clone())
         .unwrap_or_default();
     let worker = tick
         .snapshot

@@ -143,12 +143,12 @@ impl ReconcileState {
         let waits = self.drains.waiting_reasons(snapshot).chain(waits);
         let failed = snapshot
             .member_machines()
-            .filter(|it| it.has_failed_repair_tests() && !it.removed.is_set());
-        let failed = failed.map(|it| format!("{} has failed its hardware tests: remove it from its pool, or fix it and override the failed tests in MAAS", it.hostname));
+            .filter(|member| member.has_failed_repair_tests() && !member.removed.is_set());
+        let failed = failed.map(|member| format!("{} has failed its hardware tests: remove it from its pool, or fix it and override the failed tests in MAAS", member.hostname));
         let waits = failed.chain(waits);
         let unusable = self.candidates.unusable_reasons();
         let mut reasons =
-            Vec::from_iter(waits.chain(unusable.map(|it| format!("cannot use {it}"))));
+            Vec::from_iter(waits.chain(unusable.map(|machine| format!("cannot use {machine}"))));
         // Two rules can wait for the same reason.
         reasons.dedup();
         reasons

@@ -47,7 +47,7 @@ impl DeployRequirements {
                 if list_test_scripts(ctx, &pool.tests)
                     .await?
                     .iter()
-                    .any(|it| it.destructive)
+                    .any(|script| script.destructive)
                 {
                     self.destructively_tested.insert(pool.name.clone());
                 } else {

@@ -80,18 +80,17 @@ impl MachineLists {
         self.claimed.extend(
             releasing
                 .into_iter()
-                .filter(|it| is_annotated_for(it, name)),
+                .filter(|machine| is_annotated_for(machine, name)),
         );
         Ok(())
     }
 
     /// Returns the member that stores the engine's memory. Settings for the whole document are on it too.
     fn oldest_stable_member(&self) -> Option<&Member> {
-        let stable = self
-            .claimed
-            .iter()
-            .filter(|it| is_modifiable_and_staying_in_pool(it) && it.disowned_by().is_none());
-        stable.min_by_key(|it| (it.created.at_ms(), &it.system_id))
+        let stable = self.claimed.iter().filter(|machine| {
+            is_modifiable_and_staying_in_pool(machine) && machine.disowned_by().is_none()
+        });
+        stable.min_by_key(|machine| (machine.created.at_ms(), &machine.system_id))
     }
 
     fn stored_sizes(&self) -> Option<SizeOverrides> {
@@ -106,7 +105,7 @@ async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Mem
         .list_resource_pools(&ctx.maas, &pools, Listing::Unheld)
         .await?
     {
-        machines.retain(|it| it.status == NodeStatus::Ready);
+        machines.retain(|machine| machine.status == NodeStatus::Ready);
         return Ok(machines.into_iter().map(Member::parse).collect());
     }
     match free_machine_filter(spec) {
@@ -221,7 +220,7 @@ impl MachineCache {
         let members = ids_of(&self.lists.claimed);
         self.lists
             .free
-            .retain(|it| !members.contains(&it.system_id));
+            .retain(|machine| !members.contains(&machine.system_id));
         self.changed.extend(before.difference(&members).cloned());
         self.changed.retain(|id| !members.contains(id));
 
@@ -256,7 +255,7 @@ impl MachineCache {
         self.changed.extend(
             self.lists
                 .oldest_stable_member()
-                .map(|it| it.system_id.clone()),
+                .map(|machine| machine.system_id.clone()),
         );
         let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
 
@@ -330,7 +329,7 @@ impl MachineCache {
         self.changed.insert(system_id.to_owned());
         let now = list_members(ctx, &MachineFilter::new().system_id([system_id])).await?;
         let mut cached = self.lists.claimed.iter().chain(&self.lists.free);
-        Ok(cached.find(|it| it.system_id == system_id) == now.first())
+        Ok(cached.find(|machine| machine.system_id == system_id) == now.first())
     }
 
     /// Returns whether the members were read recently enough to take one out of service. If not, the next read is

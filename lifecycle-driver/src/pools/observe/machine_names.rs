@@ -8,12 +8,15 @@ use crate::pools::context::Context;
 use crate::pools::store::member::Member;
 
 async fn look_up(ctx: &Context, names: &[String]) -> Result<Vec<Option<Member>>, Error> {
-    if names.iter().any(|it| it.trim().is_empty()) {
+    if names.iter().any(|name| name.trim().is_empty()) {
         return Err(Error::invalid_input("a machine name is empty")
             .with_hint("pass a hostname or system ID"));
     }
     let found = Box::pin(maas_client::find_machines(&ctx.maas, names)).await?;
-    Ok(found.into_iter().map(|it| it.map(Member::parse)).collect())
+    Ok(found
+        .into_iter()
+        .map(|machine| machine.map(Member::parse))
+        .collect())
 }
 
 /// Returns the named machine, or `None` if MAAS has no such machine.
@@ -24,7 +27,10 @@ pub(crate) async fn find_machine(ctx: &Context, name: &str) -> Result<Option<Mem
 /// Returns each named machine once, sorted by hostname. Fails if MAAS lacks any of them.
 pub(crate) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec<Member>, Error> {
     let found = look_up(ctx, names).await?;
-    let missing = names.iter().zip(&found).filter(|(_, it)| it.is_none());
+    let missing = names
+        .iter()
+        .zip(&found)
+        .filter(|(_, machine)| machine.is_none());
     let missing = Vec::from_iter(missing.map(|(name, _)| name.as_str()));
     if !missing.is_empty() {
         let message = format!("machine not found in MAAS: \"{}\"", missing.join("\", \""));
@@ -42,7 +48,9 @@ pub(crate) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec
 pub(crate) async fn to_hostnames(ctx: &Context, names: &[String]) -> Result<Vec<String>, Error> {
     let found = names.iter().zip(look_up(ctx, names).await?);
     Ok(found
-        .map(|(name, machine)| machine.map_or_else(|| name.clone(), |it| it.hostname.clone()))
+        .map(|(name, machine)| {
+            machine.map_or_else(|| name.clone(), |machine| machine.hostname.clone())
+        })
         .collect())
 }
 

@@ -26,7 +26,10 @@ use crate::problem::ignore_error_kinds;
 pub(crate) type Ids = BTreeSet<String>;
 
 pub(crate) fn ids_of(machines: &[Member]) -> Ids {
-    machines.iter().map(|it| it.system_id.clone()).collect()
+    machines
+        .iter()
+        .map(|machine| machine.system_id.clone())
+        .collect()
 }
 
 /// Lists the machines that match a filter and, if given, one of the system IDs.
@@ -57,17 +60,25 @@ pub(crate) fn must_search_before_change(
     claimed: &[Member],
 ) -> bool {
     !ctx.known_members.has_searched(name)
-        && (ctx.requires_search || desired.is_some_and(|it| !are_pools_complete(it, claimed)))
+        && (ctx.requires_search
+            || desired.is_some_and(|desired| !are_pools_complete(desired, claimed)))
 }
 
 fn are_pools_complete(desired: &DesiredState, claimed: &[Member]) -> bool {
     let members = claimed
         .iter()
-        .filter(|it| !has_left_pool(it) && it.disowned_by().is_none());
-    let is_staying = |it: &Member| {
-        has_desired_revision(it, desired) && !it.leaving.is_set() && !it.removed.is_set()
+        .filter(|member| !has_left_pool(member) && member.disowned_by().is_none());
+    let is_staying = |member: &Member| {
+        has_desired_revision(member, desired)
+            && !member.leaving.is_set()
+            && !member.removed.is_set()
     };
-    let size_of_pool = |pool: &str| members.clone().filter(|it| it.pool_name() == pool).count();
+    let size_of_pool = |pool: &str| {
+        members
+            .clone()
+            .filter(|member| member.pool_name() == pool)
+            .count()
+    };
 
     members.clone().all(is_staying)
         && desired
@@ -136,10 +147,10 @@ impl<'a> MemberSearch<'a> {
             }
         }
 
-        let adopted = self.claimed.iter().filter(|it| it.adopted.is_set());
+        let adopted = self.claimed.iter().filter(|member| member.adopted.is_set());
         ctx.adopted.update(
             name,
-            adopted.map(|it| it.system_id.clone()).collect(),
+            adopted.map(|member| member.system_id.clone()).collect(),
             &lost_adopted,
         );
         if only.is_none() {
@@ -178,10 +189,14 @@ impl<'a> MemberSearch<'a> {
     /// Returns the union of the lists on the caller's machines, unless it omits one of those machines.
     async fn stored_member_list(&self) -> Result<Option<Ids>, Error> {
         let caller = self.ctx.identity.resolve_caller(&self.claimed).await?;
-        let mut own = self.claimed.iter().filter(|it| caller.owns(it));
-        let listed = Ids::from_iter(own.clone().flat_map(|it| &it.listed_members).cloned());
+        let mut own = self.claimed.iter().filter(|member| caller.owns(member));
+        let listed = Ids::from_iter(
+            own.clone()
+                .flat_map(|member| &member.listed_members)
+                .cloned(),
+        );
 
-        let is_current = !listed.is_empty() && own.all(|it| listed.contains(&it.system_id));
+        let is_current = !listed.is_empty() && own.all(|member| listed.contains(&member.system_id));
         Ok(is_current.then_some(listed))
     }
 
@@ -206,7 +221,7 @@ impl<'a> MemberSearch<'a> {
         }
 
         let mut machines = list_among(self.ctx, filter, among).await?;
-        machines.retain(|it| it.adopted.is_set());
+        machines.retain(|member| member.adopted.is_set());
         self.add(machines);
         Ok(())
     }
@@ -221,10 +236,10 @@ impl<'a> MemberSearch<'a> {
     }
 
     fn add(&mut self, machines: Vec<Member>) {
-        self.claimed.extend(machines.into_iter().filter(|it| {
-            (is_annotated_for(it, self.name) || it.disowned_by() == Some(self.name))
-                && !RELEASE_STATUSES.contains(&it.status)
-                && self.found.insert(it.system_id.clone())
+        self.claimed.extend(machines.into_iter().filter(|member| {
+            (is_annotated_for(member, self.name) || member.disowned_by() == Some(self.name))
+                && !RELEASE_STATUSES.contains(&member.status)
+                && self.found.insert(member.system_id.clone())
         }));
     }
 }

@@ -30,8 +30,8 @@ pub(crate) async fn build_snapshot(
     let own = lists
         .claimed
         .iter()
-        .filter(|it| it.owner.is_none() || caller.owns(it));
-    snapshot.claimed_ids = own.map(|it| it.system_id.clone()).collect();
+        .filter(|machine| machine.owner.is_none() || caller.owns(machine));
+    snapshot.claimed_ids = own.map(|machine| machine.system_id.clone()).collect();
     snapshot.classify_annotated_machines(lists.claimed, &caller);
     snapshot.deduplicate_node_names();
     for machine in lists.free {
@@ -62,7 +62,11 @@ pub(crate) async fn add_just_allocated_members(
     for pool in document.pools.iter().filter(|pool| pool.same_machine) {
         let tag = pool_tag(&document.name, &pool.name);
         let machines = snapshot.machines().iter();
-        if machines.filter(|it| it.has_pool_tag(&tag)).count() >= pool.size as usize {
+        if machines
+            .filter(|machine| machine.has_pool_tag(&tag))
+            .count()
+            >= pool.size as usize
+        {
             continue;
         }
 
@@ -99,11 +103,15 @@ pub(crate) async fn read_cluster_workers(
         machines = list_members(ctx, &filter).await?;
     }
 
-    let is_known = |system_id: &str| machines.iter().any(|it| it.system_id == system_id);
+    let is_known = |system_id: &str| {
+        machines
+            .iter()
+            .any(|machine| machine.system_id == system_id)
+    };
     found.workers.retain(|worker| is_known(&worker.system_id));
 
     for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
-        let is_match = |it: &Member| it.system_id == worker.system_id;
+        let is_match = |machine: &Member| machine.system_id == worker.system_id;
         let Some(index) = machines.iter().position(is_match) else {
             continue;
         };

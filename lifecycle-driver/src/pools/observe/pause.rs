@@ -45,9 +45,9 @@ pub(crate) async fn observe_pause_tag(ctx: &Context, snapshot: &mut Snapshot) ->
         return Ok(());
     }
     let stored = Setting::Pause.read(ctx, &snapshot.name).await?;
-    let is_released = |it: &Member| RELEASE_STATUSES.contains(&it.status);
-    snapshot.has_pause_tag =
-        stored.is_some_and(|it| it.has_owner || snapshot.member_machines().all(is_released));
+    let is_released = |member: &Member| RELEASE_STATUSES.contains(&member.status);
+    snapshot.has_pause_tag = stored
+        .is_some_and(|stored| stored.has_owner || snapshot.member_machines().all(is_released));
     Ok(())
 }
 
@@ -67,7 +67,7 @@ pub(crate) fn paused_error(snapshot: &Snapshot) -> Error {
     let resume = Suggestion::ResumePools(snapshot.name.clone());
     let error = Error::refused(Code::Paused.as_str(), message)
         .with_hint(message!["resume them with ", resume]);
-    match snapshot.stored_times(|it| it.paused).next() {
+    match snapshot.stored_times(|member| member.paused).next() {
         Some(since_ms) => error.with_evidence("since", moment_text(since_ms)),
         None => error,
     }

@@ -51,7 +51,7 @@ pub(crate) async fn refresh_power_states(
     let states = join_all(queries.collect::<Vec<_>>()).await;
 
     for (system_id, state) in states.into_iter().flatten() {
-        snapshot.update_machine(&system_id, |it| it.with_power_state(state));
+        snapshot.update_machine(&system_id, |member| member.with_power_state(state));
     }
 }
 

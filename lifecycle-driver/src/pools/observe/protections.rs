@@ -49,7 +49,7 @@ impl Protections {
         let may_erase = |pool: &PoolSpec| {
             let members = snapshot.pool_members(&pool.id);
             let deployed = members
-                .filter(|it| it.status == NodeStatus::Deployed)
+                .filter(|member| member.status == NodeStatus::Deployed)
                 .count();
             deployed < pool.size as usize
                 || may_release_member(pool, desired, snapshot)
@@ -84,15 +84,18 @@ impl Protections {
     ) -> Result<(), Error> {
         self.settings = settings.clone();
         self.lists = DiskLists::default();
-        for pool in spec.pools().map(|it| &it.id) {
+        for pool in spec.pools().map(|pool| &pool.id) {
             let tag = pool_tag(&settings.name, pool);
             let mut members = snapshot.pool_members(pool);
-            let retiring = snapshot.retiring.values().map(|it| &it.machine);
+            let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);
             let mut machines = snapshot.machines().iter().chain(retiring);
             let is_needed = self.tagged_pools.contains(pool)
-                || settings.pools.get(pool).is_some_and(|it| it.same_machine)
-                || members.any(|it| Protection::is_possible(it, pool, settings))
-                || machines.any(|it| it.has_pool_tag(&tag));
+                || settings
+                    .pools
+                    .get(pool)
+                    .is_some_and(|written| written.same_machine)
+                || members.any(|member| Protection::is_possible(member, pool, settings))
+                || machines.any(|machine| machine.has_pool_tag(&tag));
             if is_needed && self.lists.read(ctx, &tag).await? {
                 self.tagged_pools.insert(pool.clone());
             }
@@ -136,7 +139,7 @@ impl Protections {
     pub(crate) fn changed_settings(&self, snapshot: &Snapshot) -> PlannedSettings {
         let mut settings = PlannedSettings::default();
         let members = snapshot.member_machines();
-        for machine in members.filter(|it| !RELEASE_STATUSES.contains(&it.status)) {
+        for machine in members.filter(|member| !RELEASE_STATUSES.contains(&member.status)) {
             let pool = machine.pool_name();
             let removed = Protection::derive(machine, pool, &self.settings, &self.lists).removed;
             if removed.same_machine {
@@ -173,21 +176,21 @@ impl Protections {
 }
 
 fn may_release_member(pool: &PoolSpec, desired: &DesiredState, snapshot: &Snapshot) -> bool {
-    let is_in_zone = |it: &Member| {
+    let is_in_zone = |member: &Member| {
         pool.azs.is_empty()
-            || it
+            || member
                 .zone
                 .as_ref()
                 .is_some_and(|zone| pool.azs.contains(&zone.name))
     };
     let members = snapshot.pool_members(&pool.id);
-    let mut members = members.filter(|it| it.joined.is_set());
+    let mut members = members.filter(|member| member.joined.is_set());
     let has_surplus = snapshot.pool_members(&pool.id).count() > pool.size as usize;
-    let may_leave = |it: &Member| {
-        !has_desired_revision(it, desired)
-            || it.removed.is_set()
-            || snapshot.health_failure(it).is_some()
-            || !is_in_zone(it)
+    let may_leave = |member: &Member| {
+        !has_desired_revision(member, desired)
+            || member.removed.is_set()
+            || snapshot.health_failure(member).is_some()
+            || !is_in_zone(member)
     };
     has_surplus || members.any(may_leave)
 }

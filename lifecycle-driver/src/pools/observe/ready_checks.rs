@@ -44,13 +44,18 @@ pub(crate) async fn check_members(
     snapshot: &Snapshot,
 ) -> CheckResults {
     let checks = members_to_check(desired, snapshot).map(async |(machine, owner)| {
-        let port = desired.pool_template(owner).and_then(|it| it.ready.port);
+        let port = desired
+            .pool_template(owner)
+            .and_then(|template| template.ready.port);
         let failure = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
         (machine.system_id.clone(), failure)
     });
     let results = CheckResults::from_iter(join_all(checks.collect::<Vec<_>>()).await);
 
-    let has_port = desired.templates.values().any(|it| it.ready.port.is_some());
+    let has_port = desired
+        .templates
+        .values()
+        .any(|template| template.ready.port.is_some());
     if !results.is_empty() && (has_port || ctx.hooks.is_registered(Hook::IsReady)) {
         let have_results = results
             .values()
@@ -146,7 +151,7 @@ async fn is_port_open(machine: &ObservedNode, port: u32) -> std::io::Result<bool
     for address in machine
         .addresses
         .iter()
-        .filter_map(|it| it.parse::<IpAddr>().ok())
+        .filter_map(|address| address.parse::<IpAddr>().ok())
     {
         let socket = match address {
             IpAddr::V4(_) => TcpSocket::new_v4(),

@@ -43,7 +43,9 @@ impl Recovery {
                 && !is_tested_first
                 && !(machine.node_path.is_some() && machine.revision.is_some())
         };
-        let incomplete = snapshot.member_machines().filter(|it| is_incomplete(it));
+        let incomplete = snapshot
+            .member_machines()
+            .filter(|member| is_incomplete(member));
         let incomplete: Vec<Member> = incomplete.cloned().collect();
 
         for machine in incomplete {
@@ -76,7 +78,7 @@ fn missing_annotations(
     spec: &ClusterSpec,
 ) -> transitions::Updates {
     let own = format!("{name}/");
-    let deployment = deployment.filter(|it| it.node.starts_with(&own));
+    let deployment = deployment.filter(|deployment| deployment.node.starts_with(&own));
 
     // The agent name shows membership. The pool is known if there is only one, and irrelevant if all have size 0.
     let pools = &spec.workers;

@@ -11,7 +11,7 @@ pub(crate) fn effective_revision<'a>(
     desired: &'a DesiredState,
 ) -> Option<&'a str> {
     let template = desired.templates.get(machine.pool_name());
-    let revision = if template.is_some_and(|it| runs_other_image(machine, &it.image)) {
+    let revision = if template.is_some_and(|template| runs_other_image(machine, &template.image)) {
         ""
     } else {
         let stored = machine.revision.as_ref()?;
@@ -29,5 +29,5 @@ pub(crate) fn has_desired_revision(machine: &Member, desired: &DesiredState) -> 
         == desired
             .spec
             .pool(machine.pool_name())
-            .map(|it| &*it.revision)
+            .map(|pool| &*pool.revision)
 }

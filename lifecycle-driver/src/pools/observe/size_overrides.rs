@@ -21,10 +21,10 @@ pub(crate) async fn observe_sizes_tag(
     snapshot: &mut Snapshot,
     document_sizes: &DocumentSizes,
 ) -> Result<(), Error> {
-    let has_annotation = |it: &Member| it.sizes.is_some();
+    let has_annotation = |member: &Member| member.sizes.is_some();
     if !document_sizes.is_empty() || snapshot.member_machines().any(has_annotation) {
         let stored = Setting::Sizes.read(ctx, &snapshot.name).await?;
-        snapshot.tagged_sizes = stored.map(|it| it.value);
+        snapshot.tagged_sizes = stored.map(|stored| stored.value);
     }
     Ok(())
 }
@@ -32,7 +32,9 @@ pub(crate) async fn observe_sizes_tag(
 /// Returns the most recent entry for each pool from the tag and the annotations of all members.
 pub(crate) fn size_overrides(snapshot: &Snapshot) -> SizeOverrides {
     let tagged = snapshot.tagged_sizes.as_deref().map(parse_size_overrides);
-    let annotated = snapshot.member_machines().filter_map(|it| it.sizes.clone());
+    let annotated = snapshot
+        .member_machines()
+        .filter_map(|member| member.sizes.clone());
     let entries = tagged.into_iter().chain(annotated);
 
     let mut latest = SizeOverrides::new();
@@ -81,7 +83,7 @@ pub(crate) fn apply_size_overrides(
         let document_size = document_sizes.get(&pool.name).copied().unwrap_or(pool.size);
         let entry = sizes.get(&pool.name);
         let entry = entry.filter(|entry| entry.applies_to(document_size));
-        let wanted = entry.and_then(|it| it.size);
+        let wanted = entry.and_then(|entry| entry.size);
         let size = wanted.unwrap_or(document_size).clamp(min, max);
         is_scaled |= size != pool.size;
         pool.size = size;
@@ -93,7 +95,12 @@ pub(crate) async fn load_size_overrides<'a>(
     ctx: &Context,
     file: Cow<'a, PoolsFile>,
 ) -> Result<Cow<'a, PoolsFile>, Error> {
-    if file.document.pools.iter().all(|it| it.bounds().is_none()) {
+    if file
+        .document
+        .pools
+        .iter()
+        .all(|pool| pool.bounds().is_none())
+    {
         return Ok(file);
     }
     let mut snapshot = read_snapshot(ctx, &file.document.name).await?;
@@ -101,7 +108,7 @@ pub(crate) async fn load_size_overrides<'a>(
     // A file that has been loaded before already has the overrides in place of its sizes.
     if file.document_sizes.is_empty() {
         let pools = file.document.pools.iter();
-        file.document_sizes = pools.map(|it| (it.name.clone(), it.size)).collect();
+        file.document_sizes = pools.map(|pool| (pool.name.clone(), pool.size)).collect();
     }
     observe_sizes_tag(ctx, &mut snapshot, &file.document_sizes).await?;
     apply_size_overrides(&snapshot, &mut file.document, &file.document_sizes);

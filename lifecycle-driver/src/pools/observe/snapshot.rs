@@ -131,7 +131,8 @@ impl Snapshot {
     pub(crate) fn hide_members_without_pool(&mut self) {
         self.machines.retain(|machine| {
             let owner = self.owners.get(&machine.system_id);
-            let is_unassigned = is_in_use(machine) && owner.is_some_and(|it| it.pool.is_none());
+            let is_unassigned =
+                is_in_use(machine) && owner.is_some_and(|owner| owner.pool.is_none());
             if is_unassigned {
                 self.owners.remove(&machine.system_id);
                 self.unassigned
@@ -143,7 +144,8 @@ impl Snapshot {
     }
 
     pub(crate) fn remove_machine(&mut self, system_id: &str) {
-        self.machines.retain(|it| it.system_id != system_id);
+        self.machines
+            .retain(|machine| machine.system_id != system_id);
         self.index_machines();
     }
 
@@ -152,7 +154,7 @@ impl Snapshot {
             self.positions = self
                 .machines
                 .iter()
-                .map(|it| it.system_id.clone())
+                .map(|machine| machine.system_id.clone())
                 .zip(0..)
                 .collect();
         }
@@ -229,7 +231,7 @@ impl Snapshot {
     /// Returns the member that stores the records of the whole document.
     pub(crate) fn oldest_modifiable_member(&self) -> Option<&Member> {
         self.modifiable_member_machines()
-            .min_by_key(|it| (it.created.at_ms(), &it.system_id))
+            .min_by_key(|machine| (machine.created.at_ms(), &machine.system_id))
     }
 
     /// Returns the members and the free machines.
@@ -265,7 +267,10 @@ impl Snapshot {
     }
 
     pub(crate) fn member_or_replaced(&self, system_id: &str) -> Option<&Member> {
-        let retiring = self.retiring.get(system_id).map(|it| &it.machine);
+        let retiring = self
+            .retiring
+            .get(system_id)
+            .map(|retiring| &retiring.machine);
         retiring.or_else(|| self.machine(system_id))
     }
 
@@ -273,15 +278,15 @@ impl Snapshot {
     pub(crate) fn pool_membership_state(&self, machine: &Member) -> Membership {
         let id = &machine.system_id;
         let worker = self.cluster.find_worker(id);
-        let created_ms = worker.and_then(|it| it.created_ms);
+        let created_ms = worker.and_then(|worker| worker.created_ms);
         let has_node = self
             .workers
             .as_ref()
-            .is_some_and(|it| it.has_node_created_since(id, created_ms));
+            .is_some_and(|workers| workers.has_node_created_since(id, created_ms));
         let is_joining =
-            !machine.joined.is_set() || worker.is_some_and(|it| it.is_joining && !has_node);
+            !machine.joined.is_set() || worker.is_some_and(|worker| worker.is_joining && !has_node);
         let unready = self.unready.get(id);
-        let is_overdue = unready.is_some_and(|it| it.is_overdue(self.at_ms));
+        let is_overdue = unready.is_some_and(|unready| unready.is_overdue(self.at_ms));
 
         match machine.status {
             NodeStatus::Releasing | NodeStatus::DiskErasing | NodeStatus::Ready => {
@@ -346,12 +351,14 @@ impl Snapshot {
 
     pub(crate) fn pool_members(&self, pool: &str) -> impl Iterator<Item = &Member> {
         let members = self.members();
-        members.filter_map(move |(it, owner)| (owner.pool.as_deref() == Some(pool)).then_some(it))
+        members.filter_map(move |(member, owner)| {
+            (owner.pool.as_deref() == Some(pool)).then_some(member)
+        })
     }
 
     pub(crate) fn modifiable_member_machines(&self) -> impl Iterator<Item = &Member> {
         self.member_machines()
-            .filter(|it| is_modifiable_and_staying_in_pool(it))
+            .filter(|member| is_modifiable_and_staying_in_pool(member))
     }
 
     pub(crate) fn member(&self, system_id: &str) -> Option<(&Member, &Owner)> {
@@ -361,7 +368,7 @@ impl Snapshot {
     /// Returns the times that the members have stored for one event.
     pub(crate) fn stored_times(&self, event: fn(&Member) -> Mark) -> impl Iterator<Item = Millis> {
         self.member_machines()
-            .filter_map(move |it| event(it).at_ms())
+            .filter_map(move |member| event(member).at_ms())
     }
 
     pub(crate) fn machine_for_node(&self, node: &str) -> Option<&Member> {
@@ -386,7 +393,10 @@ impl Snapshot {
         let pools = self.members().filter_map(|(_, owner)| owner.pool.as_ref());
         let pools: BTreeSet<&String> = pools.collect();
         let mut spec = ClusterSpec::new(&self.name);
-        spec.workers = pools.iter().map(|it| PoolSpec::worker(*it, 0)).collect();
+        spec.workers = pools
+            .iter()
+            .map(|pool| PoolSpec::worker(*pool, 0))
+            .collect();
         spec
     }
 
@@ -449,11 +459,11 @@ impl Snapshot {
     pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
         self.cluster
             .find_worker(system_id)
-            .is_some_and(|it| it.is_cordoned)
+            .is_some_and(|worker| worker.is_cordoned)
             || self
                 .workers
                 .as_ref()
-                .is_some_and(|it| it.is_cordoned_by_user(system_id))
+                .is_some_and(|workers| workers.is_cordoned_by_user(system_id))
     }
 
     pub(crate) fn to_node_status(&self, machine: &Member, owner: &Owner) -> ObservedNode {
@@ -482,9 +492,9 @@ impl Snapshot {
     }
 
     pub(crate) fn member_hostnames_or_error(&self) -> Result<Vec<String>, Error> {
-        let retiring = self.retiring.values().map(|it| &it.machine);
+        let retiring = self.retiring.values().map(|retiring| &retiring.machine);
         let machines = self.member_machines().chain(retiring);
-        let machines: Vec<String> = machines.map(|it| it.hostname.clone()).collect();
+        let machines: Vec<String> = machines.map(|machine| machine.hostname.clone()).collect();
         if machines.is_empty() {
             let message = format!("no machines found for \"{}\"", self.name);
             return Err(Error::new(ErrorKind::NotFound, message).with_hint(
@@ -508,7 +518,7 @@ impl Snapshot {
             recovered
                 .assignment
                 .clone()
-                .map(|it| (machine.system_id.clone(), it)),
+                .map(|owner| (machine.system_id.clone(), owner)),
         );
         self.update_machine(&machine.system_id, |_| recovered);
     }
@@ -551,7 +561,7 @@ impl Snapshot {
 
     pub(crate) fn readmission_times(&self) -> BTreeMap<String, Millis> {
         let mut latest = BTreeMap::new();
-        for (id, at_ms) in self.member_machines().flat_map(|it| &it.readmitted) {
+        for (id, at_ms) in self.member_machines().flat_map(|member| &member.readmitted) {
             let latest_ms = latest.entry(id.clone()).or_default();
             *latest_ms = *at_ms.max(latest_ms);
         }
@@ -564,7 +574,10 @@ impl Snapshot {
     /// [`Forbidden`](ErrorKind::Forbidden) if all machines are locked or foreign. `failure` says what cannot be done.
     pub(crate) fn annotatable_members(&self, failure: &str) -> Result<Vec<&Member>, Error> {
         self.check_owner(failure)?;
-        let unlocked: Vec<&Member> = self.member_machines().filter(|it| !it.locked).collect();
+        let unlocked: Vec<&Member> = self
+            .member_machines()
+            .filter(|member| !member.locked)
+            .collect();
         if unlocked.is_empty() {
             check_unlocked(self.member_machines(), failure)?;
         }
@@ -573,14 +586,17 @@ impl Snapshot {
 
     pub(crate) fn is_paused(&self) -> bool {
         // A machine that was Broken when the pools were resumed still has the annotation when it returns.
-        let resumed_ms = self.stored_times(|it| it.resumed).max();
+        let resumed_ms = self.stored_times(|member| member.resumed).max();
         // So does a stuck machine, which counts as a member again while it is being released.
-        let members = self
-            .member_machines()
-            .filter(|it| !matches!(it.status, NodeStatus::Releasing | NodeStatus::DiskErasing));
+        let members = self.member_machines().filter(|member| {
+            !matches!(
+                member.status,
+                NodeStatus::Releasing | NodeStatus::DiskErasing
+            )
+        });
         self.has_pause_tag
             || members
-                .filter_map(|it| it.paused.at_ms())
+                .filter_map(|member| member.paused.at_ms())
                 .any(|at_ms| Some(at_ms) >= resumed_ms)
     }
 
@@ -594,13 +610,14 @@ impl Snapshot {
                 || machine.repair.is_open()
                 || !unassigned_ips_to_reserve(machine).is_empty()
         });
-        changing.chain(self.retiring.values().map(|it| &it.machine))
+        changing.chain(self.retiring.values().map(|retiring| &retiring.machine))
     }
 
     pub(crate) fn has_orphaned_nodes(&self) -> bool {
         self.workers.as_ref().is_some_and(|workers| {
-            let is_leftover = |it: &Member| {
-                convert_machine_status(it.status).is_returning() && workers.has_node(&it.system_id)
+            let is_leftover = |machine: &Member| {
+                convert_machine_status(machine.status).is_returning()
+                    && workers.has_node(&machine.system_id)
             };
             // MAAS is read again after slow ready checks, so a release can end after the Nodes were listed.
             let mut system_ids = workers.system_ids();

@@ -151,7 +151,9 @@ pub(crate) fn hide_unusable_machines(
         let earlier = requirements.iter();
         requirements.push(PoolRequirements {
             pool,
-            cache_key: earlier.take_while(|it| it.deployment != deployment).count(),
+            cache_key: earlier
+                .take_while(|other| other.deployment != deployment)
+                .count(),
             deployment,
             protections,
             tag,
@@ -299,10 +301,16 @@ fn exclude_unusable_machines(
     let mut reasons = UnusableMachines::new();
     let mut unusable: BTreeMap<&str, BTreeMap<String, String>> = BTreeMap::new();
     // A repair hides some pools from the engine, so pools are matched by name.
-    let spec_of = |name: &str| world.desired.clusters.iter().find_map(|it| it.pool(name));
+    let spec_of = |name: &str| {
+        world
+            .desired
+            .clusters
+            .iter()
+            .find_map(|cluster| cluster.pool(name))
+    };
     let pools: Vec<_> = requirements
         .iter()
-        .filter_map(|it| Some((it, spec_of(&it.pool.name)?)))
+        .filter_map(|requirement| Some((requirement, spec_of(&requirement.pool.name)?)))
         .collect();
 
     for observed in &world.observed.machines {
@@ -341,8 +349,8 @@ fn exclude_machines_with_kept_disks(
         .desired
         .clusters
         .iter_mut()
-        .flat_map(|it| &mut it.workers);
-    let Some(spec) = specs.find(|it| it.id == pool) else {
+        .flat_map(|cluster| &mut cluster.workers);
+    let Some(spec) = specs.find(|spec| spec.id == pool) else {
         return;
     };
 

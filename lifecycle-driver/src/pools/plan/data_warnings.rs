@@ -67,12 +67,15 @@ fn machine_warning(code: &'static str, machine: &Member, reason: &str) -> Proble
 }
 
 fn filesystems(device: &BlockDevice) -> impl Iterator<Item = &Filesystem> {
-    let partitions = device.partitions.iter().flat_map(|it| &it.filesystem);
+    let partitions = device
+        .partitions
+        .iter()
+        .flat_map(|partition| &partition.filesystem);
     device.filesystem.iter().chain(partitions)
 }
 
 fn mount_points(device: &BlockDevice) -> impl Iterator<Item = &str> {
-    let paths = filesystems(device).filter_map(|it| it.mount_point.as_deref());
+    let paths = filesystems(device).filter_map(|filesystem| filesystem.mount_point.as_deref());
     // The mount point of swap is `none`.
     paths.filter(|path| path.starts_with('/'))
 }
@@ -85,14 +88,14 @@ fn holds_system(machine: &Member, device: &BlockDevice) -> bool {
     machine
         .boot_disk
         .as_ref()
-        .is_some_and(|it| it.id == device.id)
+        .is_some_and(|disk| disk.id == device.id)
         || mount_points(device).any(is_system_path)
-        || filesystems(device).any(|it| it.fstype == "swap")
+        || filesystems(device).any(|filesystem| filesystem.fstype == "swap")
 }
 
 /// Returns a device's name with the places where it holds data, such as `sdb (/srv/data)`.
 fn describe_device(device: &BlockDevice) -> String {
-    let paths = Vec::from_iter(mount_points(device).filter(|it| !is_system_path(it)));
+    let paths = Vec::from_iter(mount_points(device).filter(|path| !is_system_path(path)));
     match paths.is_empty() {
         true => device.name.clone(),
         false => format!("{} ({})", device.name, paths.join(", ")),
@@ -109,7 +112,7 @@ fn lost_mount_warning(machine: &Member, selection: &DiskSelection) -> Option<Pro
     let mounted = selection
         .listed
         .iter()
-        .filter(|it| mount_points(it).next().is_some());
+        .filter(|disk| mount_points(disk).next().is_some());
     let disks = describe_devices(mounted)?;
     let reason = format!("an update keeps the data on {disks}, but no longer mounts it");
     let hint = "mount the filesystem by its UUID or label with `mounts` in the pool's `user_data`";
@@ -132,10 +135,10 @@ fn assumed_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<
 }
 
 fn unkept_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
-    let is_component = |it: &Filesystem| {
+    let is_component = |filesystem: &Filesystem| {
         COMPONENT_TYPES
             .iter()
-            .any(|kind| it.fstype.starts_with(kind))
+            .any(|kind| filesystem.fstype.starts_with(kind))
     };
     let disks = machine.physicalblockdevice_set.iter().filter(|disk| {
         selection.list.others.contains(&disk.id)
@@ -152,17 +155,19 @@ fn unkept_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<P
 
 /// Warns about data on the devices that every deployment recreates: RAIDs, logical volumes and the system disk.
 fn unkeepable_data_warning(machine: &Member) -> Option<Problem> {
-    let has_data_path = |it: &BlockDevice| mount_points(it).any(|path| !is_system_path(path));
-    let is_component = |it: &Filesystem| {
+    let has_data_path =
+        |device: &BlockDevice| mount_points(device).any(|path| !is_system_path(path));
+    let is_component = |filesystem: &Filesystem| {
         COMPONENT_TYPES
             .iter()
-            .any(|kind| it.fstype.starts_with(kind))
+            .any(|kind| filesystem.fstype.starts_with(kind))
     };
-    let virtual_devices = machine.virtualblockdevice_set.iter().filter(|it| {
-        has_data_path(it) || !holds_system(machine, it) && !filesystems(it).any(is_component)
+    let virtual_devices = machine.virtualblockdevice_set.iter().filter(|device| {
+        has_data_path(device)
+            || !holds_system(machine, device) && !filesystems(device).any(is_component)
     });
     let disks = machine.physicalblockdevice_set.iter();
-    let system_disks = disks.filter(|it| holds_system(machine, it) && has_data_path(it));
+    let system_disks = disks.filter(|disk| holds_system(machine, disk) && has_data_path(disk));
     let devices = describe_devices(virtual_devices.chain(system_disks))?;
     let reason = format!("an update cannot keep the data on {devices}");
     let cause = "each deployment recreates the system disk, and every RAID, logical volume and bcache that MAAS lists";
@@ -224,8 +229,8 @@ pub(crate) fn removal_warnings(
     snapshot: &Snapshot,
 ) -> BTreeMap<String, Problem> {
     let members = snapshot.member_machines();
-    let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
-    warnings_by_pool(members.map(|it| (it, protections.of(it, it.pool_name()))))
+    let members = members.filter(|member| !RELEASE_STATUSES.contains(&member.status));
+    warnings_by_pool(members.map(|member| (member, protections.of(member, member.pool_name()))))
 }
 
 /// Warns about the user's annotations that only this process could restore after a redeployment.

@@ -30,18 +30,21 @@ impl NodePlan {
         let Some(workers) = &snapshot.workers else {
             return plan;
         };
-        let nodes = BTreeMap::from_iter(world.observed.nodes.iter().map(|it| (&it.id, it)));
-        let verbs =
-            BTreeMap::from_iter(actions.iter().filter_map(|it| Some((it.node()?, &it.verb))));
+        let nodes = BTreeMap::from_iter(world.observed.nodes.iter().map(|node| (&node.id, node)));
+        let verbs = BTreeMap::from_iter(
+            actions
+                .iter()
+                .filter_map(|action| Some((action.node()?, &action.verb))),
+        );
 
         for (machine, owner) in snapshot
             .members()
-            .filter(|(it, _)| !is_released(it) && workers.has_node(&it.system_id))
+            .filter(|(member, _)| !is_released(member) && workers.has_node(&member.system_id))
         {
             let Some(node) = &owner.node else { continue };
             // The engine does not check the drain of a node that a repair or restart holds, or whose pool is out of scope.
-            let is_checked = nodes.get(node).is_some_and(|it| {
-                it.out_of_service.is_none() || RELEASE_STATUSES.contains(&machine.status)
+            let is_checked = nodes.get(node).is_some_and(|observed| {
+                observed.out_of_service.is_none() || RELEASE_STATUSES.contains(&machine.status)
             });
             let is_held = is_paused || machine.locked || machine.is_in_maintenance;
 
@@ -80,8 +83,11 @@ impl Deadline {
         now_ms: Millis,
     ) -> Self {
         let since_ms = machine.drain_started_ms();
-        let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
-        let duration_ms = drain_deadline_ms(pool.map(|it| it.drain_deadline_s));
+        let pool = owner
+            .pool
+            .as_deref()
+            .and_then(|name| desired.spec.pool(name));
+        let duration_ms = drain_deadline_ms(pool.map(|pool| pool.drain_deadline_s));
         let at_ms = since_ms.unwrap_or(now_ms).saturating_add(duration_ms);
         let has_passed = since_ms.is_some() && now_ms >= at_ms;
         Self {
@@ -101,7 +107,7 @@ pub(crate) fn has_workloads(
     let worker = snapshot
         .workers
         .as_ref()
-        .and_then(|it| it.by_machine.get(&machine.system_id));
+        .and_then(|workers| workers.by_machine.get(&machine.system_id));
     worker.is_some_and(|worker| {
         let is_drained = worker.is_leaving && worker.cordon.is_some() && worker.pods.is_empty();
         let is_forced = Deadline::new(desired, machine, owner, snapshot.at_ms).is_forced;
@@ -115,5 +121,5 @@ pub(crate) fn continues_drain(snapshot: &Snapshot, action: &Action) -> bool {
     matches!(action.verb, Verb::Drain { .. })
         && snapshot
             .machine_for_action(action)
-            .is_some_and(|it| it.leaving.is_set() && !it.joined.is_set())
+            .is_some_and(|machine| machine.leaving.is_set() && !machine.joined.is_set())
 }

@@ -13,7 +13,7 @@ pub(crate) const EXCLUSION_MS: Millis = 7 * 86_400_000;
 pub(crate) fn end_exclusions_of_recovered_members(snapshot: &Snapshot, memory: &mut Memory) {
     for machine in snapshot
         .member_machines()
-        .filter(|it| is_healthy_and_staying(snapshot, it))
+        .filter(|member| is_healthy_and_staying(snapshot, member))
     {
         if let Some(memory) = memory.machines.get_mut(&machine.system_id)
             && memory.excluded.take().is_some()
@@ -42,6 +42,6 @@ pub(crate) fn reallocation_exclusion(snapshot: &Snapshot, machine: &Member) -> O
         return Some(exclusion(machine.removal_reason(), since));
     }
     let unready = snapshot.unready.get(&machine.system_id);
-    let unready = unready.filter(|it| it.needs_different_machine())?;
+    let unready = unready.filter(|unready| unready.needs_different_machine())?;
     Some(exclusion(unready.describe(), snapshot.at_ms))
 }

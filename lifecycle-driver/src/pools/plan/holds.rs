@@ -48,7 +48,9 @@ pub(crate) fn apply_protections(
 ) -> Holds {
     let mut holds = Holds::default();
     let clusters = world.desired.clusters.iter();
-    let pools: Vec<PoolSpec> = clusters.flat_map(|it| it.workers.clone()).collect();
+    let pools: Vec<PoolSpec> = clusters
+        .flat_map(|cluster| cluster.workers.clone())
+        .collect();
     for pool in &pools {
         holds
             .held
@@ -64,7 +66,7 @@ pub(crate) fn apply_protections(
             staying.retain(|id| {
                 snapshot
                     .machine(id)
-                    .is_some_and(|it| protections.of(it, it.pool_name()).stays)
+                    .is_some_and(|machine| protections.of(machine, machine.pool_name()).stays)
             });
             holds.staying.append(&mut staying);
         }
@@ -83,8 +85,9 @@ fn hold_members(
 ) -> Vec<Problem> {
     let mut held = Vec::new();
     let members = snapshot.pool_members(&pool.id);
-    let members = members.filter(|it| !RELEASE_STATUSES.contains(&it.status));
-    let members: BTreeMap<&str, &Member> = members.map(|it| (&*it.system_id, it)).collect();
+    let members = members.filter(|member| !RELEASE_STATUSES.contains(&member.status));
+    let members: BTreeMap<&str, &Member> =
+        members.map(|member| (&*member.system_id, member)).collect();
     let has_surplus = members.len() > pool.size as usize;
 
     let (mut optional, mut skipped) = (Vec::new(), 0);
@@ -103,7 +106,7 @@ fn hold_members(
                 protections
                     .of(machine, &pool.id)
                     .identify_disks(machine)
-                    .is_ok_and(|it| !it.listed.is_empty())
+                    .is_ok_and(|selection| !selection.listed.is_empty())
             };
             if machine.status == NodeStatus::Allocated && has_exposed_disks() {
                 node.must_go
@@ -126,7 +129,7 @@ fn hold_members(
             .memory
             .nodes
             .get(&cluster_pool_key(&node.cluster, &node.id));
-        let powered_on_ms = memory.and_then(|it| it.power_on_ms);
+        let powered_on_ms = memory.and_then(|memory| memory.power_on_ms);
         let may_power_on =
             powered_on_ms.is_none_or(|at| snapshot.at_ms - at >= POWER_ON_INTERVAL_MS);
         let is_staying = !is_due && !has_surplus;
@@ -158,14 +161,18 @@ fn own_machines(
     world: &World,
 ) -> BTreeSet<String> {
     let tag = pool_tag(&protections.settings.name, pool);
-    let failed = world.observed.nodes.iter().filter(|it| it.failed.is_some());
-    let failed: BTreeSet<&String> = failed.filter_map(|it| it.system_id.as_ref()).collect();
+    let failed = world
+        .observed
+        .nodes
+        .iter()
+        .filter(|node| node.failed.is_some());
+    let failed: BTreeSet<&String> = failed.filter_map(|node| node.system_id.as_ref()).collect();
 
     let is_own = |machine: &&Member| {
         let owner = snapshot.owners.get(&machine.system_id);
         let is_tagged = machine.has_pool_tag(&tag);
         // A controller may have stopped between allocating a tagged machine and annotating it.
-        let is_in_pool = match owner.and_then(|it| it.pool.as_deref()) {
+        let is_in_pool = match owner.and_then(|owner| owner.pool.as_deref()) {
             Some(name) => name == pool,
             None => is_tagged,
         };
@@ -175,7 +182,7 @@ fn own_machines(
 
         let protection = protections.of(machine, pool);
         if owner.is_none() || RELEASE_STATUSES.contains(&machine.status) {
-            let is_leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
+            let is_leaving = protection.stored.as_ref().is_some_and(|list| list.leaving);
             return protection.stays && is_tagged && !is_leaving;
         }
 
@@ -186,7 +193,7 @@ fn own_machines(
     };
 
     let own = snapshot.machines().iter().filter(is_own);
-    own.map(|it| it.system_id.clone()).collect()
+    own.map(|machine| machine.system_id.clone()).collect()
 }
 
 /// Whether the engine would release this member even if the pool kept its size.
@@ -197,6 +204,6 @@ fn must_leave(node: &Node, pool: &PoolSpec) -> bool {
         || node
             .revision
             .as_ref()
-            .is_some_and(|it| *it != pool.revision)
+            .is_some_and(|revision| *revision != pool.revision)
         || node.zone.as_ref().is_some_and(is_in_other_zone)
 }

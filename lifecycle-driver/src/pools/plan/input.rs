@@ -55,7 +55,7 @@ pub(crate) fn build_planning_input(
     });
     let nodes = members.chain(snapshot.workers.iter().flat_map(Workers::orphaned_nodes));
     world.observed.nodes = nodes
-        .filter(|it| desired.is_pool_in_scope(Some(&it.pool)))
+        .filter(|node| desired.is_pool_in_scope(Some(&node.pool)))
         .collect();
 
     let Observer {
@@ -96,9 +96,9 @@ fn to_spec(
 
     let calendar = ctx.calendar(desired.document.as_ref());
     spec.maintenance_windows =
-        calendar.map(|it| it.openings(snapshot.at_ms, snapshot.owners.len()));
+        calendar.map(|calendar| calendar.openings(snapshot.at_ms, snapshot.owners.len()));
     spec.paused = matches!(horizon, Horizon::Tick(_)) && is_paused(desired, snapshot);
-    spec.resumed_ms = snapshot.stored_times(|it| it.resumed).max();
+    spec.resumed_ms = snapshot.stored_times(|member| member.resumed).max();
     spec
 }
 
@@ -112,7 +112,7 @@ fn add_memory(world: &mut World, snapshot: &Snapshot, memory: &EngineMemory) {
     record.initialized = !snapshot.machines().is_empty();
     record.provisioned_ms = record
         .provisioned_ms
-        .or(snapshot.stored_times(|it| it.complete).min());
+        .or(snapshot.stored_times(|member| member.complete).min());
     world
         .observed
         .clusters
@@ -155,7 +155,8 @@ fn extend_to_current_size(spec: &mut ClusterSpec, snapshot: &Snapshot) {
                 && !machine.removed.is_set()
                 && !RELEASE_STATUSES.contains(&machine.status)
         });
-        let zones = machines.map(|(machine, _)| machine.zone.as_ref().map(|it| it.name.clone()));
+        let zones =
+            machines.map(|(machine, _)| machine.zone.as_ref().map(|zone| zone.name.clone()));
         let zones: Vec<Option<String>> = zones.collect();
         pool.size = pool.size.max(count(zones.iter()));
         if !pool.azs.is_empty() {

@@ -23,8 +23,8 @@ impl EngineMemory {
     /// Whether a mass failure has stopped all replacements, and no `resume` has overridden the stop.
     pub(crate) fn is_circuit_breaker_open(&self, snapshot: &Snapshot) -> bool {
         let cluster = self.memory.clusters.get(&snapshot.name);
-        let opened_ms = cluster.and_then(|it| Some(it.mass_failure.as_ref()?.since_ms));
-        opened_ms > snapshot.stored_times(|it| it.resumed).max()
+        let opened_ms = cluster.and_then(|cluster| Some(cluster.mass_failure.as_ref()?.since_ms));
+        opened_ms > snapshot.stored_times(|member| member.resumed).max()
     }
 
     /// A machine that a repair replaces is not excluded from later allocations, because it will be Broken until an
@@ -33,7 +33,7 @@ impl EngineMemory {
         self.memory = decision.memory.clone();
         for machine in snapshot
             .member_machines()
-            .filter(|it| it.broken_reason.is_some())
+            .filter(|member| member.broken_reason.is_some())
         {
             self.memory.machines.remove(&machine.system_id);
         }
@@ -59,7 +59,7 @@ impl EngineMemory {
 
     /// Copies the time from the members, so that new machines get it even if all old ones are released first.
     pub(crate) fn load_provisioned_time(&mut self, snapshot: &Snapshot) {
-        let annotated = snapshot.stored_times(|it| it.complete).min();
+        let annotated = snapshot.stored_times(|member| member.complete).min();
         self.record.provisioned_ms = self.record.provisioned_ms.or(annotated);
     }
 
@@ -71,8 +71,11 @@ impl EngineMemory {
     pub(crate) fn is_backing_off(&self, now: Millis, hold_ms: Millis) -> bool {
         let soon = now..now.saturating_add(86_400_000);
         let (mut machines, mut pools) = (self.memory.machines.values(), self.memory.pools.values());
-        machines.any(|it| it.quarantined_until_ms.is_some_and(|at| soon.contains(&at)))
-            || pools.any(|pool| pool.last_cancel_ms.is_some_and(|at| now - at < hold_ms))
+        machines.any(|machine| {
+            machine
+                .quarantined_until_ms
+                .is_some_and(|at| soon.contains(&at))
+        }) || pools.any(|pool| pool.last_cancel_ms.is_some_and(|at| now - at < hold_ms))
     }
 
     /// Merges the memory that any controller has stored, and clears the failures of readmitted machines.

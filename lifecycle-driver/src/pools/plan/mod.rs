@@ -124,8 +124,8 @@ pub(crate) fn plan_tick(
         .status
         .clusters
         .get(&desired.spec.id)
-        .map(|it| it.state);
-    let mut status = snapshot.to_status(state.map(|it| it.to_string()));
+        .map(|cluster| cluster.state);
+    let mut status = snapshot.to_status(state.map(|state| state.to_string()));
     let opens_ms = decision
         .awaited_window_ms()
         .or_else(|| repairs.awaited_window_ms());
@@ -138,7 +138,7 @@ pub(crate) fn plan_tick(
         None => {}
     }
 
-    let awaits_claim = world.observed.nodes.iter().any(|it| it.facts.claimed);
+    let awaits_claim = world.observed.nodes.iter().any(|node| node.facts.claimed);
     let is_blocked = is_paused || limiter.is_exceeded() || !restrictions.holds.held().is_empty();
     let is_done =
         !is_blocked && !awaits_claim && is_purpose_met(desired, &snapshot, state, repairs, history);
@@ -237,13 +237,14 @@ fn is_busy(
         || awaits_repair
         || snapshot
             .member_machines()
-            .any(|it| is_transitional_status(it.status))
+            .any(|member| is_transitional_status(member.status))
 }
 
 fn count_up_to_date_machines(desired: &DesiredState, world: &World) -> u32 {
     count(world.observed.nodes.iter().filter(|node| {
         let pool = desired.spec.pool(&node.pool);
-        node.ready.is_true() && pool.is_some_and(|it| node.revision.as_ref() == Some(&it.revision))
+        node.ready.is_true()
+            && pool.is_some_and(|pool| node.revision.as_ref() == Some(&pool.revision))
     }))
 }
 

@@ -39,7 +39,7 @@ impl NodeInput<'_> {
         let has_node = snapshot
             .workers
             .as_ref()
-            .is_some_and(|it| it.has_node(&machine.system_id));
+            .is_some_and(|workers| workers.has_node(&machine.system_id));
 
         let mut node = Node::new(&snapshot.name, owner.pool.as_ref()?, owner.node.as_ref()?);
         node.system_id = Some(machine.system_id.clone());
@@ -83,7 +83,7 @@ impl NodeInput<'_> {
             Some(machine.repair.reason.clone())
         } else {
             self.unready_with_deadline()
-                .filter(|it| it.must_be_replaced())
+                .filter(|unready| unready.must_be_replaced())
                 .map(Unready::describe)
         }
     }
@@ -99,7 +99,7 @@ impl NodeInput<'_> {
             Some("MAAS refuses to deploy it".to_owned())
         } else {
             self.unready_with_deadline()
-                .filter(|it| it.is_overdue(self.snapshot.at_ms))
+                .filter(|unready| unready.is_overdue(self.snapshot.at_ms))
                 .map(Unready::describe)
         }
     }
@@ -151,7 +151,7 @@ impl NodeInput<'_> {
         node.rejoining = is_healthy && self.snapshot.has_ready_results && is_rejoining(machine);
         node.ready = Tri::from(is_healthy && !node.rejoining);
         node.unready = self.reason_to_wait(node);
-        let changed_ms = unready.map(|it| it.since_ms).or(node.joined_ms);
+        let changed_ms = unready.map(|unready| unready.since_ms).or(node.joined_ms);
         node.ready_since_ms = Some(changed_ms.unwrap_or(node.created_ms));
     }
 

@@ -161,8 +161,10 @@ impl ReleaseLimiter {
         let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
         for pool in pools {
             let size = desired.spec.pool(pool).map_or(0, |pool| pool.size);
-            let of_pool: Vec<&LimitedMember<'_>> =
-                members.iter().filter(|it| it.pool == pool).collect();
+            let of_pool: Vec<&LimitedMember<'_>> = members
+                .iter()
+                .filter(|member| member.pool == pool)
+                .collect();
             self.count_pool_releases(&of_pool, size, &mut pending);
         }
 
@@ -188,7 +190,8 @@ impl ReleaseLimiter {
 
         if self.error.is_none() {
             let starting = pending.starting.into_iter();
-            self.admitted.extend(starting.map(|it| (it, true)));
+            self.admitted
+                .extend(starting.map(|allocation| (allocation, true)));
             return;
         }
 
@@ -197,7 +200,7 @@ impl ReleaseLimiter {
                 .full_pools
                 .contains(action.pool().unwrap_or_default()),
             _ => machine_removed_by_action(action, snapshot)
-                .is_none_or(|it| !pending.starting.contains(&allocation_key(it))),
+                .is_none_or(|machine| !pending.starting.contains(&allocation_key(machine))),
         });
     }
 
@@ -205,7 +208,9 @@ impl ReleaseLimiter {
         if self.change.as_ref() == Some(&change) {
             return;
         }
-        let in_use = snapshot.member_machines().filter(|it| is_in_service(it));
+        let in_use = snapshot
+            .member_machines()
+            .filter(|member| is_in_service(member));
         *self = Self {
             change: Some(change),
             baseline: in_use.map(allocation_key).collect(),
@@ -226,11 +231,11 @@ impl ReleaseLimiter {
 
         let victims = actions
             .iter()
-            .filter_map(|it| machine_removed_by_action(it, snapshot));
+            .filter_map(|action| machine_removed_by_action(action, snapshot));
         let victims: BTreeSet<&str> = victims.map(|machine| &*machine.system_id).collect();
 
         let members = snapshot.members();
-        let present = members.filter(|(it, _)| !RELEASE_STATUSES.contains(&it.status));
+        let present = members.filter(|(member, _)| !RELEASE_STATUSES.contains(&member.status));
         let members = present.map(|(machine, owner)| {
             let allocation = allocation_key(machine);
             let pool = owner.pool.as_deref().unwrap_or_default();
@@ -249,7 +254,7 @@ impl ReleaseLimiter {
                 is_ready,
                 is_outdated: spec
                     .pool(pool)
-                    .is_none_or(|pool| revision.is_some_and(|it| *it != pool.revision)),
+                    .is_none_or(|pool| revision.is_some_and(|revision| *revision != pool.revision)),
                 needs_replacing: is(|node| node.must_go.is_some() || node.failed.is_some()),
                 is_pinned: is_protected
                     || is(|node| node.must_stay.is_some())
@@ -278,10 +283,10 @@ impl ReleaseLimiter {
         let mut members = members.to_vec();
         members.retain(|member| !self.admitted.contains_key(&member.allocation));
 
-        let is_failing = |it: &LimitedMember<'_>| {
-            it.needs_replacing || it.is_in_use && !it.is_ready && !it.is_outdated
+        let is_failing = |member: &LimitedMember<'_>| {
+            member.needs_replacing || member.is_in_use && !member.is_ready && !member.is_outdated
         };
-        let mut usable = count(members.iter().filter(|it| !is_failing(it)));
+        let mut usable = count(members.iter().filter(|member| !is_failing(member)));
         if usable >= size
             && let Some(first) = members.first()
         {
@@ -292,7 +297,7 @@ impl ReleaseLimiter {
         members.retain(|member| member.is_in_use);
         let failing = members
             .iter()
-            .filter(|it| has_replacement && is_failing(it));
+            .filter(|member| has_replacement && is_failing(member));
         let failing = failing.map(|member| member.allocation.clone());
         self.were_unhealthy.extend(failing);
 

@@ -51,9 +51,11 @@ impl RepairPlan {
                 let owner = snapshot.owners.get(&machine.system_id);
                 let found = snapshot.member_or_replaced(&machine.system_id);
                 plan.machines.push(MachinePlan {
-                    hostname: found.map(|it| it.hostname.clone()).unwrap_or_default(),
+                    hostname: found
+                        .map(|machine| machine.hostname.clone())
+                        .unwrap_or_default(),
                     pool: owner
-                        .and_then(|it| it.pool.as_ref())
+                        .and_then(|owner| owner.pool.as_ref())
                         .unwrap_or(scope)
                         .clone(),
                     scope: scope.clone(),
@@ -80,10 +82,12 @@ impl RepairPlan {
             let has_begun_step = incident
                 .attempt
                 .as_ref()
-                .is_some_and(|it| it.phase != Phase::Claimed);
+                .is_some_and(|attempt| attempt.phase != Phase::Claimed);
             let is_drained = snapshot
                 .machine(&plan.input.system_id)
-                .is_some_and(|it| it.status == NodeStatus::Deployed && it.leaving.is_set());
+                .is_some_and(|machine| {
+                    machine.status == NodeStatus::Deployed && machine.leaving.is_set()
+                });
 
             if plan.input.power == Power::Off && (has_begun_step || incident.shutdown.is_some()) {
                 found.off.push(plan.hostname.clone());
@@ -130,12 +134,17 @@ impl RepairPlan {
     pub(crate) fn machine(&self, system_id: &str) -> Option<&MachinePlan> {
         self.machines
             .iter()
-            .find(|it| it.input.system_id == system_id)
+            .find(|plan| plan.input.system_id == system_id)
     }
 
     /// Whether a step begins, ends or changes its phase in this tick, so that the engine's view is out of date.
     pub(crate) fn is_step_changing(&self, system_id: &str) -> bool {
-        let phase = |incident: &Incident| incident.attempt.clone().map(|it| (it.step, it.phase));
+        let phase = |incident: &Incident| {
+            incident
+                .attempt
+                .clone()
+                .map(|attempt| (attempt.step, attempt.phase))
+        };
         let plan = self.machine(system_id);
         plan.is_some_and(|plan| phase(&plan.input.incident) != phase(&plan.decision.incident))
     }
@@ -156,8 +165,8 @@ impl RepairPlan {
     /// Returns the system IDs of the machines whose repair annotation changes in this tick or soon.
     pub(crate) fn changing_machines(&self) -> impl Iterator<Item = &String> {
         let plans = self.machines.iter();
-        let plans = plans.filter(|it| it.has_incident_changed() || it.decision.is_pending);
-        plans.map(|it| &it.input.system_id)
+        let plans = plans.filter(|plan| plan.has_incident_changed() || plan.decision.is_pending);
+        plans.map(|plan| &plan.input.system_id)
     }
 
     /// Returns when the next maintenance window opens, if a restart is waiting for it.
@@ -187,7 +196,7 @@ impl RepairPlan {
     pub(crate) fn is_step_in_progress(&self) -> bool {
         self.machines.iter().any(|MachinePlan { decision, .. }| {
             let attempt = decision.incident.attempt.as_ref();
-            let has_attempt = attempt.is_some_and(|it| it.phase != Phase::Leaving);
+            let has_attempt = attempt.is_some_and(|attempt| attempt.phase != Phase::Leaving);
             decision.is_pending
                 && (has_attempt || decision.action.is_some() || decision.next.is_none())
         })
@@ -233,7 +242,7 @@ impl MachinePlan {
     /// The reason why the machine needs a repair.
     pub(crate) fn reason(&self) -> String {
         let incident = &self.decision.incident;
-        let stored = Some(&incident.reason).filter(|it| !it.is_empty());
+        let stored = Some(&incident.reason).filter(|reason| !reason.is_empty());
         let observed = self.input.health_failure.as_ref();
         // The repair's own power-off is not the fault.
         let is_off_by_repair = incident.shutdown.is_some() && self.input.power == Power::Off;
@@ -256,7 +265,7 @@ pub(crate) fn count_missing_machines(desired: &DesiredState, snapshot: &Snapshot
     let repaired_pools = pools.filter(|pool| desired.has_policy_for(&pool.id));
     let missing = repaired_pools.map(|pool| {
         let members = snapshot.pool_members(&pool.id);
-        let staying = members.filter(|it| !it.removed.is_set());
+        let staying = members.filter(|member| !member.removed.is_set());
         pool.size.saturating_sub(count(staying))
     });
     missing.sum()

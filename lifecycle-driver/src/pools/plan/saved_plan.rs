@@ -28,7 +28,7 @@ pub(crate) fn is_in_saved_plan(
         return approved.allows_releasing(&to_saved_plan_entry(machine, None));
     }
     // The process that allocated it stopped before it named its pool. A pending release names only the document.
-    let pool = machine.assignment.clone().and_then(|it| it.pool);
+    let pool = machine.assignment.clone().and_then(|owner| owner.pool);
     let is_unassigned = machine.status == NodeStatus::Allocated && pool.is_none();
     is_unassigned
         || was_allocated_by_saved_plan(machine, approved)
@@ -53,7 +53,7 @@ fn was_allocated_by_saved_plan(machine: &Member, approved: &SavedPlan) -> bool {
 /// have been in use while no controller was running to record that.
 fn has_been_ready(machine: &Member, snapshot: &Snapshot) -> bool {
     let unready = snapshot.unready.get(&machine.system_id);
-    let is_failing = unready.is_some_and(|it| !it.has_no_timeout());
+    let is_failing = unready.is_some_and(|unready| !unready.has_no_timeout());
     machine.joined.is_set() || machine.status == NodeStatus::Deployed && !is_failing
 }
 
@@ -219,11 +219,11 @@ impl SavedPlanDrift {
         // The drain of a machine that never joined is the first step of its release.
         let drains = actions
             .iter()
-            .filter(|it| matches!(it.verb, Verb::Drain { .. }));
+            .filter(|action| matches!(action.verb, Verb::Drain { .. }));
         let unjoined = drains
             .filter_map(guarded_target)
-            .filter(|it| !it.joined.is_set());
-        leaving.extend(unjoined.map(|it| &*it.system_id));
+            .filter(|machine| !machine.joined.is_set());
+        leaving.extend(unjoined.map(|machine| &*machine.system_id));
         let counts = count_machines_by_pool(approved, snapshot, &leaving);
 
         self.latest.clear();
@@ -260,8 +260,8 @@ impl SavedPlanDrift {
             let count = planned.entry(pool.to_owned()).or_default();
             match (&action.verb, guarded_target(action)) {
                 (Verb::Allocate { .. }, _) => {
-                    let is_needed =
-                        count.lacks_replacement_machine(spec.pool(pool).map_or(0, |it| it.size));
+                    let is_needed = count
+                        .lacks_replacement_machine(spec.pool(pool).map_or(0, |spec| spec.size));
                     count.allocated += u32::from(is_needed);
                     count.present += u32::from(is_needed);
                     is_needed
@@ -286,7 +286,10 @@ impl SavedPlanDrift {
 
     /// Returns the error that ends the operation once the work in progress is finished.
     pub(crate) fn to_error(&self, name: &str) -> Option<Error> {
-        let new = self.latest.iter().filter(|it| !self.initial.contains(it));
+        let new = self
+            .latest
+            .iter()
+            .filter(|allocation| !self.initial.contains(allocation));
         let excess: Vec<String> = self.initial.iter().chain(new).cloned().collect();
         let consequence = match self.has_acted {
             true => "changes in progress were completed",
@@ -306,11 +309,20 @@ fn count_machines_by_pool(
     for (pool, may_allocate) in &approved.taken {
         counts.entry(pool.clone()).or_default().may_allocate = *may_allocate;
     }
-    for pool in approved.lost.iter().filter_map(|it| it.pool.as_ref()) {
+    for pool in approved
+        .lost
+        .iter()
+        .filter_map(|resource| resource.pool.as_ref())
+    {
         counts.entry(pool.clone()).or_default().may_release += 1;
     }
 
-    let releasable = BTreeMap::from_iter(approved.lost.iter().map(|it| (&it.uid, it)));
+    let releasable = BTreeMap::from_iter(
+        approved
+            .lost
+            .iter()
+            .map(|resource| (&resource.uid, resource)),
+    );
     for (machine, owner) in snapshot.members() {
         let Some(pool) = &owner.pool else { continue };
         let count = counts.entry(pool.clone()).or_default();
@@ -325,7 +337,7 @@ fn count_machines_by_pool(
             count.allocated += u32::from(is_staying);
         } else if releasable
             .get(&machine.system_id)
-            .is_some_and(|it| it.is_same_resource(&resource))
+            .is_some_and(|approved| approved.is_same_resource(&resource))
         {
             count.remaining += u32::from(!RELEASE_STATUSES.contains(&machine.status));
         }

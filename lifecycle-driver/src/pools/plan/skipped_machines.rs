@@ -33,7 +33,7 @@ pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
 
 fn is_step_abandoned(machine: &Member, now_ms: Millis) -> bool {
     let step = machine.incident.attempt.as_ref();
-    step.is_some_and(|it| !is_lease_alive(&it.holder, it.renewed_ms, now_ms))
+    step.is_some_and(|step| !is_lease_alive(&step.holder, step.renewed_ms, now_ms))
 }
 
 /// Whether a run first ends the machine's step or waits for it: the repair of a process that has stopped, or the claim of
@@ -81,7 +81,10 @@ pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<
                 .unwrap_or("it has failed repeatedly");
             Some((memory.quarantined_until_ms?, why))
         };
-        let exclusion = machine.excluded.as_ref().map(|it| (it.until_ms, &*it.why));
+        let exclusion = machine
+            .excluded
+            .as_ref()
+            .map(|exclusion| (exclusion.until_ms, &*exclusion.why));
         let (until_ms, why) = exclusion
             .or_else(remembered)
             .filter(|(until_ms, _)| until_ms - world.now_ms > LONG_WAIT_MS)?;

@@ -102,14 +102,18 @@ fn user_data_problem(pool: &MachinePool, index: usize, detail: &str) -> Problem 
     let file = pool
         .user_data
         .as_deref()
-        .filter(|it| !is_inline_user_data(it));
+        .filter(|user_data| !is_inline_user_data(user_data));
     Problem::from(user_data_finding(pool, index, detail))
         .with_evidence("file", file.unwrap_or_default().trim())
 }
 
 /// Whether a pool lacks up-to-date machines. A watch deploys them later, even if no plan can do so now.
 fn lacks_up_to_date_machines(world: &World, pool: &str) -> bool {
-    let mut specs = world.desired.clusters.iter().filter_map(|it| it.pool(pool));
+    let mut specs = world
+        .desired
+        .clusters
+        .iter()
+        .filter_map(|cluster| cluster.pool(pool));
     specs.any(|spec| {
         let nodes = world.observed.nodes.iter().filter(|node| node.pool == pool);
         let up_to_date = nodes.filter(|node| node.revision.as_ref() == Some(&spec.revision));

@@ -106,16 +106,16 @@ pub(crate) fn schedule_of_plan(
             && step
                 .actions
                 .iter()
-                .any(|it| matches!(it.verb, Verb::Drain { .. }))
+                .any(|action| matches!(action.verb, Verb::Drain { .. }))
     });
     let used = drains.filter_map(|step| {
         let at_ms = step.at_ms - origin_ms + now_ms;
-        first_unfinished(openings, at_ms).filter(|it| it.start_ms <= at_ms)
+        first_unfinished(openings, at_ms).filter(|opening| opening.start_ms <= at_ms)
     });
 
     to_schedule(
         calendar,
-        &used.map(|it| it.start_ms).collect(),
+        &used.map(|opening| opening.start_ms).collect(),
         now_ms,
         now_ms + ms_of(plan.duration_p50_s),
     )
@@ -140,7 +140,7 @@ pub(crate) fn schedule_of_rounds(
 }
 
 fn first_unfinished(openings: &[Opening], at_ms: Millis) -> Option<&Opening> {
-    openings.get(openings.partition_point(|it| it.end_ms <= at_ms))
+    openings.get(openings.partition_point(|opening| opening.end_ms <= at_ms))
 }
 
 /// `used` holds the start of each window that is needed.

@@ -11,7 +11,10 @@ use super::member::Member;
 use crate::pools::context::Context;
 
 fn auto_assign_ip_links(machine: &Member) -> impl Iterator<Item = &Link> {
-    let links = machine.interface_set.iter().flat_map(|it| &it.links);
+    let links = machine
+        .interface_set
+        .iter()
+        .flat_map(|interface| &interface.links);
     links.filter(|link| link.mode == LinkMode::Auto)
 }
 
@@ -50,6 +53,6 @@ pub(crate) fn unassigned_ips_to_reserve(machine: &Member) -> Vec<&str> {
     }
     let current = addresses_of(machine);
     let tracked = machine.auto_addresses.iter().map(String::as_str);
-    let is_lost = |address: &&str| !current.iter().any(|it| it == address);
+    let is_lost = |address: &&str| !current.iter().any(|held| held == address);
     tracked.filter(is_lost).collect()
 }

@@ -10,7 +10,7 @@ pub(crate) fn document_settings(members: &[&Member]) -> Vec<(&'static str, Strin
     let find = |key| {
         members
             .iter()
-            .find_map(|it| Some((key, it.workload_annotations.get(key)?.clone())))
+            .find_map(|member| Some((key, member.workload_annotations.get(key)?.clone())))
     };
     [PAUSED, READMITTED, SIZES]
         .into_iter()

@@ -251,7 +251,7 @@ pub(super) fn parse_addresses(
     let addresses = annotations
         .get(key)
         .into_iter()
-        .flat_map(|it| it.split_whitespace());
+        .flat_map(|list| list.split_whitespace());
     addresses.map(str::to_owned).collect()
 }
 

@@ -91,7 +91,7 @@ pub(crate) fn to_repair_annotation(incident: &Incident) -> (&'static str, String
     if let Some(shutdown) = incident
         .shutdown
         .as_mut()
-        .filter(|it| it.trigger == Trigger::Service)
+        .filter(|shutdown| shutdown.trigger == Trigger::Service)
     {
         shutdown.trigger = Trigger::User;
     }

@@ -120,8 +120,8 @@ impl fmt::Display for ControllerId {
 
 /// Whether the controller that last renewed a lease may still be running. A step that has failed has no holder.
 pub(crate) fn is_lease_alive(holder: &str, renewed_ms: Millis, now_ms: Millis) -> bool {
-    let has_ended =
-        holder.is_empty() || ControllerId::parse(holder).is_some_and(|it| it.has_ended_locally());
+    let has_ended = holder.is_empty()
+        || ControllerId::parse(holder).is_some_and(|controller| controller.has_ended_locally());
     now_ms.saturating_sub(renewed_ms) < LEASE_MS && !has_ended
 }
 

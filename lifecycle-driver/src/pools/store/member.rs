@@ -33,8 +33,8 @@ pub(crate) enum Mark {
 
 impl Mark {
     fn parse(text: Option<&String>) -> Self {
-        text.map_or(Self::Absent, |it| {
-            it.parse().map_or(Self::UnknownTime, Self::At)
+        text.map_or(Self::Absent, |text| {
+            text.parse().map_or(Self::UnknownTime, Self::At)
         })
     }
 
@@ -201,7 +201,7 @@ impl Member {
 
     pub(crate) fn without_pool_tag(&self, tag: &str) -> Self {
         let mut member = self.clone();
-        member.machine.tag_names.retain(|it| it != tag);
+        member.machine.tag_names.retain(|name| name != tag);
         member
     }
 
@@ -216,7 +216,7 @@ impl Member {
     pub(crate) fn pool_name(&self) -> &str {
         self.assignment
             .as_ref()
-            .and_then(|it| it.pool.as_deref())
+            .and_then(|owner| owner.pool.as_deref())
             .unwrap_or_default()
     }
 
@@ -242,7 +242,7 @@ impl Member {
             || self
                 .job
                 .as_ref()
-                .is_some_and(|it| it.phase != service_annotation::Phase::Done)
+                .is_some_and(|job| job.phase != service_annotation::Phase::Done)
     }
 
     /// Whether maintenance, a rolling restart or a repair step is using the machine.
@@ -256,7 +256,7 @@ impl Member {
         let is_claimed = self
             .incident
             .service_attempt()
-            .is_some_and(|it| it.phase == Phase::Claimed);
+            .is_some_and(|attempt| attempt.phase == Phase::Claimed);
         is_claimed && self.job.is_some() && !self.locked && !self.is_in_maintenance
     }
 
@@ -292,7 +292,7 @@ impl Member {
     }
 
     pub(crate) fn has_pool_tag(&self, tag: &str) -> bool {
-        self.tag_names.iter().any(|it| it == tag)
+        self.tag_names.iter().any(|name| name == tag)
     }
 
     pub(crate) fn has_adoption_tag(&self, document: &str) -> bool {
@@ -304,7 +304,7 @@ impl Member {
         let (prefix, adoption) = (pool_tag(document, ""), adoption_tag(document));
         self.tag_names
             .iter()
-            .filter(|it| it.starts_with(&prefix) || **it == adoption)
+            .filter(|name| name.starts_with(&prefix) || **name == adoption)
             .collect()
     }
 
@@ -314,7 +314,7 @@ impl Member {
     }
 
     pub(crate) fn matches_tag_filter(&self, tags: &[String]) -> bool {
-        tags.iter().all(|it| self.tag_names.contains(it))
+        tags.iter().all(|tag| self.tag_names.contains(tag))
     }
 }
 
@@ -338,7 +338,7 @@ fn is_system_id(word: &str) -> bool {
 }
 
 fn parse_readmissions(text: &str) -> Vec<(String, Millis)> {
-    let entries = text.split(' ').filter_map(|it| it.split_once('='));
+    let entries = text.split(' ').filter_map(|entry| entry.split_once('='));
     entries
         .map(|(id, at_ms)| (id.to_owned(), at_ms.parse().unwrap_or(0)))
         .collect()

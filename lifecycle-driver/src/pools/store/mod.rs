@@ -67,7 +67,7 @@ pub(crate) async fn reload_if_owned(
         .system_id([system_id.clone()])
         .agent_name([agent_name(name)]);
     let mut found = list_members(ctx, &filter).await?.into_iter();
-    Ok(found.find(|it| it.owner == now.owner))
+    Ok(found.find(|machine| machine.owner == now.owner))
 }
 
 /// Whether a request failed because another process had changed the machine since the snapshot.

@@ -175,7 +175,9 @@ fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
 
 /// Checks all scripts, so that a password stays secret if its script name is misspelled.
 fn is_secret_parameter(name: &str, scripts: &[Script]) -> bool {
-    let mut declarations = scripts.iter().filter_map(|it| it.parameters.get(name));
+    let mut declarations = scripts
+        .iter()
+        .filter_map(|script| script.parameters.get(name));
     names_secret(name) || declarations.any(|declaration| declaration["type"] == "password")
 }
 

@@ -29,13 +29,14 @@ impl OtherFile {
         let objects: Vec<Value> = objects
             .iter()
             .map(Node::to_json)
-            .filter(|it| !it.is_null())
+            .filter(|object| !object.is_null())
             .collect();
 
-        let is_object = |it: &Value| it["apiVersion"].is_string() && it["kind"].is_string();
+        let is_object =
+            |object: &Value| object["apiVersion"].is_string() && object["kind"].is_string();
         let has_terraform_name = [".tf", ".tf.json", ".tfvars", ".tfvars.json"]
             .iter()
-            .any(|it| file.ends_with(it));
+            .any(|extension| file.ends_with(extension));
         let foreign =
             ForeignFile::detect(text).or(has_terraform_name.then_some(ForeignFile::Terraform));
 
@@ -51,9 +52,9 @@ impl OtherFile {
                 (kind.description(), format!("import it with `{command}`"))
             }
             Some(kind) => (kind.description(), describe_hint()),
-            None if objects
-                .first()
-                .is_some_and(|it| it["kind"] == "Config" && it["clusters"].is_array()) =>
+            None if objects.first().is_some_and(|object| {
+                object["kind"] == "Config" && object["clusters"].is_array()
+            }) =>
             {
                 (
                     "a kubeconfig",
@@ -63,7 +64,7 @@ impl OtherFile {
                 )
             }
             None if !objects.is_empty() && objects.iter().all(is_object) => {
-                let hint = match objects.iter().any(|it| it["kind"] == "Cluster") {
+                let hint = match objects.iter().any(|object| object["kind"] == "Cluster") {
                     true => format!(
                         "convert it to a document with `{}`",
                         Suggestion::command(["manifests", "--read", file])

@@ -79,7 +79,7 @@ impl Kind {
     pub(super) fn conflicts_with(&self, other: &Self) -> bool {
         let (below, of_other) = (self.parent_names(), other.parent_names());
         let is_bond = |kind: &Self| matches!(kind, Self::Bond { .. });
-        below.iter().any(|it| of_other.contains(it))
+        below.iter().any(|parent| of_other.contains(parent))
             && (is_bond(self)
                 || is_bond(other)
                 || self.uses_parents_exclusively() && other.uses_parents_exclusively())

@@ -44,7 +44,10 @@ impl Network {
         description: &MachineDescription,
     ) -> Result<Vec<Step>, Error> {
         let wanted = self.desired_interfaces(description)?;
-        let by_name: BTreeMap<_, _> = wanted.iter().map(|it| (it.name.as_str(), it)).collect();
+        let by_name: BTreeMap<_, _> = wanted
+            .iter()
+            .map(|interface| (interface.name.as_str(), interface))
+            .collect();
         let to_delete = self.interfaces_to_delete(description, &by_name)?;
         let mut change = Planner {
             network: self,
@@ -76,7 +79,7 @@ impl Network {
         let made: Vec<_> = self
             .interfaces
             .iter()
-            .map(|it| (it, interface_kind(it)))
+            .map(|interface| (interface, interface_kind(interface)))
             .collect();
         let made = made.iter().filter(|(_, kind)| *kind != Kind::Physical);
 
@@ -152,10 +155,12 @@ impl Network {
         wanted: &[DesiredInterface],
         to_delete: &BTreeSet<&str>,
     ) -> Result<BTreeMap<String, Option<i64>>, Error> {
-        let existing = self
-            .interfaces
-            .iter()
-            .map(|it| (it.name.clone(), it.vlan.as_ref().map(|vlan| vlan.id)));
+        let existing = self.interfaces.iter().map(|interface| {
+            (
+                interface.name.clone(),
+                interface.vlan.as_ref().map(|vlan| vlan.id),
+            )
+        });
         let mut vlans: BTreeMap<String, Option<i64>> = existing.collect();
         let mut chosen: BTreeSet<&str> = BTreeSet::new();
 
@@ -185,8 +190,8 @@ impl Network {
 
                 let parent_kind = wanted
                     .iter()
-                    .find(|it| it.name == *parent)
-                    .map(|it| it.kind.clone());
+                    .find(|desired| desired.name == *parent)
+                    .map(|desired| desired.kind.clone());
                 let parent_kind =
                     parent_kind.or_else(|| self.find_interface(parent).map(interface_kind));
                 match (&interface.kind, parent_kind) {
@@ -224,8 +229,8 @@ impl Network {
                         || !matches!(
                             wanted
                                 .iter()
-                                .find(|it| it.name == *parent)
-                                .map(|it| &it.kind),
+                                .find(|desired| desired.name == *parent)
+                                .map(|desired| &desired.kind),
                             None | Some(Kind::Physical)
                         );
                     if is_fixed {
@@ -243,8 +248,8 @@ impl Network {
 
                 let has_links = wanted
                     .iter()
-                    .find(|it| it.name == *parent)
-                    .and_then(|it| it.links.as_ref());
+                    .find(|desired| desired.name == *parent)
+                    .and_then(|desired| desired.links.as_ref());
                 if interface.kind.uses_parents_exclusively()
                     && has_links.is_some_and(|links| !links.is_empty())
                 {
@@ -261,7 +266,10 @@ impl Network {
             let Some(bond_or_bridge) = self.containing_bond_or_bridge(name, to_delete) else {
                 continue;
             };
-            let has_links = interface.links.as_ref().is_some_and(|it| !it.is_empty());
+            let has_links = interface
+                .links
+                .as_ref()
+                .is_some_and(|links| !links.is_empty());
             if has_links || vlans.get(name) != vlans.get(&bond_or_bridge.name) {
                 return Err(Error::invalid_input(format!(
                     "interface \"{name}\" is a member of \"{}\" and cannot have its own VLAN or IP address",
@@ -281,7 +289,7 @@ impl Network {
             let stays = wanted.links.is_none()
                 && address_assignments(is)
                     .iter()
-                    .any(|(it, _)| it.subnet.is_some());
+                    .any(|(address, _)| address.subnet.is_some());
             kind.uses_parents_exclusively()
                 && !stays
                 && !below.iter().any(|part| before.contains(part))
@@ -344,7 +352,7 @@ impl<'a> Planner<'a> {
         let is = self
             .network
             .find_interface(name)
-            .map(|it| InterfaceDisplay(it).to_string());
+            .map(|interface| InterfaceDisplay(interface).to_string());
         let should = self.wanted.get(name).map(|wanted| {
             let vlan = self.vlans.get(name).copied().flatten();
             format_interface(
@@ -556,12 +564,15 @@ impl<'a> Planner<'a> {
             let is = self.kept_interface(other);
             let wanted = self.wanted.get(other.as_str());
             let kind = wanted
-                .map(|it| it.kind.clone())
+                .map(|desired| desired.kind.clone())
                 .or_else(|| is.map(interface_kind));
             kind.is_some_and(|kind| kind.parent_names().iter().any(|below| *below == name))
         };
         let above = self.vlans.keys().filter(is_on_it).map(|other| {
-            let wanted = self.wanted.get(other.as_str()).and_then(|it| it.mtu);
+            let wanted = self
+                .wanted
+                .get(other.as_str())
+                .and_then(|desired| desired.mtu);
             let is = self.network.find_interface(other);
             let set = wanted
                 .map(i64::from)
@@ -610,7 +621,7 @@ fn check_parent_conflicts(wanted: &[DesiredInterface]) -> Result<(), Error> {
         if let Some(other) = wanted
             .iter()
             .skip(index + 1)
-            .find(|it| it.kind.conflicts_with(&one.kind))
+            .find(|desired| desired.kind.conflicts_with(&one.kind))
         {
             return Err(Error::invalid_input(format!(
                 "interfaces \"{}\" and \"{}\" cannot share the same parent interface",

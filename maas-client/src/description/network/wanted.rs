@@ -159,10 +159,10 @@ impl Network {
 
         let own = |name: &str| self.find_interface(name)?.vlan.as_ref().map(|vlan| vlan.id);
         let below = described
-            .map(|it| it.kind.parent_names())
+            .map(|desired| desired.kind.parent_names())
             .unwrap_or_default();
         let beside = described
-            .and_then(|it| it.vlan)
+            .and_then(|desired| desired.vlan)
             .or_else(|| own(interface))
             .or_else(|| below.iter().find_map(|name| own(name)));
         let fabric = beside
@@ -180,7 +180,12 @@ impl Network {
 
         let known = self.vlans.iter().filter(|vlan| vlan.vid != 0);
         let known: Vec<_> = known
-            .map(|it| format!("{} (ID {}, {} in {})", it.vid, it.id, it.name, it.fabric))
+            .map(|vlan| {
+                format!(
+                    "{} (ID {}, {} in {})",
+                    vlan.vid, vlan.id, vlan.name, vlan.fabric
+                )
+            })
             .collect();
         let what = if tagged.is_empty() {
             format!("VLAN {given} not found")
@@ -370,7 +375,10 @@ impl Network {
                 wanted.iter().any(|other| below.contains(&&other.name))
             };
             let Some(next) = wanted.iter().position(|interface| !waits(interface)) else {
-                let names: Vec<_> = wanted.iter().map(|it| it.name.as_str()).collect();
+                let names: Vec<_> = wanted
+                    .iter()
+                    .map(|interface| interface.name.as_str())
+                    .collect();
                 return Err(Error::invalid_input(format!(
                     "circular dependency between interfaces {}",
                     names.join(", ")

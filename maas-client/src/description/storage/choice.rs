@@ -93,8 +93,8 @@ impl Storage {
             let is_it = |found: &&BlockDevice| !taken.contains(&found.name) && is_known(found);
             let Some(found) = self.physical_disks().find(is_it) else {
                 let existing = self.disks.iter();
-                let existing =
-                    existing.map(|it| format!("{} ({} GB)", it.name, it.size / 1_000_000_000));
+                let existing = existing
+                    .map(|disk| format!("{} ({} GB)", disk.name, disk.size / 1_000_000_000));
                 return Err(Error::invalid_input(format!(
                     "`disks`: no remaining disk matches \"{}\"",
                     disk.name
@@ -103,9 +103,11 @@ impl Storage {
             };
 
             // Reject a duplicate even if another entry has claimed it, because the installer uses the same identifiers.
-            let mut others = self.physical_disks().filter(|it| it.name != found.name);
+            let mut others = self
+                .physical_disks()
+                .filter(|other| other.name != found.name);
             if selector_kind(disk) == SelectorKind::UniqueId
-                && let Some(other) = others.find(|it| matches_selectors(disk, it))
+                && let Some(other) = others.find(|other| matches_selectors(disk, other))
             {
                 return Err(Error::invalid_input(format!(
                     "`disks`: both \"{}\" and \"{}\" match the entry \"{}\"",
@@ -184,7 +186,7 @@ impl Storage {
             .iter()
             .flat_map(|group| &group.devices);
         let bcaches = description.bcaches.iter();
-        let bcaches = bcaches.flat_map(|it| [&it.backing_device, &it.cache_device]);
+        let bcaches = bcaches.flat_map(|bcache| [&bcache.backing_device, &bcache.cache_device]);
         let named = raids
             .chain(groups)
             .chain(bcaches)
@@ -212,12 +214,12 @@ impl Storage {
         let only = |serial: &String| {
             let by_serial = DiskDescription::new().serial(serial);
             self.physical_disks()
-                .filter(|it| matches_selectors(&by_serial, it))
+                .filter(|disk| matches_selectors(&by_serial, disk))
                 .count()
                 == 1
         };
         let hint = if let Some(serial) =
-            text(&disk.serial).filter(|it| serial.is_some() && only(it))
+            text(&disk.serial).filter(|number| serial.is_some() && only(number))
         {
             format!("use `serial: {serial:?}`")
         } else if is_persistent && let Some(path) = text(&disk.id_path) {

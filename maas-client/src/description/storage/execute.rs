@@ -52,7 +52,7 @@ impl Storage {
             let components = device.components().into_iter();
             let written = WriteEffect {
                 components: components
-                    .map(|it| component_fingerprint(it, filesystem.as_ref()))
+                    .map(|component| component_fingerprint(component, filesystem.as_ref()))
                     .collect(),
                 side_effects: side_effects(&device),
             };
@@ -82,7 +82,7 @@ impl Storage {
                 components: device
                     .components()
                     .into_iter()
-                    .map(|it| (it, None))
+                    .map(|component| (component, None))
                     .collect(),
                 side_effects: side_effects(device),
             };

@@ -63,7 +63,7 @@ impl Storage {
             wanted: &wanted,
             described: wanted
                 .iter()
-                .map(|(name, it)| (name.as_str(), it))
+                .map(|(name, device)| (name.as_str(), device))
                 .collect(),
             uses: usage_by_device(&wanted)?,
             unwanted: self.deletion_candidates(description, &wanted)?,
@@ -129,15 +129,17 @@ impl Storage {
         let pending_deletions = self
             .devices
             .iter()
-            .filter(|(_, it)| self.is_marked_for_deletion(it));
+            .filter(|(_, device)| self.is_marked_for_deletion(device));
         unwanted.extend(pending_deletions.map(|(name, _)| name.as_str()));
 
         loop {
             let before = unwanted.len();
             for (name, device) in &self.devices {
                 let below = device.kind.parent_names();
-                let stands =
-                    !below.is_empty() && below.iter().all(|it| unwanted.contains(it.as_str()));
+                let stands = !below.is_empty()
+                    && below
+                        .iter()
+                        .all(|parent| unwanted.contains(parent.as_str()));
                 if stands || self.is_unused_cache_set(name, device, &unwanted) {
                     unwanted.insert(name);
                 }
@@ -152,9 +154,16 @@ impl Storage {
     /// filesystem after a boot partition or in its own volume group.
     fn replaced_devices(&self, wanted: &[(String, Device)]) -> BTreeSet<&str> {
         let place = |device: &Device| device.filesystem.as_ref()?.mount_point.clone();
-        let mount_points: BTreeSet<_> = wanted.iter().filter_map(|(_, it)| place(it)).collect();
-        let below = wanted.iter().flat_map(|(_, it)| it.kind.parent_names());
-        let formatted = wanted.iter().filter(|(_, it)| it.filesystem.is_some());
+        let mount_points: BTreeSet<_> = wanted
+            .iter()
+            .filter_map(|(_, device)| place(device))
+            .collect();
+        let below = wanted
+            .iter()
+            .flat_map(|(_, device)| device.kind.parent_names());
+        let formatted = wanted
+            .iter()
+            .filter(|(_, device)| device.filesystem.is_some());
         let divided: BTreeSet<_> = below.chain(formatted.map(|(name, _)| name)).collect();
 
         let is_replaced = |name: &str, device: &Device| {
@@ -259,7 +268,7 @@ impl<'a> Planner<'a> {
                     .kind
                     .parent_names()
                     .iter()
-                    .any(|it| self.to_delete.contains(it.as_str()))
+                    .any(|parent| self.to_delete.contains(parent.as_str()))
                     || self.must_be_recreated(name, device)
                 {
                     self.to_delete.insert(name);
@@ -379,7 +388,7 @@ impl<'a> Planner<'a> {
 
         let shown: Vec<_> = lost
             .iter()
-            .map(|(name, it)| format!("`{name}` ({it})"))
+            .map(|(name, device)| format!("`{name}` ({device})"))
             .collect();
         let remove: BTreeSet<_> = lost
             .iter()
@@ -602,7 +611,7 @@ impl<'a> Planner<'a> {
                         .kind
                         .parent_names()
                         .iter()
-                        .any(|it| it == *name)
+                        .any(|parent| parent == *name)
                 })
             };
             let next = left

@@ -56,7 +56,9 @@ const DEFAULT_RELEASE: &str = "noble";
 
 /// The title of an image. April releases of even years are LTS.
 fn release_title(number: &str) -> String {
-    let year = number.strip_suffix(".04").and_then(|it| it.parse().ok());
+    let year = number
+        .strip_suffix(".04")
+        .and_then(|year| year.parse().ok());
     match year.is_some_and(|year: u32| year.is_multiple_of(2)) {
         true => format!("{number} LTS"),
         false => number.to_owned(),
@@ -99,12 +101,15 @@ pub(crate) fn import(state: &mut State) {
         let (system, release) = (&selection["os"], &selection["release"]);
         let name = [system, release].map(|part| part.as_str().unwrap_or_default());
         let name = name.join("/");
-        let number = RELEASES.iter().find(|it| *release == it.0).map(|it| it.1);
+        let number = RELEASES
+            .iter()
+            .find(|known| *release == known.0)
+            .map(|known| known.1);
         for arch in ARCHITECTURES {
             let arches = array_items(&selection["arches"]);
             let architecture = format!("{arch}/ga-{}", number.unwrap_or_default());
             let is_same_image =
-                |it: &Value| it["name"] == name && it["architecture"] == architecture;
+                |image: &Value| image["name"] == name && image["architecture"] == architecture;
             if number.is_some()
                 && arches
                     .iter()
@@ -117,7 +122,7 @@ pub(crate) fn import(state: &mut State) {
     }
 
     let mut known = state.objects_of(&BOOT_RESOURCE).iter();
-    let Some(like) = known.find(|it| it["type"] == "Synced").cloned() else {
+    let Some(like) = known.find(|image| image["type"] == "Synced").cloned() else {
         return;
     };
     let images = missing.into_iter().map(|(name, architecture, number)| {

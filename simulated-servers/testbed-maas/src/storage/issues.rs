@@ -24,7 +24,10 @@ impl Storage {
             .any(|(volume, _, own)| {
                 let below = self.devices.iter().find(|below| match volume {
                     Volume::Device(id) => below.id == id,
-                    Volume::Partition(id) => below.partitions().iter().any(|it| it.id == id),
+                    Volume::Partition(id) => below
+                        .partitions()
+                        .iter()
+                        .any(|partition| partition.id == id),
                 });
                 own.fstype.starts_with("bcache-")
                     || below.is_some_and(|below| self.is_on_bcache(below))
@@ -35,7 +38,10 @@ impl Storage {
     fn file_systems(&self, in_use: bool) -> impl Iterator<Item = (&BlockDevice, &FileSystem)> {
         self.devices.iter().flat_map(move |device| {
             let whole = device.table.is_none().then_some(&device.formatted);
-            let partitions = device.partitions().iter().map(|it| &it.formatted);
+            let partitions = device
+                .partitions()
+                .iter()
+                .map(|partition| &partition.formatted);
             let all = whole.into_iter().chain(partitions);
             all.filter_map(move |formatted| {
                 Some((device, formatted.effective_file_system(in_use)?))
@@ -68,12 +74,12 @@ impl Storage {
 
         let mounted = |place: &'static str| {
             self.file_systems(what.in_use)
-                .filter(move |(_, it)| it.mount_point.as_deref() == Some(place))
+                .filter(move |(_, filesystem)| filesystem.mount_point.as_deref() == Some(place))
                 .map(|(device, _)| self.is_on_bcache(device))
         };
         let has = |kinds: &[&str]| {
             let mut all = self.file_systems(what.in_use);
-            all.any(|(_, it)| kinds.contains(&&*it.fstype))
+            all.any(|(_, filesystem)| kinds.contains(&&*filesystem.fstype))
         };
         let has_boot = mounted("/boot").any(|on_bcache| !on_bcache);
         let needs_boot = what.is_arm64 && self.firmware != Firmware::Uefi;

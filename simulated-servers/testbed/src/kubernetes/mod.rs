@@ -76,7 +76,7 @@ impl Request<'_> {
     fn list_matching<'v>(&self, kind: &str, objects: impl IntoIterator<Item = &'v Value>) -> Value {
         let objects = objects
             .into_iter()
-            .filter(|it| self.selector.matches_object(it));
+            .filter(|object| self.selector.matches_object(object));
         list_json(kind, &Vec::from_iter(objects))
     }
 }
@@ -93,7 +93,12 @@ impl Cluster {
 
     /// Handles an authenticated request. `path` is relative to the server's URL.
     pub fn respond(&mut self, path: &str, parts: &Parts, body: &[u8]) -> Response<Bytes> {
-        let header = |name: HeaderName| parts.headers.get(name).and_then(|it| it.to_str().ok());
+        let header = |name: HeaderName| {
+            parts
+                .headers
+                .get(name)
+                .and_then(|value| value.to_str().ok())
+        };
         let path = Vec::from_iter(path.trim_matches('/').split('/'));
         let selector = Selector::from_query(parts.uri.query().unwrap_or_default());
         let result = selector.and_then(|selector| {
@@ -102,12 +107,13 @@ impl Cluster {
                 path: &path,
                 selector,
                 manager: header(header::USER_AGENT)
-                    .and_then(|it| it.split('/').next())
+                    .and_then(|agent| agent.split('/').next())
                     .unwrap_or("unknown"),
                 body: serde_json::from_slice(body).unwrap_or_default(),
             })
         });
-        let wants_table = header(header::ACCEPT).is_some_and(|it| it.contains("as=Table"));
+        let wants_table =
+            header(header::ACCEPT).is_some_and(|accepted| accepted.contains("as=Table"));
         match result {
             Ok((status, body)) if wants_table => {
                 json_response(status, &table::to_table(body, self.now_ms))
@@ -193,7 +199,7 @@ impl Cluster {
                 let pods = self.pods.values();
                 request.list_matching(
                     "Pod",
-                    pods.filter(|it| it["metadata"]["namespace"] == *namespace),
+                    pods.filter(|pod| pod["metadata"]["namespace"] == *namespace),
                 )
             }
             ["namespaces", namespace, "pods", name] => self.pod(namespace, name)?.clone(),

@@ -41,7 +41,7 @@ pub(super) fn record_manager(object: &mut Value, manager: &str, patch: &Value) {
         .as_array()
         .cloned()
         .unwrap_or_default();
-    if entries.iter().all(|it| it["manager"] != manager) {
+    if entries.iter().all(|entry| entry["manager"] != manager) {
         entries.push(json!({"manager": manager, "operation": "Update", "fieldsType": "FieldsV1"}));
     }
     for entry in &mut entries {

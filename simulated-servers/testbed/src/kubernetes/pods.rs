@@ -101,7 +101,8 @@ impl Cluster {
     /// tolerate every taint. Its volumes stay attached until a test detaches them.
     pub(super) fn clear_out_of_service_node(&mut self, node: &Value) {
         let mut taints = node["spec"]["taints"].as_array().into_iter().flatten();
-        if is_ready(node) || taints.all(|it| it["key"] != "node.kubernetes.io/out-of-service") {
+        if is_ready(node) || taints.all(|taint| taint["key"] != "node.kubernetes.io/out-of-service")
+        {
             return;
         }
         let leaving = self.pods.iter().filter(|(_, pod)| {

@@ -69,7 +69,7 @@ fn node_cells(node: &Value, age: &str) -> Value {
     let labels = node["metadata"]["labels"].as_object();
     let names = labels.into_iter().flat_map(|labels| labels.keys());
     let roles: Vec<&str> = names
-        .filter_map(|it| it.strip_prefix("node-role.kubernetes.io/"))
+        .filter_map(|name| name.strip_prefix("node-role.kubernetes.io/"))
         .collect();
     let roles = match &*roles {
         [] => "<none>".to_owned(),

@@ -158,7 +158,7 @@ pub(crate) fn validate_credentials(
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     call.page_reply(
         visible_accounts(state, call)
-            .map(|it| it.to_json(state))
+            .map(|account| account.to_json(state))
             .collect(),
     )
 }
@@ -287,7 +287,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let users = state
         .clusters
         .iter()
-        .filter(|it| it.account_uid == uid && !it.is_deleted());
+        .filter(|cluster| cluster.account_uid == uid && !cluster.is_deleted());
     let users: Vec<String> = users
         .map(|cluster| format!("cluster '{}'", cluster.name))
         .collect();

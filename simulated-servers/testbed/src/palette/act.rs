@@ -177,7 +177,8 @@ impl State {
                     region.end_vm_host(system_id)?;
                 }
                 let mut nodes = self.nodes.iter();
-                let is_virtual = nodes.any(|it| it.system_id == *system_id && it.vm_host.is_some());
+                let is_virtual =
+                    nodes.any(|node| node.system_id == *system_id && node.vm_host.is_some());
                 let message = match (self.edge_hosts.get_mut(system_id), self.planner) {
                     (None, _) if is_virtual && delete_if_undeployed(region, system_id) => {
                         format!("machine '{system_id}' was removed before it was created")

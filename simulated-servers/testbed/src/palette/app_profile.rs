@@ -57,7 +57,7 @@ pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
     let fresh = build_tier(state, fresh_uid.clone(), &call.body);
 
     let mut profiles = state.objects.iter_mut();
-    let profile = profiles.find(|it| it.kind_name == "appprofile" && it.uid == uid);
+    let profile = profiles.find(|profile| profile.kind_name == "appprofile" && profile.uid == uid);
     let profile = profile.ok_or_else(|| ApiError::not_found("appprofile", uid))?;
 
     let mut tiers = array_items(&profile.spec["appTiers"]).to_vec();

@@ -99,7 +99,11 @@ impl Call {
         }
         let fits = |item: &Value| {
             let mut alternatives = alternatives.iter();
-            alternatives.any(|conditions| conditions.iter().all(|it| it.matches_item(item)))
+            alternatives.any(|conditions| {
+                conditions
+                    .iter()
+                    .all(|condition| condition.matches_item(item))
+            })
         };
         Ok(items.into_iter().filter(fits).collect())
     }

@@ -337,7 +337,7 @@ impl Cluster {
 
         let references = |list: &str| {
             let resources = self.resources.get(list).into_iter().flatten();
-            let reference = |it: &Value| json!({"kind": list, "name": it["metadata"]["name"], "uid": it["metadata"]["uid"]});
+            let reference = |resource: &Value| json!({"kind": list, "name": resource["metadata"]["name"], "uid": resource["metadata"]["uid"]});
             resources.map(reference).collect::<Vec<_>>()
         };
         config.insert(

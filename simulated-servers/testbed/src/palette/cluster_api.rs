@@ -357,7 +357,7 @@ impl<'s> Controllers<'s> {
     /// Deletes workers that have been `NotReady` for too long, so that they are replaced.
     fn remediate_unhealthy_workers(&mut self, cluster: &Cluster, pool: &Pool<'_>) {
         let mut pools = cluster.pools.iter();
-        let Some(known) = pools.find(|it| it.name == pool.spec.id) else {
+        let Some(known) = pools.find(|known| known.name == pool.spec.id) else {
             return;
         };
 
@@ -570,7 +570,7 @@ fn running_vm_hosts(
     let serves = |host: &VmHostSummary| {
         let mut machines = machines.iter();
         let server = machines.find(|machine| machine.system_id == host.system_id);
-        server.is_some_and(|it| it.status == "Deployed" && it.power_state == "on")
+        server.is_some_and(|machine| machine.status == "Deployed" && machine.power_state == "on")
     };
     vm_hosts.into_iter().filter(serves).collect()
 }

@@ -81,8 +81,8 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
     let spec = &call.body["spec"];
     let attached = array_items(&spec["profiles"])
         .iter()
-        .filter_map(|it| state.profile(string_field(it, "uid")).ok());
-    let packs = Vec::from_iter(attached.flat_map(|it| it.packs.clone()));
+        .filter_map(|reference| state.profile(string_field(reference, "uid")).ok());
+    let packs = Vec::from_iter(attached.flat_map(|profile| profile.packs.clone()));
     let unmet = unmet_constraints(state.rules, &packs, &spec["machinepoolconfig"]);
     results.extend(
         unmet
@@ -222,7 +222,8 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
         None => resolve_profiles(state, spec)?,
     };
 
-    let policy = |name: &str| Some(spec["policies"][name].clone()).filter(|it| !it.is_null());
+    let policy =
+        |name: &str| Some(spec["policies"][name].clone()).filter(|policy| !policy.is_null());
     let (backup, scan) = (policy("backupPolicy"), policy("scanPolicy"));
     if let Some(backup) = &backup {
         super::cluster_feature::check_backup_location(state, backup)?;
@@ -460,12 +461,15 @@ pub(crate) fn get_cost_rate(state: &State, call: &Call) -> HandlerResult {
         "" => array_items(&call.body["machinepoolconfig"])
             .iter()
             .map(|wanted| {
-                Pool::from_request_json(wanted, "", state.rules).map(|it| pool(&it.name, it.size))
+                Pool::from_request_json(wanted, "", state.rules)
+                    .map(|requested| pool(&requested.name, requested.size))
             })
             .collect::<Result<_, _>>()?,
         uid => {
             let pools = state.cluster(uid)?.pools.iter();
-            pools.map(|it| pool(&it.name, it.size)).collect()
+            pools
+                .map(|stored| pool(&stored.name, stored.size))
+                .collect()
         }
     };
     let rate = json!({"compute": 0, "storage": 0, "total": 0});

@@ -110,7 +110,7 @@ pub(crate) fn list_clusters_using_location(state: &State, call: &Call) -> Handle
         .iter()
         .filter(|cluster| !cluster.is_deleted() && cluster.backup.as_ref().is_some_and(uses));
     let clusters: Vec<Value> = clusters
-        .map(|it| json!({"kind": "spectrocluster", "name": it.name, "uid": it.uid}))
+        .map(|cluster| json!({"kind": "spectrocluster", "name": cluster.name, "uid": cluster.uid}))
         .collect();
     call.shaped_reply(state, &json!({"clusters": clusters}))
 }

@@ -25,7 +25,7 @@ pub(crate) fn resolve_profile(
     if state.rules.removes_unnamed_packs && !named.is_empty() {
         profile
             .packs
-            .retain(|pack| named.iter().any(|it| it["name"] == *pack.name));
+            .retain(|pack| named.iter().any(|entry| entry["name"] == *pack.name));
     }
 
     for (at, values) in array_items(&wanted["packValues"]).iter().enumerate() {
@@ -60,7 +60,7 @@ pub(crate) fn resolve_profile(
 pub(crate) fn ensure_one_infra_profile(profiles: &[Profile], place: &str) -> Result<(), ApiError> {
     let infras = profiles
         .iter()
-        .filter(|it| it.pack_for_layer("k8s").is_some())
+        .filter(|profile| profile.pack_for_layer("k8s").is_some())
         .count();
     if infras == 1 {
         return Ok(());
@@ -118,8 +118,8 @@ pub(crate) fn resolve_template_profiles(
     given: &[Value],
 ) -> Result<Vec<Profile>, ApiError> {
     let wanted = array_items(&template["profiles"]);
-    let is_known = |it: &Value| wanted.iter().any(|known| known["uid"] == it["uid"]);
-    if let Some(unknown) = given.iter().position(|it| !is_known(it)) {
+    let is_known = |profile: &Value| wanted.iter().any(|known| known["uid"] == profile["uid"]);
+    if let Some(unknown) = given.iter().position(|profile| !is_known(profile)) {
         let message = format!(
             "spec.profiles[{unknown}].uid: the cluster template has no such profile; set variables only for the template's profiles"
         );
@@ -129,7 +129,7 @@ pub(crate) fn resolve_template_profiles(
     let mut profiles = Vec::new();
     for (at, wanted) in wanted.iter().enumerate() {
         let mut wanted = wanted.clone();
-        if let Some(own) = given.iter().find(|it| it["uid"] == wanted["uid"]) {
+        if let Some(own) = given.iter().find(|profile| profile["uid"] == wanted["uid"]) {
             merge_lists_by_key(
                 &mut wanted["variables"],
                 array_items(&own["variables"]),
@@ -171,16 +171,16 @@ pub(crate) fn get_pack_config(state: &State, call: &Call) -> HandlerResult {
         .cluster(call.path_param("uid"))?
         .profiles
         .iter()
-        .find(|it| it.uid == call.path_param("profileUid"));
+        .find(|profile| profile.uid == call.path_param("profileUid"));
     let pack = profile
-        .and_then(|it| it.packs.iter().find(|it| it.name == name))
+        .and_then(|profile| profile.packs.iter().find(|pack| pack.name == name))
         .ok_or_else(|| ApiError::not_found("pack", name))?;
     let inherited = profile
-        .and_then(|it| it.inherited.iter().find(|it| it.name == name))
+        .and_then(|profile| profile.inherited.iter().find(|pack| pack.name == name))
         .unwrap_or(pack);
     let manifests = pack.manifests.iter().map(|own| {
-let parent = inherited.manifests.iter().find(|it| it.name == own.name);
-let is_overridden = parent.is_some_and(|it| it.content != own.content);
+let parent = inherited.manifests.iter().find(|manifest| manifest.name == own.name);
+let is_overridden = parent.is_some_and(|manifest| manifest.content != own.content);
 json!({"name": own.name, "uid": own.uid, "parentUid": parent.map_or("", |it| &it.uid), "isOverridden": is_overridden})
 });
     let mut spec = pack.reference_json();
@@ -213,7 +213,11 @@ pub(crate) fn set_variables(state: &mut State, call: &Call) -> HandlerResult {
         let profile = profiles.iter_mut().find(|profile| profile.uid == uid);
         let profile = profile.ok_or_else(|| ApiError::not_found("clusterprofile", uid))?;
         let fresh = array_items(&wanted["variables"]);
-        let is_fresh = |known: &Value| fresh.iter().any(|it| it["name"] == known["name"]);
+        let is_fresh = |known: &Value| {
+            fresh
+                .iter()
+                .any(|variable| variable["name"] == known["name"])
+        };
         profile.variables.retain(|known| !is_fresh(known));
         profile.variables.extend_from_slice(fresh);
         profile::check_variables(profile, &profile.variables, &format!("[{at}]"))?;
@@ -347,7 +351,7 @@ pub(crate) fn list_profile_updates(state: &State, call: &Call) -> HandlerResult 
         true => cluster
             .profiles
             .iter()
-            .filter_map(|it| state.profile(&it.uid).ok())
+            .filter_map(|copy| state.profile(&copy.uid).ok())
             .collect(),
         false => state.republished_profiles(cluster),
     };
@@ -371,7 +375,7 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
     for fresh in state.republished_profiles(cluster) {
         let given = array_items(&call.body["profiles"])
             .iter()
-            .find(|it| it["uid"] == fresh.uid.as_str());
+            .find(|given| given["uid"] == fresh.uid.as_str());
         if given.is_none() && !array_items(&call.body["profiles"]).is_empty() {
             continue;
         }
@@ -412,8 +416,9 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
     let mut clusters: Vec<String> = named.map(str::to_owned).collect();
     if clusters.is_empty() {
         let all = state.clusters.iter();
-        let made_of_it =
-            all.filter(|it| it.template_uid.as_deref() == Some(uid) && it.state() == "Running");
+        let made_of_it = all.filter(|cluster| {
+            cluster.template_uid.as_deref() == Some(uid) && cluster.state() == "Running"
+        });
         clusters = made_of_it.map(|cluster| cluster.uid.clone()).collect();
     }
 
@@ -424,7 +429,7 @@ pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
         let known = known.filter(|known| {
             array_items(&template["profiles"])
                 .iter()
-                .any(|it| it["uid"] == known.uid.as_str())
+                .any(|profile| profile["uid"] == known.uid.as_str())
         });
         let given: Vec<Value> = known
             .map(|known| json!({"uid": known.uid, "variables": known.variables}))
@@ -475,12 +480,12 @@ pub(crate) fn list_notifications(state: &State, call: &Call) -> HandlerResult {
     let clusters = state
         .clusters
         .iter()
-        .filter(|it| uid.is_empty() || it.uid == uid);
+        .filter(|cluster| uid.is_empty() || cluster.uid == uid);
     let mut all: Vec<Value> = clusters
-        .flat_map(|it| cluster_notifications(state, it))
+        .flat_map(|cluster| cluster_notifications(state, cluster))
         .collect();
     if let Some(is_done) = call.query_param("isDone") {
-        all.retain(|it| it["action"]["isDone"] == (is_done == "true"));
+        all.retain(|notification| notification["action"]["isDone"] == (is_done == "true"));
     }
     call.list_reply(state, all)
 }

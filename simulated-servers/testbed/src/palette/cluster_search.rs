@@ -266,7 +266,9 @@ pub(crate) fn list_metadata(state: &State, call: &Call) -> HandlerResult {
         .clusters
         .iter()
         .filter(|cluster| text_matches(name, &cluster.name))
-        .filter(|it| !it.is_deleted() && !it.is_gateway && state.is_cluster_in_scope(call, it))
+        .filter(|cluster| {
+            !cluster.is_deleted() && !cluster.is_gateway && state.is_cluster_in_scope(call, cluster)
+        })
         .map(|cluster| cluster.metadata_json(state))
         .collect();
     Ok(Reply::ok(json!({"items": items})))
@@ -286,9 +288,9 @@ pub(crate) fn list_tags(state: &State, call: &Call) -> HandlerResult {
     let clusters = state
         .clusters
         .iter()
-        .filter(|it| state.is_cluster_in_scope(call, it));
-    let tags =
-        clusters.flat_map(|it| array_items(&filter_property_value(state, it, "tags")).to_vec());
+        .filter(|cluster| state.is_cluster_in_scope(call, cluster));
+    let tags = clusters
+        .flat_map(|cluster| array_items(&filter_property_value(state, cluster, "tags")).to_vec());
     let mut tags: Vec<String> = tags
         .map(|tag| tag.as_str().unwrap_or_default().to_owned())
         .collect();

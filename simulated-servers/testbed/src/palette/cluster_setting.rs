@@ -209,7 +209,7 @@ pub(crate) fn renew_certificates(state: &mut State, call: &Call) -> HandlerResul
 pub(crate) fn list_all_namespaces(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.path_param("uid"))?;
     let own = cluster.resources.get("namespaces").into_iter().flatten();
-    let own = own.map(|it| string_field(&it["metadata"], "name"));
+    let own = own.map(|namespace| string_field(&namespace["metadata"], "name"));
     let names = ["default", "kube-node-lease", "kube-public", "kube-system"];
     let all: Vec<Value> = names
         .into_iter()

@@ -92,7 +92,10 @@ fn pools_using_host<'s>(
     state: &'s State,
     uid: &str,
 ) -> impl Iterator<Item = (&'s Cluster, &'s Pool)> {
-    let clusters = state.clusters.iter().filter(|it| !it.is_deleted());
+    let clusters = state
+        .clusters
+        .iter()
+        .filter(|cluster| !cluster.is_deleted());
     let pools = clusters.flat_map(|cluster| cluster.pools.iter().map(move |pool| (cluster, pool)));
     pools.filter(move |(_, pool)| pool.has_edge_host(uid))
 }
@@ -113,7 +116,7 @@ pub(crate) fn check_pool_hosts(
                 let message = format!("Edge host '{uid}' is not registered");
                 return Err(ApiError::new(400, "EdgeHostDeviceNotRegistered", message));
             }
-            let is_twice = pools.iter().filter(|it| it.has_edge_host(uid)).count() > 1;
+            let is_twice = pools.iter().filter(|pool| pool.has_edge_host(uid)).count() > 1;
             let mut others = pools_using_host(state, uid).filter(|(user, _)| user.uid != cluster);
             if is_twice || others.next().is_some() {
                 let message = format!("machinepoolconfig: another pool has edge host '{uid}'");

@@ -220,7 +220,7 @@ impl State {
         let found = self
             .profiles
             .iter()
-            .find(|it| it.name == profile::GATEWAY_PROFILE_NAME);
+            .find(|profile| profile.name == profile::GATEWAY_PROFILE_NAME);
         found.ok_or_else(|| ApiError::not_found("clusterprofile", profile::GATEWAY_PROFILE_NAME))
     }
 
@@ -248,13 +248,13 @@ impl State {
         let wanted: Vec<_> = cluster
             .pools
             .iter()
-            .map(|it| it.to_pool_spec(cluster).revision)
+            .map(|pool| pool.to_pool_spec(cluster).revision)
             .collect();
         let mut nodes = self.nodes.iter().filter(|node| node.cluster == cluster.uid);
         nodes.any(|node| {
             node.revision
                 .as_ref()
-                .is_some_and(|it| !wanted.contains(it))
+                .is_some_and(|revision| !wanted.contains(revision))
         })
     }
 
@@ -368,7 +368,7 @@ impl State {
         let registered = self
             .gateways
             .iter()
-            .filter(|it| it.registers_ms <= self.now_ms);
+            .filter(|gateway| gateway.registers_ms <= self.now_ms);
         registered
             .map(|gateway| self.gateway_json(gateway))
             .collect()
@@ -531,7 +531,9 @@ pub(crate) fn set_cloud_config(state: &mut State, call: &Call) -> HandlerResult 
 
     let mut fresh = build_gateway_cluster(state, &gateway.uid, &call.body)?;
     let known = state.cluster(&gateway.cluster_uid);
-    let known = known.ok().filter(|it| it.terminating_since_ms().is_none());
+    let known = known
+        .ok()
+        .filter(|cluster| cluster.terminating_since_ms().is_none());
     if let Some(known) = known {
         if call.operation.method == "POST" {
             let message = format!("Private gateway '{}' is already configured", gateway.name);
@@ -627,7 +629,9 @@ fn ensure_unused(state: &State, gateway: &Gateway) -> Result<(), ApiError> {
 /// Deletes the gateway's default account, unless a cluster uses it.
 fn delete_unused_account(state: &mut State, uid: &str) {
     let mut clusters = state.clusters.iter();
-    if !clusters.any(|it| !it.is_deleted() && !it.is_gateway && it.account_uid == uid) {
+    if !clusters
+        .any(|cluster| !cluster.is_deleted() && !cluster.is_gateway && cluster.account_uid == uid)
+    {
         state.accounts.retain(|account| account.uid != uid);
     }
 }

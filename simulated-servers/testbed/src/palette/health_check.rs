@@ -35,9 +35,13 @@ impl HealthCheck {
     pub(crate) fn from_yaml_overrides(written: &str) -> Self {
         let own = yaml::parse_json_or_yaml(written).unwrap_or_default();
         let mut conditions = array_items(&own["unhealthyConditions"]).iter();
-        let condition = conditions.find(|it| it["type"] == "Ready" && it["status"] == "Unknown");
-        let timeout =
-            condition.and_then(|it| string_field(it, "timeout").parse::<SignedDuration>().ok());
+        let condition = conditions
+            .find(|condition| condition["type"] == "Ready" && condition["status"] == "Unknown");
+        let timeout = condition.and_then(|condition| {
+            string_field(condition, "timeout")
+                .parse::<SignedDuration>()
+                .ok()
+        });
         let most = match &own["maxUnhealthy"] {
             Value::String(most) => most.parse().ok(),
             most => most
@@ -46,7 +50,9 @@ impl HealthCheck {
                 .map(Pct::Count),
         };
         Self {
-            timeout_ms: timeout.map_or(Self::CLUSTER_DEFAULT.timeout_ms, |it| it.as_secs() * 1000),
+            timeout_ms: timeout.map_or(Self::CLUSTER_DEFAULT.timeout_ms, |timeout| {
+                timeout.as_secs() * 1000
+            }),
             most: most.unwrap_or(Self::CLUSTER_DEFAULT.most),
         }
     }

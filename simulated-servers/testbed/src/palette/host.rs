@@ -154,7 +154,7 @@ impl State {
     /// Starts pending creations and deletions of clusters whose gateways are running.
     fn start_pending_operations(&mut self) {
         let now_ms = self.now_ms;
-        let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
+        let clusters = self.clusters.iter().filter(|cluster| !cluster.is_gateway);
         let waiting: Vec<String> = clusters
             .filter(|cluster| !self.is_gateway_running(cluster.gateway_uid.as_deref()))
             .map(|cluster| cluster.uid.clone())

@@ -63,8 +63,13 @@ impl Palette {
     #[must_use]
     pub fn clusters(&self) -> Vec<ClusterSummary> {
         let state = self.lock_state();
-        let clusters = state.clusters.iter().filter(|it| !it.is_deleted());
-        clusters.map(|it| summarize_cluster(&state, it)).collect()
+        let clusters = state
+            .clusters
+            .iter()
+            .filter(|cluster| !cluster.is_deleted());
+        clusters
+            .map(|cluster| summarize_cluster(&state, cluster))
+            .collect()
     }
 
     /// Returns the revisions and variables of the published profiles, keyed by `NAME@VERSION`.
@@ -72,11 +77,11 @@ impl Palette {
     #[must_use]
     pub fn published_profiles(&self) -> Value {
         let state = self.lock_state();
-        let published = state.profiles.iter().filter(|it| it.revision > 0);
-        Value::from_iter(published.map(|it| {
+        let published = state.profiles.iter().filter(|profile| profile.revision > 0);
+        Value::from_iter(published.map(|profile| {
             (
-                format!("{}@{}", it.name, it.version),
-                json!({"revision": it.revision, "variables": it.definitions}),
+                format!("{}@{}", profile.name, profile.version),
+                json!({"revision": profile.revision, "variables": profile.definitions}),
             )
         }))
     }
@@ -86,33 +91,33 @@ impl Palette {
     #[must_use]
     pub fn stored_resources(&self) -> Value {
         let state = self.lock_state();
-        let accounts = state.accounts.iter().map(|it| {
+        let accounts = state.accounts.iter().map(|account| {
             let fields = json!({
-                "name": it.name, "project": it.project, "is_shared": it.is_shared, "endpoint": it.endpoint,
-                "user": it.user, "metadata": it.metadata,
+                "name": account.name, "project": account.project, "is_shared": account.is_shared, "endpoint": account.endpoint,
+                "user": account.user, "metadata": account.metadata,
             });
-            (&it.uid, fields)
+            (&account.uid, fields)
         });
-        let gateways = state.gateways.iter().map(|it| {
+        let gateways = state.gateways.iter().map(|gateway| {
             let fields = json!({
-                "name": it.name, "project": null, "account": it.account_uid, "cluster": it.cluster_uid,
-                "metadata": it.metadata,
+                "name": gateway.name, "project": null, "account": gateway.account_uid, "cluster": gateway.cluster_uid,
+                "metadata": gateway.metadata,
             });
-            (&it.uid, fields)
+            (&gateway.uid, fields)
         });
-        let profiles = state.profiles.iter().map(|it| {
+        let profiles = state.profiles.iter().map(|profile| {
             let fields = json!({
-                "name": it.name, "project": it.project, "version": it.version, "revision": it.revision,
-                "modified_ms": it.modified_ms, "has_draft": it.draft.is_some(), "variables": it.definitions,
-                "metadata": it.metadata,
+                "name": profile.name, "project": profile.project, "version": profile.version, "revision": profile.revision,
+                "modified_ms": profile.modified_ms, "has_draft": profile.draft.is_some(), "variables": profile.definitions,
+                "metadata": profile.metadata,
             });
-            (&it.uid, fields)
+            (&profile.uid, fields)
         });
-        let objects = state.objects.iter().map(|it| {
+        let objects = state.objects.iter().map(|object| {
             let fields = json!({
-                "name": it.name(), "project": it.project, "kind": it.kind_name, "modified_ms": it.modified_ms,
+                "name": object.name(), "project": object.project, "kind": object.kind_name, "modified_ms": object.modified_ms,
             });
-            (&it.uid, fields)
+            (&object.uid, fields)
         });
 
         Value::from_iter([
@@ -129,9 +134,9 @@ impl Palette {
     #[must_use]
     pub fn account_and_gateway_names(&self) -> Vec<String> {
         let state = self.lock_state();
-        let accounts = state.accounts.iter().map(|it| it.name.clone());
+        let accounts = state.accounts.iter().map(|account| account.name.clone());
         accounts
-            .chain(state.gateways.iter().map(|it| it.name.clone()))
+            .chain(state.gateways.iter().map(|gateway| gateway.name.clone()))
             .collect()
     }
 
@@ -147,15 +152,21 @@ impl Palette {
 }
 
 fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
-    let pools = cluster.pools.iter().map(|it| (&it.name, it.settings()));
+    let pools = cluster
+        .pools
+        .iter()
+        .map(|pool| (&pool.name, pool.settings()));
     let profiles = cluster
         .profiles
         .iter()
-        .map(|it| (&it.name, profile_settings(it)));
+        .map(|profile| (&profile.name, profile_settings(profile)));
     let is_staying = |node: &&Node| {
         node.drain_started_ms.is_none() && node.released_ms.is_none() && node.gone_ms.is_none()
     };
-    let nodes = state.nodes.iter().filter(|it| it.cluster == cluster.uid);
+    let nodes = state
+        .nodes
+        .iter()
+        .filter(|node| node.cluster == cluster.uid);
 
     ClusterSummary {
         uid: cluster.uid.clone(),
@@ -177,13 +188,13 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
         }),
         has_profile_update: cluster.profiles.iter().any(|copy| {
             let mut published = state.profiles.iter();
-            published.any(|it| it.uid == copy.uid && it.revision > copy.revision)
+            published.any(|profile| profile.uid == copy.uid && profile.revision > copy.revision)
         }),
         is_repave_pending: cluster.repave.is_pending(),
-        node_count: nodes.clone().filter(|it| it.gone_ms.is_none()).count(),
+        node_count: nodes.clone().filter(|node| node.gone_ms.is_none()).count(),
         nodes: nodes
             .filter(is_staying)
-            .map(|it| summarize_node(cluster, it))
+            .map(|node| summarize_node(cluster, node))
             .collect(),
     }
 }
@@ -193,15 +204,15 @@ fn profile_settings(profile: &Profile) -> Value {
         let inherited = profile
             .inherited
             .iter()
-            .find(|it| it.name == pack.name && it.values != pack.values);
+            .find(|original| original.name == pack.name && original.values != pack.values);
         let own = inherited.map(|inherited| {
             Vec::from_iter(
                 pack.values
                     .lines()
-                    .filter(|line| inherited.values.lines().all(|it| it != *line)),
+                    .filter(|line| inherited.values.lines().all(|original_line| original_line != *line)),
             )
         });
-        let manifests = Value::from_iter(pack.manifests.iter().map(|it| (&it.name, true)));
+        let manifests = Value::from_iter(pack.manifests.iter().map(|manifest| (&manifest.name, true)));
         (
             &pack.name,
             json!({"tag": pack.tag, "values": pack.values, "overridden_lines": own, "manifests": manifests}),
@@ -210,7 +221,7 @@ fn profile_settings(profile: &Profile) -> Value {
     let variables = profile
         .variables
         .iter()
-        .filter_map(|it| Some((it["name"].as_str()?, it["value"].clone())));
+        .filter_map(|variable| Some((variable["name"].as_str()?, variable["value"].clone())));
     json!({"version": profile.version, "packs": Value::from_iter(packs), "variables": Value::from_iter(variables)})
 }
 
@@ -222,11 +233,11 @@ fn summarize_node(cluster: &Cluster, node: &Node) -> NodeSummary {
         } else {
             None
         };
-        node.revision
-            .as_ref()
-            .is_none_or(|it| *it == spec.revision || Some(it) == approved.as_ref())
+        node.revision.as_ref().is_none_or(|revision| {
+            *revision == spec.revision || Some(revision) == approved.as_ref()
+        })
     };
-    let pool = cluster.pools.iter().find(|it| it.name == node.pool);
+    let pool = cluster.pools.iter().find(|pool| pool.name == node.pool);
     NodeSummary {
         uid: node.uid.clone(),
         pool: node.pool.clone(),

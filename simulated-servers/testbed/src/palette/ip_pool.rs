@@ -83,7 +83,7 @@ pub(crate) fn cluster_names_using_pool(state: &State, pool: &Object) -> Vec<Stri
         cluster
             .pools
             .iter()
-            .any(|it| it.ip_pool() == Some(pool.uid.as_str()))
+            .any(|node_pool| node_pool.ip_pool() == Some(pool.uid.as_str()))
     };
     clusters
         .filter(uses)

@@ -140,8 +140,8 @@ pub(crate) fn backup_statuses_json(
             let location = string_field(config, "backupLocationUid");
             let hours = config["durationInHours"].as_i64().unwrap_or(0);
             let restores = state.clusters.iter().flat_map(|target| {
-                let own = target.jobs.iter().filter(|it| {
-                    it.task == JobKind::Restore && it.config["backupRequestUid"] == job.request_uid.as_str()
+                let own = target.jobs.iter().filter(|restore| {
+                    restore.task == JobKind::Restore && restore.config["backupRequestUid"] == job.request_uid.as_str()
                 });
                 own.map(move |restore| {
                     let target = json!({"kind": "spectrocluster", "name": target.name, "uid": target.uid});

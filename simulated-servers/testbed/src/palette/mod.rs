@@ -338,15 +338,18 @@ impl Palette {
 
         let rest =
             |kind: &str, uid: &str, name: &str| Leftover::new(kind, uid, name, "not deleted");
-        let accounts = state.accounts.iter().filter(|it| !it.is_builtin);
-        let accounts = accounts.map(|it| rest("cloud_account", &it.uid, &it.name));
-        let gateways = state.gateways.iter().skip_while(|it| it.is_builtin());
-        let gateways = gateways.filter(|it| state.gateway(&it.uid).is_ok());
-        let gateways = gateways.map(|it| rest("gateway", &it.uid, &it.name));
-        let profiles = state.profiles.iter().filter(|it| !it.is_builtin);
-        let profiles = profiles.map(|it| rest("cluster_profile", &it.uid, &it.name));
-        let objects = state.objects.iter().filter(|it| !it.is_builtin);
-        let objects = objects.map(|it| rest(it.kind_name, &it.uid, it.name()));
+        let accounts = state.accounts.iter().filter(|account| !account.is_builtin);
+        let accounts = accounts.map(|account| rest("cloud_account", &account.uid, &account.name));
+        let gateways = state
+            .gateways
+            .iter()
+            .skip_while(|gateway| gateway.is_builtin());
+        let gateways = gateways.filter(|gateway| state.gateway(&gateway.uid).is_ok());
+        let gateways = gateways.map(|gateway| rest("gateway", &gateway.uid, &gateway.name));
+        let profiles = state.profiles.iter().filter(|profile| !profile.is_builtin);
+        let profiles = profiles.map(|profile| rest("cluster_profile", &profile.uid, &profile.name));
+        let objects = state.objects.iter().filter(|object| !object.is_builtin);
+        let objects = objects.map(|object| rest(object.kind_name, &object.uid, object.name()));
 
         let all = clusters.chain(accounts).chain(gateways);
         all.chain(profiles).chain(objects).collect()
@@ -427,7 +430,7 @@ impl Palette {
         let versions = state
             .profiles
             .iter()
-            .filter(|it| it.name == profile::BUILTIN_NAME);
+            .filter(|profile| profile.name == profile::BUILTIN_NAME);
         versions
             .map(|profile| (profile.version.clone(), profile.uid.clone()))
             .collect()
@@ -446,7 +449,7 @@ impl Palette {
         state
             .gateways
             .first()
-            .map_or_else(GatewayState::default, |it| it.injected)
+            .map_or_else(GatewayState::default, |gateway| gateway.injected)
     }
 
     /// Sets the state of the gateway. While it is not running, new clusters stay Pending and deletions do not proceed.
@@ -506,7 +509,7 @@ impl Palette {
         state
             .profiles
             .iter_mut()
-            .for_each(|it| it.set_proxy_values(rules.gateways_have_proxy_values));
+            .for_each(|profile| profile.set_proxy_values(rules.gateways_have_proxy_values));
     }
 
     /// Sets the packs and charts that user-added registries contain after a sync, as a map from name to versions.
@@ -521,7 +524,8 @@ impl Palette {
 
     /// Sets the lifetime of new login sessions, in both real and simulated time. `None` uses the tenant's setting.
     pub fn set_session_lifetime(&self, lifetime: Option<std::time::Duration>) {
-        let lifetime = lifetime.map(|it| i64::try_from(it.as_secs()).unwrap_or(i64::MAX));
+        let lifetime =
+            lifetime.map(|lifetime| i64::try_from(lifetime.as_secs()).unwrap_or(i64::MAX));
         self.lock_state().sessions.lifetime_s = lifetime;
     }
 

@@ -124,7 +124,7 @@ impl Profile {
 
     /// Returns the cluster's value for a variable, or the profile's default.
     fn variable_value(&self, name: &str) -> Option<&str> {
-        let named = |all: &'_ [Value]| all.iter().position(|it| it["name"] == name);
+        let named = |all: &'_ [Value]| all.iter().position(|item| item["name"] == name);
         match named(&self.variables) {
             Some(at) => Some(string_field(&self.variables[at], "value")),
             None => named(&self.definitions)

@@ -589,7 +589,10 @@ fn handle_document_request(
 
     match call.operation.method {
         "GET" => {
-            if let Some(secret) = document.get_mut("clientSecret").filter(|it| **it != "") {
+            if let Some(secret) = document
+                .get_mut("clientSecret")
+                .filter(|secret| **secret != "")
+            {
                 *secret = SECRET_MASK.into();
             }
             return call.shaped_reply(state, &document);

@@ -110,11 +110,11 @@ impl State {
         for pack in &self.imported_packs {
             let known = offers
                 .iter_mut()
-                .find(|it| it.name() == pack.name && it.registry.uid == pack.registry_uid);
+                .find(|offer| offer.name() == pack.name && offer.registry.uid == pack.registry_uid);
             match (
                 known,
                 self.objects_of_kind("registry")
-                    .find(|it| it.uid == pack.registry_uid),
+                    .find(|registry| registry.uid == pack.registry_uid),
             ) {
                 (Some(offer), _) => offer.versions.push(pack.clone()),
                 (None, Some(registry)) => offers.push(RegistryPack {
@@ -140,11 +140,11 @@ impl State {
         for exported in packs
             .into_iter()
             .flatten()
-            .filter(|it| it.is_object() && it["type"] != "manifest")
+            .filter(|pack| pack.is_object() && pack["type"] != "manifest")
         {
             let or = |field: &str, default: &str| {
                 Some(string_field(exported, field))
-                    .filter(|it| !it.is_empty())
+                    .filter(|text| !text.is_empty())
                     .unwrap_or(default)
                     .to_owned()
             };
@@ -168,8 +168,8 @@ impl State {
             let known = self
                 .available_packs()
                 .into_iter()
-                .flat_map(|it| it.versions)
-                .find(|it| it.name == pack.name && it.tag == pack.tag);
+                .flat_map(|offer| offer.versions)
+                .find(|version| version.name == pack.name && version.tag == pack.tag);
             exported["tag"] = pack.tag.clone().into();
             exported["registryUid"] = known.as_ref().unwrap_or(&pack).registry_uid.clone().into();
             if known.is_none() {
@@ -286,7 +286,11 @@ impl Pack {
         let at = at.or((kind == "spectro").then_some(0));
         if let Some(offer) = at.and_then(|at| offers.get(at)) {
             let known = offer.find_version(&pack.uid, &pack.tag).ok_or_else(|| {
-                let tags: Vec<&str> = offer.versions.iter().map(|it| it.tag.as_str()).collect();
+                let tags: Vec<&str> = offer
+                    .versions
+                    .iter()
+                    .map(|version| version.tag.as_str())
+                    .collect();
                 let message = format!(
                     "{place}.tag: pack '{name}' has no version '{}', only {}",
                     pack.tag,
@@ -311,11 +315,11 @@ impl Pack {
         if state.rules.rewrites_pack_values {
             let lines = pack.values.split_inclusive('\n');
             pack.values = lines
-                .map(|it| {
-                    if it.starts_with("  namespace:") {
+                .map(|line| {
+                    if line.starts_with("  namespace:") {
                         "  namespace: palette-system\n"
                     } else {
-                        it
+                        line
                     }
                 })
                 .collect();
@@ -332,7 +336,10 @@ impl Pack {
 
     /// Applies a request's values and manifests. A manifest without a UID gets a UID derived from its content.
     pub(crate) fn apply_values_and_manifests(&mut self, wanted: &Value) {
-        if let Some(values) = wanted["values"].as_str().filter(|it| !it.is_empty()) {
+        if let Some(values) = wanted["values"]
+            .as_str()
+            .filter(|values| !values.is_empty())
+        {
             values.clone_into(&mut self.values);
         }
         if wanted["manifests"].is_array() {
@@ -372,7 +379,7 @@ impl Pack {
     fn manifest_references(&self) -> Vec<Value> {
         let manifests = self.manifests.iter();
         manifests
-            .map(|it| json!({"kind": "manifest", "name": it.name, "uid": it.uid}))
+            .map(|manifest| json!({"kind": "manifest", "name": manifest.name, "uid": manifest.uid}))
             .collect()
     }
 
@@ -462,7 +469,9 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
             let spec = &known["spec"];
             spec["name"] == latest.name.as_str() && spec["type"] == latest.kind.as_str()
         });
-        if let Some(registries) = known.and_then(|it| it["spec"]["registries"].as_array_mut()) {
+        if let Some(registries) =
+            known.and_then(|family| family["spec"]["registries"].as_array_mut())
+        {
             registries.push(offer.registry_json());
         } else {
             let mut json = offer.version_json(state, latest);
@@ -481,8 +490,8 @@ pub(crate) fn get_registry_pack(state: &State, call: &Call) -> HandlerResult {
     let found = offers.find(|offer| offer.registry.uid == registry && offer.name() == name);
     let found = found.ok_or_else(|| {
         let mut api_error = ApiError::not_found("pack", name);
-        let added = state.objects_of_kind("registry").filter(|it| !it.is_builtin);
-        if added.into_iter().any(|it| it.uid == registry) {
+        let added = state.objects_of_kind("registry").filter(|registry| !registry.is_builtin);
+        if added.into_iter().any(|known| known.uid == registry) {
             api_error.message += &format!(
                 ". To simulate a pack from your own registry, send PUT /_testbed/palette {{\"packs\": {{\"{name}\": [\"1.0.0\"]}}}}"
             );
@@ -513,7 +522,7 @@ fn pack_version_json(state: &State, uid: &str) -> Result<Value, ApiError> {
             display: &pack.name,
             addon: "",
             clouds: &["all"],
-            registry: registries.find(|it| it.uid == pack.registry_uid)?,
+            registry: registries.find(|registry| registry.uid == pack.registry_uid)?,
         };
         Some(offer.tags_json(&offer.versions))
     };

@@ -37,7 +37,7 @@ pub(super) fn unmet_constraints(
     packs: &[Pack],
     pools: &Value,
 ) -> Vec<(&'static str, ApiError)> {
-    let has = |name: &str| rules.has_pack_constraints && packs.iter().any(|it| it.name == name);
+    let has = |name: &str| rules.has_pack_constraints && packs.iter().any(|pack| pack.name == name);
     let mut unmet = Vec::new();
     if has("k8s-dashboard") && !has("nginx") {
         unmet.push((
@@ -51,11 +51,11 @@ pub(super) fn unmet_constraints(
 
     let workers = array_items(pools)
         .iter()
-        .filter(|it| it["poolConfig"]["isControlPlane"] != true);
-    let cpus = workers.filter_map(|it| {
-        it["poolConfig"]["size"]
+        .filter(|pool| pool["poolConfig"]["isControlPlane"] != true);
+    let cpus = workers.filter_map(|pool| {
+        pool["poolConfig"]["size"]
             .as_u64()?
-            .checked_mul(it["cloudConfig"]["instanceType"]["minCPU"].as_u64()?)
+            .checked_mul(pool["cloudConfig"]["instanceType"]["minCPU"].as_u64()?)
     });
     if has("prometheus-operator")
         && !pools.is_null()

@@ -84,7 +84,9 @@ impl Profile {
                 "1.32.8",
             ),
         ];
-        profiles.iter_mut().for_each(|it| it.set_proxy_values(true));
+        profiles
+            .iter_mut()
+            .for_each(|profile| profile.set_proxy_values(true));
         profiles
     }
 
@@ -94,7 +96,7 @@ impl Profile {
         for pack in self
             .packs
             .iter_mut()
-            .filter(|it| self.name == GATEWAY_PROFILE_NAME && it.layer == "os")
+            .filter(|pack| self.name == GATEWAY_PROFILE_NAME && pack.layer == "os")
         {
             pack.values = pack.values.replace(PROXY, "") + if has_proxy { PROXY } else { "" };
         }
@@ -328,10 +330,15 @@ pub(crate) fn variables_with_values(state: &State, profile: &Profile) -> Vec<Val
         .profile(&profile.uid)
         .map(|known| known.definitions.as_slice());
     let definitions = definitions.unwrap_or_default();
-    let value = |name: &Value| profile.variables.iter().find(|it| it["name"] == *name);
+    let value = |name: &Value| {
+        profile
+            .variables
+            .iter()
+            .find(|variable| variable["name"] == *name)
+    };
     let defined = definitions.iter().map(|definition| {
         let mut variable = variable_definition_json(state, definition);
-        let given = value(&definition["name"]).map(|it| it["value"].clone());
+        let given = value(&definition["name"]).map(|variable| variable["value"].clone());
         let is_set = given.as_ref().is_some_and(|value| value != "")
             || variable["defaultValue"] == super::object::SECRET_MASK;
         variable["value"] = match definition["isSensitive"] == true && is_set {
@@ -340,11 +347,15 @@ pub(crate) fn variables_with_values(state: &State, profile: &Profile) -> Vec<Val
         };
         variable
     });
-    let is_defined = |it: &&Value| definitions.iter().any(|known| known["name"] == it["name"]);
+    let is_defined = |variable: &&Value| {
+        definitions
+            .iter()
+            .any(|known| known["name"] == variable["name"])
+    };
     let others = profile
         .variables
         .iter()
-        .filter(|it| !is_defined(it))
+        .filter(|variable| !is_defined(variable))
         .cloned();
     defined.chain(others).collect()
 }
@@ -355,9 +366,10 @@ pub(crate) fn check_variables(
     given: &[Value],
     place: &str,
 ) -> Result<(), ApiError> {
-    let named = |name: &Value| given.iter().find(|it| it["name"] == *name);
+    let named = |name: &Value| given.iter().find(|variable| variable["name"] == *name);
     for definition in &profile.definitions {
-        let value = named(&definition["name"]).map_or("", |it| string_field(it, "value"));
+        let value =
+            named(&definition["name"]).map_or("", |variable| string_field(variable, "value"));
         let is_missing = value.is_empty() && string_field(definition, "defaultValue").is_empty();
         if definition["required"] == true && is_missing {
             let message = format!(

@@ -217,7 +217,7 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
     let wanted = array_items(&filter["tags"]["eq"]);
     found.retain(|profile| {
         let tags = super::cluster_search::labels_to_tags(&profile["metadata"]["labels"]);
-        wanted.is_empty() || array_items(&tags).iter().any(|it| wanted.contains(it))
+        wanted.is_empty() || array_items(&tags).iter().any(|tag| wanted.contains(tag))
     });
     call.list_reply(state, found)
 }
@@ -416,9 +416,9 @@ pub(crate) fn read_pack(state: &State, call: &Call) -> HandlerResult {
     let pack = find_pack(state, call)?;
     let entity = pack.entity_json(state);
     let mut registries = state.objects_of_kind("registry");
-    let registry = registries.find(|it| it.uid == pack.registry_uid);
+    let registry = registries.find(|registry| registry.uid == pack.registry_uid);
     let registry = registry.map(
-        |it| json!({"name": it.name(), "uid": it.uid, "kind": it.subtype, "scope": it.scope()}),
+        |registry| json!({"name": registry.name(), "uid": registry.uid, "kind": registry.subtype, "scope": registry.scope()}),
     );
     call.shaped_reply(
         state,
@@ -436,7 +436,7 @@ pub(crate) fn handle_variables_request(state: &mut State, call: &Call) -> Handle
                 .profile(uid)?
                 .definitions
                 .iter()
-                .map(|it| variable_definition_json(state, it)),
+                .map(|definition| variable_definition_json(state, definition)),
         );
         return call.shaped_reply(state, &json!({"variables": all}));
     }
@@ -448,7 +448,7 @@ pub(crate) fn handle_variables_request(state: &mut State, call: &Call) -> Handle
             let named = |known: &Value| {
                 given
                     .iter()
-                    .any(|it| *it == known["name"] || it["name"] == known["name"])
+                    .any(|entry| *entry == known["name"] || entry["name"] == known["name"])
             };
             definitions.retain(|known| !named(known));
             if method == "PATCH" {

@@ -138,7 +138,7 @@ pub(crate) fn list_profile_manifests(state: &State, call: &Call) -> HandlerResul
 pub(crate) fn list_cluster_manifests(state: &State, call: &Call) -> HandlerResult {
     let profiles = state.cluster(call.path_param("uid"))?.profiles.iter();
     let profiles: Vec<Value> = profiles
-        .map(|it| profile_with_manifests_json(state, it))
+        .map(|profile| profile_with_manifests_json(state, profile))
         .collect();
     call.shaped_reply(state, &json!({"profiles": profiles}))
 }
@@ -149,7 +149,7 @@ pub(crate) fn get_attached_manifests(state: &State, call: &Call) -> HandlerResul
         .cluster(call.path_param("uid"))?
         .profiles
         .iter()
-        .flat_map(|it| &it.packs);
+        .flat_map(|profile| &profile.packs);
     let mut all = packs.flat_map(|pack| &pack.manifests);
     let uid = call.path_param("manifestUid");
     if !uid.is_empty() {

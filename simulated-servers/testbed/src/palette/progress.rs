@@ -82,7 +82,7 @@ impl State {
             } else if cluster.terminating_since_ms().is_none() {
                 let message = shortages
                     .first()
-                    .map_or("waiting for the first machine", |(_, it)| it);
+                    .map_or("waiting for the first machine", |(_, shortage)| shortage);
                 let message = message.to_owned();
                 cluster.set_condition(
                     now_ms,

@@ -59,11 +59,14 @@ fn repaving_pack_changes(from: Option<&Profile>, to: Option<&Profile>) -> Vec<Pa
     let changes = REVISION_LAYERS.iter().filter_map(|layer| {
         let part = |profile: Option<&Profile>| {
             profile
-                .map(|it| it.layer_revision(layer))
+                .map(|profile| profile.layer_revision(layer))
                 .unwrap_or_default()
         };
-        let pack =
-            |profile: Option<&Profile>| profile.and_then(|it| it.pack_for_layer(layer)).cloned();
+        let pack = |profile: Option<&Profile>| {
+            profile
+                .and_then(|profile| profile.pack_for_layer(layer))
+                .cloned()
+        };
         let (before, after) = (part(from), part(to));
         (before != after).then(|| PackChange {
             from: pack(from),

@@ -209,7 +209,7 @@ fn check_projects_exist(state: &State, call: &Call) -> Result<(), ApiError> {
     let roles = super::state::array_items(&call.body["projects"]).iter();
     let targets = roles
         .chain([&call.body["metadata"]["target"]])
-        .map(|it| &it["projectUid"]);
+        .map(|target| &target["projectUid"]);
     let in_body = targets.chain(super::state::array_items(&call.body["projectUids"]));
     let mut uids = in_body.filter_map(Value::as_str).chain(in_path);
     let exists = |uid: &str| {

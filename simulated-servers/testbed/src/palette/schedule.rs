@@ -100,7 +100,7 @@ impl Cluster {
         let backup = self
             .backup
             .iter()
-            .map(|it| (JobKind::Backup, at(it), it.clone()));
+            .map(|policy| (JobKind::Backup, at(policy), policy.clone()));
         let scans = SCAN_NAMES.iter().filter_map(|(task, name)| {
             let scan = self.scan.as_ref()?.get(*name)?;
             Some((*task, at(scan), Value::Null))

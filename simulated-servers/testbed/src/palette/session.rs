@@ -57,7 +57,11 @@ impl State {
 
     fn find_valid_session(&self, token: &str) -> Result<&Session, ApiError> {
         let now_s = Timestamp::now().as_second();
-        let found = self.sessions.all.iter().find(|it| it.token == token);
+        let found = self
+            .sessions
+            .all
+            .iter()
+            .find(|session| session.token == token);
         let found = found.ok_or_else(|| unauthorized("the session is not known"))?;
         if found.expires_s <= now_s && found.expires_ms <= self.now_ms {
             return Err(unauthorized("the session has expired"));

@@ -145,10 +145,22 @@ impl State {
 
     /// Returns the name of the resource with this UID.
     pub(crate) fn resource_name(&self, uid: &str) -> Option<String> {
-        let objects = self.objects.iter().map(|it| (&it.uid, it.name()));
-        let clusters = self.clusters.iter().map(|it| (&it.uid, it.name.as_str()));
-        let profiles = self.profiles.iter().map(|it| (&it.uid, it.name.as_str()));
-        let accounts = self.accounts.iter().map(|it| (&it.uid, it.name.as_str()));
+        let objects = self
+            .objects
+            .iter()
+            .map(|object| (&object.uid, object.name()));
+        let clusters = self
+            .clusters
+            .iter()
+            .map(|cluster| (&cluster.uid, cluster.name.as_str()));
+        let profiles = self
+            .profiles
+            .iter()
+            .map(|profile| (&profile.uid, profile.name.as_str()));
+        let accounts = self
+            .accounts
+            .iter()
+            .map(|account| (&account.uid, account.name.as_str()));
         let mut all = objects.chain(clusters).chain(profiles).chain(accounts);
         all.find(|(known, _)| *known == uid)
             .map(|(_, name)| name.to_owned())
@@ -157,13 +169,26 @@ impl State {
     /// Returns a resource's project, or `Some(None)` for tenant scope. Returns `None` if no scoped resource has this
     /// UID.
     pub(crate) fn owning_project(&self, uid: &str) -> Option<Option<&str>> {
-        let clusters = self.clusters.iter().filter(|it| !it.is_gateway);
-        let clusters =
-            clusters.flat_map(|it| [(&it.uid, &it.project), (&it.config_uid, &it.project)]);
-        let profiles = self.profiles.iter().map(|it| (&it.uid, &it.project));
-        let accounts = self.accounts.iter().map(|it| (&it.uid, &it.project));
-        let objects = self.objects.iter().filter(|it| it.belongs_to_projects());
-        let objects = objects.map(|it| (&it.uid, &it.project));
+        let clusters = self.clusters.iter().filter(|cluster| !cluster.is_gateway);
+        let clusters = clusters.flat_map(|cluster| {
+            [
+                (&cluster.uid, &cluster.project),
+                (&cluster.config_uid, &cluster.project),
+            ]
+        });
+        let profiles = self
+            .profiles
+            .iter()
+            .map(|profile| (&profile.uid, &profile.project));
+        let accounts = self
+            .accounts
+            .iter()
+            .map(|account| (&account.uid, &account.project));
+        let objects = self
+            .objects
+            .iter()
+            .filter(|object| object.belongs_to_projects());
+        let objects = objects.map(|object| (&object.uid, &object.project));
         let mut all = clusters.chain(profiles).chain(accounts).chain(objects);
         all.find(|(known, _)| *known == uid)
             .map(|(_, project)| project.as_deref())

@@ -129,7 +129,7 @@ pub(crate) fn list_active_resources(state: &State, call: &Call) -> HandlerResult
         .iter()
         .filter(|cluster| !cluster.is_deleted() && cluster.project.as_deref() == Some(uid));
     let clusters: Vec<Value> = clusters
-        .map(|it| json!({"clusterRef": {"name": it.name, "uid": it.uid}, "state": it.state()}))
+        .map(|cluster| json!({"clusterRef": {"name": cluster.name, "uid": cluster.uid}, "state": cluster.state()}))
         .collect();
     let none = json!({"count": 0});
     call.shaped_reply(
@@ -148,7 +148,7 @@ pub(crate) fn set_alert(state: &mut State, call: &Call) -> HandlerResult {
         channel["uid"] = state.uids.next().into();
     }
     let mut projects = state.objects.iter_mut();
-    let project = projects.find(|it| it.kind_name == "project" && it.uid == uid);
+    let project = projects.find(|project| project.kind_name == "project" && project.uid == uid);
     let project = project.ok_or_else(|| ApiError::not_found("project", uid))?;
     let mut alerts = array_items(&project.spec["alerts"]).to_vec();
     alerts.retain(|alert| alert["component"] != component);
@@ -175,7 +175,7 @@ impl State {
             account.project.as_ref().is_none_or(exists)
                 || clusters
                     .iter()
-                    .any(|it| it.account_uid == account.uid && !it.is_deleted())
+                    .any(|cluster| cluster.account_uid == account.uid && !cluster.is_deleted())
         });
     }
 }
@@ -185,7 +185,7 @@ pub(crate) fn delete_project(state: &mut State, call: &Call) -> HandlerResult {
     let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
     if call.query_flag("cleanupProjectResources") {
         let clusters = state.clusters.iter_mut();
-        for cluster in clusters.filter(|it| it.project.as_deref() == Some(uid)) {
+        for cluster in clusters.filter(|cluster| cluster.project.as_deref() == Some(uid)) {
             cluster.request_deletion(now_ms);
         }
         state

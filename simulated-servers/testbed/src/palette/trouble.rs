@@ -82,7 +82,11 @@ impl State {
             Trouble::GatewayRestarting => GatewayState::Upgrading,
             _ => return,
         };
-        for gateway in self.gateways.iter_mut().filter(|it| it.uid == gateway_uid) {
+        for gateway in self
+            .gateways
+            .iter_mut()
+            .filter(|gateway| gateway.uid == gateway_uid)
+        {
             (gateway.injected, gateway.injected_until_ms) = (injected, until_ms);
         }
     }

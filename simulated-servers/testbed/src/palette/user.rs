@@ -441,7 +441,7 @@ pub(crate) fn list_permissions(state: &State, call: &Call) -> HandlerResult {
             resources.into_iter().filter_map(move |name| {
                 let own: Vec<&String> = of_scope
                     .iter()
-                    .filter(|it| it.split('.').next() == Some(name))
+                    .filter(|permission| permission.split('.').next() == Some(name))
                     .collect();
                 let json = json!({"name": display_name(name), "scope": scope, "permissions": own});
                 (!own.is_empty()).then_some(json)
@@ -469,15 +469,15 @@ pub(crate) fn list_workspace_roles(state: &State, call: &Call) -> HandlerResult 
     let stored = state.document_or_default(&call.url, "{}");
     let roles_in = |uid: &str| {
         let mut stored = array_items(&stored["workspaces"]).iter();
-        let stored = stored.find(|it| it["uid"] == uid)?;
+        let stored = stored.find(|stored| stored["uid"] == uid)?;
         Some(&stored["roles"]).filter(|roles| !array_items(roles).is_empty())
     };
     let projects = state.objects_of_kind("project").filter_map(|project| {
         let workspaces = state.objects_of_kind("workspace");
-        let workspaces = workspaces.filter(|it| it.project.as_ref() == Some(&project.uid));
-        let workspaces = workspaces.filter_map(|it| {
-            let roles = roles_in(&it.uid)?;
-            Some(json!({"uid": it.uid, "name": it.name(), "roles": roles, "inheritedRoles": []}))
+        let workspaces = workspaces.filter(|workspace| workspace.project.as_ref() == Some(&project.uid));
+        let workspaces = workspaces.filter_map(|workspace| {
+            let roles = roles_in(&workspace.uid)?;
+            Some(json!({"uid": workspace.uid, "name": workspace.name(), "roles": roles, "inheritedRoles": []}))
         });
         let workspaces: Vec<Value> = workspaces.collect();
         let json = json!({"uid": project.uid, "name": project.name(), "workspaces": workspaces});

@@ -28,7 +28,8 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let place = |name: &str| string_field(&places[name], "uid");
     let host = state.resolve_host_cluster_uid(place("hostCluster"), place("clusterGroup"))?;
     let profiles = array_items(&spec["profiles"]).iter();
-    let profiles = profiles.map(|it| cluster_profile::resolve_profile(state, it, "spec.profiles"));
+    let profiles =
+        profiles.map(|profile| cluster_profile::resolve_profile(state, profile, "spec.profiles"));
     let profiles = profiles.collect::<Result<_, _>>()?;
     let cluster = Cluster {
         is_nested: true,

@@ -48,7 +48,7 @@ fn add_vm_to_cluster(state: &mut State, call: &Call, mut machine: Value) -> Hand
     if cluster
         .virtual_machines
         .iter()
-        .any(|it| key(it) == key(&machine))
+        .any(|known| key(known) == key(&machine))
     {
         let message = format!(
             "virtual machine {} already exists",
@@ -73,9 +73,12 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
         .cluster(call.path_param("uid"))?
         .virtual_machines
         .iter();
-    let namespace = call.query_param("namespace").filter(|it| !it.is_empty());
-    let is_selected =
-        |it: &&Value| namespace.is_none_or(|namespace| it["metadata"]["namespace"] == namespace);
+    let namespace = call
+        .query_param("namespace")
+        .filter(|namespace| !namespace.is_empty());
+    let is_selected = |machine: &&Value| {
+        namespace.is_none_or(|namespace| machine["metadata"]["namespace"] == namespace)
+    };
     call.list_reply(state, machines.filter(is_selected).cloned().collect())
 }
 
@@ -161,7 +164,7 @@ fn add_volume(machine: &mut Value, wanted: &Value) {
 fn remove_volume(machine: &mut Value, name: &Value) {
     for path in VOLUME_LIST_PATHS {
         if let Some(known) = list_at(machine, path).as_array_mut() {
-            known.retain(|it| it["name"] != *name && it["metadata"]["name"] != *name);
+            known.retain(|entry| entry["name"] != *name && entry["metadata"]["name"] != *name);
         }
     }
 }

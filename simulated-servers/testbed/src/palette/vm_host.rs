@@ -60,7 +60,9 @@ impl State {
         let missing = || RegionError::new(404, format!("there is no pool {pool}"));
         let cluster = self.cluster(uid).map_err(|_| missing())?;
         let mut pools = cluster.pools.iter();
-        let pool = pools.find(|it| it.name == pool).ok_or_else(missing)?;
+        let pool = pools
+            .find(|candidate| candidate.name == pool)
+            .ok_or_else(missing)?;
         let spec = pool.to_pool_spec(cluster);
         let wanted = [
             ("hostname", format!("vm-{}-{node}", cluster.name)),

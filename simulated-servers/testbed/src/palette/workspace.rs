@@ -80,7 +80,7 @@ fn no_backup_error(workspace: &str) -> ApiError {
 pub(crate) fn get_backup(state: &State, call: &Call) -> HandlerResult {
     let uid = call.path_param("uid");
     let mut workspaces = state.objects_of_kind("workspace");
-    let workspace = workspaces.find(|it| it.uid == uid);
+    let workspace = workspaces.find(|workspace| workspace.uid == uid);
     let workspace = workspace.ok_or_else(|| ApiError::not_found("workspace", uid))?;
     let policy = &workspace.spec["policies"]["backupPolicy"];
     if !policy.is_object() {

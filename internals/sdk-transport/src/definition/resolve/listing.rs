@@ -212,11 +212,14 @@ fn find_parts_call<A: Api>(record: &'static Record, parent: Parent<'_>) -> Optio
             call.answer,
             Type::List(_) | Type::Elements(_) | Type::Pages(_)
         ) && matches!(call.answer.element_type(), Type::Record(element) if element().name == record.name)
-            && call.operation.as_ref().is_some_and(|it| it.reads)
+            && call
+                .operation
+                .as_ref()
+                .is_some_and(|operation| operation.reads)
             && call
                 .arguments
                 .iter()
-                .all(|it| matches!(it.kind, Type::Record(_) | Type::Optional(_)))
+                .all(|argument| matches!(argument.kind, Type::Record(_) | Type::Optional(_)))
     };
     let blocks = A::BLOCKS.iter().filter(|block| block.class == parent.class);
     let mut calls = blocks

@@ -117,7 +117,8 @@ async fn find_named<A: Api>(
     let mut found = Vec::new();
     for name in names {
         let has_name = |object: &&Value| {
-            object_names(object).any(|it| it == name) || tag_names(record, object).contains(name)
+            object_names(object).any(|own_name| own_name == name)
+                || tag_names(record, object).contains(name)
         };
         let has_key =
             |object: &&Value| key_of(object).is_ok_and(|key| to_parameter_text(&key) == *name);

@@ -52,7 +52,7 @@ impl References {
                 let text = text.into_owned();
                 match found[first..]
                     .iter_mut()
-                    .find(|it| std::ptr::eq(it.field, field))
+                    .find(|references| std::ptr::eq(references.field, field))
                 {
                     Some(same) => same.texts.push(text),
                     None => found.push(Self {

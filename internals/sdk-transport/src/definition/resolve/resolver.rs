@@ -230,7 +230,9 @@ impl NameResolver {
             }
 
             let mut unknown = ids.replace::<A>(class, &mut args, &found);
-            unknown.retain(|it| is_usual_name::<A>(it.field, &it.name) && !is_deletion(definition));
+            unknown.retain(|missing| {
+                is_usual_name::<A>(missing.field, &missing.name) && !is_deletion(definition)
+            });
             self.unknown.extend(unknown);
         }
 

@@ -36,7 +36,7 @@ pub(crate) async fn select_machines(
     ];
     if let Some((filter, _)) = filters
         .iter()
-        .find(|(_, values)| values.iter().any(|it| it.trim().is_empty()))
+        .find(|(_, values)| values.iter().any(|value| value.trim().is_empty()))
     {
         return Err(
             Error::invalid_input(format!("the {filter} filter is empty"))
@@ -44,21 +44,21 @@ pub(crate) async fn select_machines(
         );
     }
 
-    let matches = |it: &Member| {
-        it.matches_tag_filter(&options.tags)
+    let matches = |machine: &Member| {
+        machine.matches_tag_filter(&options.tags)
             && options
                 .zone
                 .iter()
-                .all(|name| it.zone.as_ref().is_some_and(|zone| zone.name == *name))
+                .all(|name| machine.zone.as_ref().is_some_and(|zone| zone.name == *name))
             && options
                 .resource_pool
                 .iter()
-                .all(|name| it.pool.as_ref().is_some_and(|pool| pool.name == *name))
+                .all(|name| machine.pool.as_ref().is_some_and(|pool| pool.name == *name))
     };
 
     if !options.machines.is_empty() {
         let named = find_machines(ctx, &options.machines).await?;
-        return match named.iter().find(|it| !matches(it)) {
+        return match named.iter().find(|machine| !matches(machine)) {
             Some(machine) => Err(Error::invalid_input(format!(
                 "{} does not match the filters",
                 machine.hostname
@@ -79,8 +79,10 @@ pub(crate) async fn select_machines(
     machines.retain(matches);
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
 
-    let others = machines.extract_if(.., |it| it.status != NodeStatus::Deployed);
-    let others = Vec::from_iter(others.map(|it| format!("{} ({})", it.hostname, it.status_name)));
+    let others = machines.extract_if(.., |machine| machine.status != NodeStatus::Deployed);
+    let others = Vec::from_iter(
+        others.map(|machine| format!("{} ({})", machine.hostname, machine.status_name)),
+    );
     if machines.is_empty() {
         return Err(Error::new(
             ErrorKind::NotFound,
@@ -157,7 +159,10 @@ async fn read_claims(ctx: &Context, machines: &[Member]) -> Result<Claims, Error
         None => claims.clusters.append(&mut listed.clusters),
     }
     // A worker is recognized by its control plane, which need not be selected.
-    let all = &match machines.iter().any(|it| has_provider_swap_size(it)) {
+    let all = &match machines
+        .iter()
+        .any(|machine| has_provider_swap_size(machine))
+    {
         true => list_held_machines(&ctx.maas).await?,
         false => machines.iter().cloned().map(Member::into_machine).collect(),
     };
@@ -195,7 +200,10 @@ pub(crate) async fn check_holders(
         ctx.identity.username().await?,
         read_claims(ctx, &machines).await?,
     );
-    let ids = machines.iter().map(|it| it.system_id.clone()).collect();
+    let ids = machines
+        .iter()
+        .map(|machine| machine.system_id.clone())
+        .collect();
     let without_agent = ids_with_agent_name(&ctx.maas, &ids, "").await?;
 
     let (mut free, mut problems) = (Vec::new(), Vec::new());
@@ -231,7 +239,7 @@ pub(crate) async fn check_holders(
 async fn was_deployed_in_batch(ctx: &Context, machine: &Member) -> Result<bool, Error> {
     let event = last_event_by_current_user(ctx, &machine.system_id, &[ALLOCATION_EVENT]).await?;
     let Some(agent_name) =
-        event.and_then(|it| parse_event_comment(&it.description, BATCH_AGENT_KEY))
+        event.and_then(|event| parse_event_comment(&event.description, BATCH_AGENT_KEY))
     else {
         return Ok(false);
     };

@@ -120,17 +120,19 @@ async fn plan_disown(
     let snapshot = read_snapshot(ctx, name).await?;
     snapshot.check_owner("cannot disown machines")?;
 
-    let members = machines.iter().filter(|it| it.disowned_by() != Some(name));
+    let members = machines
+        .iter()
+        .filter(|machine| machine.disowned_by() != Some(name));
     let caller = ctx.identity.resolve_caller(&machines).await?;
     let errors = members
         .clone()
-        .filter_map(|it| check_member(it, &snapshot, &caller).err());
+        .filter_map(|machine| check_member(machine, &snapshot, &caller).err());
     let mut errors = Vec::from_iter(errors);
     let warnings = members.filter_map(unfinished_work_warning).collect();
 
     if machines
         .iter()
-        .any(|it| !tags_to_remove(it, name).is_empty())
+        .any(|machine| !tags_to_remove(machine, name).is_empty())
         && ctx.lacks_admin_rights().await?
     {
         errors.push(
@@ -145,7 +147,10 @@ async fn plan_disown(
     let preview = DisownPreview {
         name: name.to_owned(),
         feasible: errors.is_empty(),
-        machines: machines.iter().map(|it| it.hostname.clone()).collect(),
+        machines: machines
+            .iter()
+            .map(|machine| machine.hostname.clone())
+            .collect(),
         blockers: errors.iter().map(Problem::from_error).collect(),
         warnings,
     };
@@ -163,7 +168,7 @@ fn check_member(machine: &Member, snapshot: &Snapshot, caller: &Caller) -> Resul
     let is_annotated = machine
         .assignment
         .as_ref()
-        .is_some_and(|it| it.cluster == *name);
+        .is_some_and(|owner| owner.cluster == *name);
     let is_recorded = match machine.owner {
         Some(_) => {
             caller.owns(machine) && (is_annotated || snapshot.member(&machine.system_id).is_some())
@@ -269,7 +274,7 @@ pub(crate) async fn disown_machines(
         .max();
     let staying = snapshot
         .modifiable_member_machines()
-        .find(|it| !preview.machines.contains(&it.hostname));
+        .find(|member| !preview.machines.contains(&member.hostname));
     if let Some(((at_ms, json), staying)) = memory.zip(staying) {
         annotate_if_owned(ctx, name, staying, transitions::set_memory(at_ms, json)).await?;
     }
@@ -288,7 +293,10 @@ pub(crate) async fn disown_machines(
 
     if staying.is_none() {
         delete_tag_if_unused(ctx, &adoption_tag(name)).await?;
-    } else if machines.iter().any(|it| !it.listed_members.is_empty()) {
+    } else if machines
+        .iter()
+        .any(|member| !member.listed_members.is_empty())
+    {
         save_member_list(ctx, &read_snapshot(ctx, name).await?, FormerMembers::Remove).await?;
     }
 

@@ -75,7 +75,10 @@ pub(crate) async fn adopt_machines(
     if let Some(workers) = &plan.workers {
         let selected = [&plan.preview.machines, &plan.preview.already_members];
         for member in snapshot.member_machines() {
-            if selected.iter().any(|it| it.contains(&member.hostname)) {
+            if selected
+                .iter()
+                .any(|hostnames| hostnames.contains(&member.hostname))
+            {
                 record_match(workers, member).await?;
             }
         }

@@ -67,7 +67,7 @@ impl AdoptionPreview {
             &self.name,
             self.next_apply
                 .as_ref()
-                .and_then(|it| it.agreement.as_ref()),
+                .and_then(|next| next.agreement.as_ref()),
             shows_all,
         );
         view.kind = "Machine pools";
@@ -87,7 +87,7 @@ impl AdoptionPreview {
             ));
         }
         view.notes.extend_from_slice(&self.notes);
-        if let Some(next) = self.next_apply.as_ref().map(|it| it.view(shows_all)) {
+        if let Some(next) = self.next_apply.as_ref().map(|next| next.view(shows_all)) {
             view.notes.push(format!("Next `apply`: {}.", next.summary));
             view.notes.extend(
                 next.rows

@@ -63,8 +63,9 @@ pub(crate) fn plan_adoption<'a>(
         snapshot.check_owner("cannot adopt machines into these pools")?;
 
         let (selected, skipped) = select_machines(ctx, options).await?;
-        let (members, others): (Vec<_>, Vec<_>) = selected.into_iter().partition(|it| {
-            snapshot.member(&it.system_id).is_some() && it.pool_name() == pool.template.name
+        let (members, others): (Vec<_>, Vec<_>) = selected.into_iter().partition(|machine| {
+            snapshot.member(&machine.system_id).is_some()
+                && machine.pool_name() == pool.template.name
         });
         let (mut new_members, mut blockers) = check_holders(ctx, others, options).await?;
 
@@ -85,8 +86,12 @@ pub(crate) fn plan_adoption<'a>(
         blockers.extend(missing_node_errors(&new_members, &snapshot));
         blockers.extend(unprotected);
 
-        let hostnames =
-            |machines: &[Member]| machines.iter().map(|it| it.hostname.clone()).collect();
+        let hostnames = |machines: &[Member]| {
+            machines
+                .iter()
+                .map(|machine| machine.hostname.clone())
+                .collect()
+        };
         let mut preview = AdoptionPreview {
             name: file.name.clone(),
             pool: pool.template.name.clone(),
@@ -131,11 +136,11 @@ pub(crate) fn plan_adoption<'a>(
                 }
             }
 
-            let is_new = |it: &&Problem| {
+            let is_new = |problem: &&Problem| {
                 preview
                     .warnings
                     .iter()
-                    .all(|other| other.message != it.message)
+                    .all(|other| other.message != problem.message)
             };
             let blockers = Vec::from_iter(next.blockers.iter().filter(is_new).cloned());
             preview
@@ -148,10 +153,10 @@ pub(crate) fn plan_adoption<'a>(
         let untagged = members
             .iter()
             .chain(&new_members)
-            .filter(|it| it.adopted.is_set() && !it.has_adoption_tag(&file.name));
+            .filter(|member| member.adopted.is_set() && !member.has_adoption_tag(&file.name));
         Ok(AdoptionPlan {
             preview,
-            untagged: untagged.map(|it| it.system_id.clone()).collect(),
+            untagged: untagged.map(|member| member.system_id.clone()).collect(),
             new_members,
             workers: snapshot.workers,
         })
@@ -212,18 +217,18 @@ fn unverified_warnings(machine: &Member) -> impl Iterator<Item = Problem> {
 }
 
 fn missing_node_errors(machines: &[Member], snapshot: &Snapshot) -> Vec<Problem> {
-    let lacks_node = |it: &&Member| {
+    let lacks_node = |member: &&Member| {
         snapshot
             .workers
             .as_ref()
-            .is_some_and(|workers| !workers.has_node(&it.system_id))
+            .is_some_and(|workers| !workers.has_node(&member.system_id))
     };
-    Vec::from_iter(machines.iter().filter(lacks_node).map(|it| {
-        if let Some(ambiguity) = find_ambiguity(snapshot, &it.system_id) {
-            return not_adoptable(it, &ambiguity.reason(), ambiguity.hint());
+    Vec::from_iter(machines.iter().filter(lacks_node).map(|member| {
+        if let Some(ambiguity) = find_ambiguity(snapshot, &member.system_id) {
+            return not_adoptable(member, &ambiguity.reason(), ambiguity.hint());
         }
         not_adoptable(
-            it,
+            member,
             "it is not a node of the document's Kubernetes cluster",
             "join it to the cluster first",
         )
@@ -354,11 +359,13 @@ impl<'a> TargetPool<'a> {
                     let hint = error.hint_message().cloned().unwrap_or_default();
                     let problem = not_adoptable(machine, error.message(), hint);
                     let evidence = error.evidence().iter();
-                    problems.push(evidence.fold(problem, |it, (label, value)| {
-                        it.with_evidence(label, value.clone())
+                    problems.push(evidence.fold(problem, |problem, (label, value)| {
+                        problem.with_evidence(label, value.clone())
                     }));
                 }
-                (_, obstacle) => problems.extend(obstacle.map(|it| obstacle_warning(machine, &it))),
+                (_, obstacle) => {
+                    problems.extend(obstacle.map(|obstacle| obstacle_warning(machine, &obstacle)))
+                }
             }
 
             let fate = match protection.stays {
@@ -413,8 +420,9 @@ impl<'a> TargetPool<'a> {
         }));
 
         let (name, size) = (&self.template.name, self.template.size);
-        let is_staying =
-            |it: &&Member| !it.removed.is_set() && !RELEASE_STATUSES.contains(&it.status);
+        let is_staying = |member: &&Member| {
+            !member.removed.is_set() && !RELEASE_STATUSES.contains(&member.status)
+        };
         let count = snapshot.pool_members(name).filter(is_staying).count();
         if count > size as usize {
             found.push((

@@ -36,24 +36,25 @@ pub(crate) fn add_replacement_causes(
     }
 
     for figures in &mut plan.pools {
-        let Some(pool) = document.pools.iter().find(|it| it.name == figures.name) else {
+        let Some(pool) = document.pools.iter().find(|pool| pool.name == figures.name) else {
             continue;
         };
 
         let deployments = by_pool.get(&Some(&*pool.name)).into_iter().flatten();
-        let (unknown, known): (Vec<&Deployment>, Vec<_>) =
-            deployments.copied().partition(|it| it.image.is_empty());
+        let (unknown, known): (Vec<&Deployment>, Vec<_>) = deployments
+            .copied()
+            .partition(|deployment| deployment.image.is_empty());
         let causes_of = |deployments: Vec<&Deployment>| {
             let each = deployments.into_iter();
-            BTreeSet::from_iter(
-                each.flat_map(|it| replacement_causes(pool, user_data.get(&pool.name), it)),
-            )
+            BTreeSet::from_iter(each.flat_map(|deployment| {
+                replacement_causes(pool, user_data.get(&pool.name), deployment)
+            }))
         };
 
         // A machine whose OS MAAS has forgotten yields only a list of candidates, which the other machines may settle.
         let mut causes = causes_of(known);
         let mut candidates = causes_of(unknown);
-        candidates.retain(|it| !causes.iter().any(|cause| it.contains(cause)));
+        candidates.retain(|candidate| !causes.iter().any(|cause| candidate.contains(cause)));
         causes.extend(candidates);
         figures.replaced_because =
             (!causes.is_empty()).then(|| causes.into_iter().map(str::to_owned).collect());
@@ -67,8 +68,8 @@ pub(crate) fn read_deployments(
 ) -> BTreeMap<String, Deployment> {
     snapshot
         .member_machines()
-        .filter(|it| effective_revision(it, desired).is_some())
-        .map(|it| (it.system_id.clone(), to_deployment(it)))
+        .filter(|member| effective_revision(member, desired).is_some())
+        .map(|member| (member.system_id.clone(), to_deployment(member)))
         .collect()
 }
 
@@ -77,7 +78,7 @@ fn to_deployment(machine: &Member) -> Deployment {
         revision: machine
             .revision
             .clone()
-            .filter(|it| !it.is_empty() && it != UNMATCHED_REVISION),
+            .filter(|revision| !revision.is_empty() && revision != UNMATCHED_REVISION),
         image: match &*machine.osystem {
             "" => String::new(),
             system => format!("{system}/{}", machine.distro_series),
@@ -86,7 +87,7 @@ fn to_deployment(machine: &Member) -> Deployment {
         zone: machine
             .zone
             .as_ref()
-            .map(|it| it.name.clone())
+            .map(|zone| zone.name.clone())
             .unwrap_or_default(),
     }
 }
@@ -96,8 +97,9 @@ pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
     let manual = snapshot
         .machines()
         .iter()
-        .filter(|it| !has_power_control(it));
-    let manual = BTreeMap::from_iter(manual.map(|it| (&*it.system_id, &*it.hostname)));
+        .filter(|machine| !has_power_control(machine));
+    let manual =
+        BTreeMap::from_iter(manual.map(|machine| (&*machine.system_id, &*machine.hostname)));
 
     let steps = plan
         .steps
@@ -132,7 +134,7 @@ pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
 pub(crate) fn erasing_warnings(snapshot: &Snapshot) -> impl Iterator<Item = Problem> {
     let erasing = snapshot
         .member_machines()
-        .filter(|it| it.status == NodeStatus::DiskErasing);
+        .filter(|machine| machine.status == NodeStatus::DiskErasing);
     erasing.map(|machine| {
         let hostname = &*machine.hostname;
         Problem::warning(ERASING, format!("the run waits until MAAS has erased the disks of {hostname}"))
@@ -157,11 +159,14 @@ pub(crate) fn test_duration_warning(document: &PoolsDocument, plan: &Plan) -> Op
 ///
 /// The operation then fails once it has made the other changes.
 pub(crate) fn allow_partial_plan(snapshot: &Snapshot, plan: &mut Plan) {
-    let ambiguous = snapshot.workers.iter().flat_map(|it| it.ambiguous.values());
+    let ambiguous = snapshot
+        .workers
+        .iter()
+        .flat_map(|workers| workers.ambiguous.values());
     let states = Vec::from_iter(ambiguous.map(Ambiguity::state));
     let is_ambiguity = |blocker: &Finding| {
         let why = blocker.args.read(arg::WHY);
-        states.iter().any(|it| why == Some(it.as_str()))
+        states.iter().any(|state| why == Some(state.as_str()))
     };
     let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
     let has_other_changes = actions.any(|action| {

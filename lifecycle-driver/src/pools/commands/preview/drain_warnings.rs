@@ -61,7 +61,10 @@ pub(crate) async fn find_blocking_budgets(
         let pods = list_evicted_pods(snapshot, hostnames).await?;
         budgets.retain(|budget| pods.iter().any(|pod| budget.selects(pod)));
     }
-    Ok(budgets.iter().map(|it| it.metadata.full_name()).collect())
+    Ok(budgets
+        .iter()
+        .map(|budget| budget.metadata.full_name())
+        .collect())
 }
 
 /// Warns about pods without a controller on these machines. Nothing recreates them after the drain.
@@ -70,7 +73,12 @@ pub(crate) async fn unmanaged_pods_warning(
     hostnames: &[String],
 ) -> Result<Option<Problem>, Error> {
     let mut pods = list_evicted_pods(snapshot, hostnames).await?;
-    pods.retain(|pod| !pod.metadata.owner_references.iter().any(|it| it.controller));
+    pods.retain(|pod| {
+        !pod.metadata
+            .owner_references
+            .iter()
+            .any(|owner| owner.controller)
+    });
     let mut names: Vec<String> = pods.iter().map(describe_pod).collect();
     if names.is_empty() {
         return Ok(None);
@@ -84,7 +92,11 @@ pub(crate) async fn unmanaged_pods_warning(
 }
 
 fn describe_pod(pod: &Pod) -> String {
-    let has_data = pod.spec.volumes.iter().any(|it| it.empty_dir.is_some());
+    let has_data = pod
+        .spec
+        .volumes
+        .iter()
+        .any(|volume| volume.empty_dir.is_some());
     let data = has_data.then_some(" (has `emptyDir` data)");
     pod.metadata.full_name() + data.unwrap_or_default()
 }
@@ -108,10 +120,12 @@ pub(crate) async fn drain_permission_warnings(
     }
 
     let mut managed = snapshot.cluster.workers.iter();
-    let has_rules = managed.any(|it| !it.is_stranded && !it.drain_rules.is_empty());
+    let has_rules = managed.any(|worker| !worker.is_stranded && !worker.drain_rules.is_empty());
     let namespaces = has_rules.then_some(NAMESPACES);
     let wanted: Vec<&str> = DRAIN_RESOURCES.into_iter().chain(namespaces).collect();
-    let checks = wanted.iter().map(|it| workers.api.is_allowed("list", it));
+    let checks = wanted
+        .iter()
+        .map(|resource| workers.api.is_allowed("list", resource));
     let results = try_join_all(checks).await?;
     let results = wanted.into_iter().zip(results);
     let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));

@@ -32,8 +32,8 @@ impl<'v> LocalVolume<'v> {
         let requirements = terms
             .flat_map(|term| items(&term["matchExpressions"]).chain(items(&term["matchFields"])));
         let values = requirements
-            .filter(|it| it["operator"] == "In")
-            .flat_map(|it| items(&it["values"]));
+            .filter(|requirement| requirement["operator"] == "In")
+            .flat_map(|requirement| items(&requirement["values"]));
         Some(Self {
             description: format!(
                 "{} (claim {}/{})",
@@ -77,12 +77,12 @@ pub(crate) async fn local_volume_warnings(
     let mut by_pool: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for (machine, owner) in snapshot
         .members()
-        .filter(|(it, _)| released.contains(&it.hostname))
+        .filter(|(member, _)| released.contains(&member.hostname))
     {
         let Some(node) = workers
             .by_machine
             .get(&machine.system_id)
-            .map(|it| &it.node.metadata)
+            .map(|worker| &worker.node.metadata)
         else {
             continue;
         };

@@ -112,7 +112,10 @@ pub(crate) fn assess_with_options<'a>(
             plan.schedule = schedule_of_plan(calendar, openings, &plan, world.now_ms, world.now_ms);
         }
 
-        let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
+        let opens_ms = plan
+            .schedule
+            .as_ref()
+            .and_then(|schedule| schedule.waits_until_ms);
         ctx.forecast.propose(|| {
             // A run fails at a pause and at a closed window, so the later documents cannot rely on its releases.
             let actions = plan.steps.iter().flat_map(|step| &step.actions);
@@ -196,14 +199,18 @@ async fn count_machines_in_other_resource_pools(
     plan: &mut Plan,
 ) -> Result<(), Error> {
     let blockers = plan.blockers.iter_mut();
-    let shortages = Vec::from_iter(blockers.filter(|it| it.args.has(arg::EXCLUDED_BY)));
+    let shortages = Vec::from_iter(blockers.filter(|blocker| blocker.args.has(arg::EXCLUDED_BY)));
     if shortages.is_empty() {
         return Ok(());
     }
 
     let ready = list_members(ctx, &MachineFilter::new().status([NodeStatus::Ready])).await?;
     let is_omitted = |id: &str| snapshot.machine(id).is_none() && !ctx.forecast.is_allocated(id);
-    let omitted = count(ready.iter().filter(|it| is_omitted(&it.system_id)));
+    let omitted = count(
+        ready
+            .iter()
+            .filter(|machine| is_omitted(&machine.system_id)),
+    );
     if omitted == 0 {
         return Ok(());
     }

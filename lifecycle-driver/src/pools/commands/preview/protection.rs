@@ -32,12 +32,12 @@ pub(crate) fn protection_problems(
 
         let members = snapshot
             .pool_members(&pool.name)
-            .filter(|it| it.joined.is_set() && !RELEASE_STATUSES.contains(&it.status));
+            .filter(|member| member.joined.is_set() && !RELEASE_STATUSES.contains(&member.status));
         for machine in members {
             let protection = protections.of(machine, &pool.name);
             let mut held = holds.held().iter();
             if let Some(problem) =
-                held.find(|it| it.args.read(arg::MACHINE) == Some(&*machine.hostname))
+                held.find(|problem| problem.args.read(arg::MACHINE) == Some(&*machine.hostname))
             {
                 let effect = "the run makes all other changes, and then fails";
                 found.push(match has_other_work {

@@ -69,8 +69,8 @@ impl PreviewReport<'_> {
         let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
         let leaving = snapshot
             .member_machines()
-            .filter(|it| released.contains(&*it.system_id));
-        let mut releases = Vec::from_iter(leaving.map(|it| it.hostname.clone()));
+            .filter(|member| released.contains(&*member.system_id));
+        let mut releases = Vec::from_iter(leaving.map(|member| member.hostname.clone()));
         releases.sort();
         let effect = self.to_effect(&plan, &released);
 
@@ -85,7 +85,7 @@ impl PreviewReport<'_> {
             &released,
             has_other_work,
         ));
-        blockers.extend(problems.extract_if(.., |it| it.is_error()));
+        blockers.extend(problems.extract_if(.., |problem| problem.is_error()));
 
         let mut warnings = self.warnings_about_waits(&plan);
         warnings.extend(problems);
@@ -100,7 +100,11 @@ impl PreviewReport<'_> {
         warnings.extend(drain_permission_warnings(snapshot, &releases).await?);
 
         let steps = self.describe(&mut plan, &texts);
-        blockers.extend(plan.blockers.iter().map(|it| locate_blocker(file, it)));
+        blockers.extend(
+            plan.blockers
+                .iter()
+                .map(|blocker| locate_blocker(file, blocker)),
+        );
         self.state.candidates.add_unusable_reasons(&mut blockers);
 
         let mut proposal = propose(effect, snapshot, &ctx.limits);
@@ -202,9 +206,13 @@ impl PreviewReport<'_> {
         if self.desired.purpose.applies_document() {
             warnings.extend(pause_warning(snapshot));
         }
-        let opens_ms = plan.schedule.as_ref().and_then(|it| it.waits_until_ms);
+        let opens_ms = plan
+            .schedule
+            .as_ref()
+            .and_then(|schedule| schedule.waits_until_ms);
         warnings.extend(
-            AwaitedWindow::new(ctx.calendar(Some(file)), opens_ms).map(|it| it.to_warning()),
+            AwaitedWindow::new(ctx.calendar(Some(file)), opens_ms)
+                .map(|window| window.to_warning()),
         );
 
         warnings.extend(skipped_machine_warnings(&decide(world)));
@@ -212,7 +220,7 @@ impl PreviewReport<'_> {
         warnings.extend(
             snapshot
                 .member_machines()
-                .filter_map(|it| pending_step_warning(it, snapshot.at_ms)),
+                .filter_map(|member| pending_step_warning(member, snapshot.at_ms)),
         );
         warnings.extend(ambiguity_warnings(snapshot));
         warnings.extend(test_duration_warning(file, plan));
@@ -220,9 +228,9 @@ impl PreviewReport<'_> {
         // The engine's own warning about a skipped machine has neither the cause nor the remedy.
         let is_held = |warning: &Problem| {
             let mut held = self.state.holds.held().iter();
-            held.any(|it| it.args.read(arg::MACHINE) == warning.args.read(arg::MACHINE))
+            held.any(|hold| hold.args.read(arg::MACHINE) == warning.args.read(arg::MACHINE))
         };
-        warnings.retain(|it| it.code != LEFT_ALONE || !is_held(it));
+        warnings.retain(|warning| warning.code != LEFT_ALONE || !is_held(warning));
         warnings
     }
 
@@ -245,10 +253,11 @@ impl PreviewReport<'_> {
         }
 
         let hostnames = snapshot.machines().iter();
-        let hostnames = hostnames.map(|it| (it.system_id.clone(), it.hostname.clone()));
+        let hostnames =
+            hostnames.map(|machine| (machine.system_id.clone(), machine.hostname.clone()));
         let members = snapshot.members();
-        let nodes =
-            members.filter_map(|(it, owner)| Some((owner.node.clone()?, it.hostname.clone())));
+        let nodes = members
+            .filter_map(|(machine, owner)| Some((owner.node.clone()?, machine.hostname.clone())));
         let hostnames = hostnames.chain(nodes).collect();
 
         adapt_plan(plan, file, &hostnames);
@@ -262,7 +271,7 @@ fn locate_blocker(file: &PoolsFile, finding: &Finding) -> Problem {
     let index = file
         .pools
         .iter()
-        .position(|it| cluster_pool_key(&file.name, &it.name) == finding.path);
+        .position(|pool| cluster_pool_key(&file.name, &pool.name) == finding.path);
     let path = index.map_or(finding.path.clone(), |index| format!("/pools/{index}/size"));
     let mut problem = Problem::from(finding.clone());
     if finding.code == Code::Frozen {
@@ -277,7 +286,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
         // The engine always plans a drain, but without Kubernetes there is nothing to drain.
         if file.document.kubernetes.is_none() {
             step.actions
-                .retain(|it| !matches!(it.verb, Verb::Drain { .. }));
+                .retain(|action| !matches!(action.verb, Verb::Drain { .. }));
         }
 
         for why in &mut step.why {
@@ -287,7 +296,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
                 .document
                 .pools
                 .iter()
-                .find(|it| Some(&*it.name) == pool);
+                .find(|template| Some(&*template.name) == pool);
             if let Some((hostname, pool)) = id.and_then(|id| hostnames.get(id)).zip(pool) {
                 why.facts.set(arg::HOSTNAME, hostname.as_str());
                 why.facts.set(arg::IMAGE, pool.image.as_str());
@@ -310,7 +319,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
     for blocker in plan
         .blockers
         .iter_mut()
-        .filter(|it| it.code == Code::MaxSteps)
+        .filter(|blocker| blocker.code == Code::MaxSteps)
     {
         "apply the change in smaller parts, such as one pool at a time"
             .clone_into(&mut blocker.hint);
@@ -321,7 +330,7 @@ fn adapt_plan(plan: &mut Plan, file: &PoolsFile, hostnames: &BTreeMap<String, St
 fn deployed_images(file: &PoolsFile, agreement: &SavedPlan) -> PlannedSettings {
     let mut settings = PlannedSettings::default();
     let pools = file.document.pools.iter();
-    for pool in pools.filter(|it| agreement.taken.contains_key(&it.name)) {
+    for pool in pools.filter(|pool| agreement.taken.contains_key(&pool.name)) {
         // The row of the pool's machines shows the image, and the plan names the machines that have another one.
         settings.change(
             format!("pools/{}/image", pool.name),
@@ -352,7 +361,8 @@ fn describe_existing_machines(snapshot: &Snapshot) -> Option<String> {
         text.push_str(&format!(" by {owner}"));
     }
     let controller = first.controller.as_deref().and_then(ControllerId::parse);
-    let host = controller.and_then(|it| Some(it.instance.split_once('/')?.0.to_owned()));
+    let host =
+        controller.and_then(|controller| Some(controller.instance.split_once('/')?.0.to_owned()));
     if let Some(host) = host.filter(|host| !host.is_empty()) {
         text.push_str(&format!(" from {host}"));
     }

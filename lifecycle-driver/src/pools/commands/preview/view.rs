@@ -112,7 +112,7 @@ impl PoolsPreview {
         view.steps.clone_from(&self.steps);
         if self.has_changes() {
             view.notes
-                .extend(self.got_by.iter().map(|it| format!("{it}.")));
+                .extend(self.got_by.iter().map(|note| format!("{note}.")));
         }
         if let Some(saved) = &self.agreement {
             view.add_settings(saved);
@@ -135,16 +135,16 @@ impl PoolsPreview {
             .steps
             .iter()
             .flat_map(|step| &step.why)
-            .map(|it| &it.facts);
+            .map(|explanation| &explanation.facts);
         let by_machine = |key: arg::Key<arg::Text>| {
             let facts = facts.clone();
-            facts.filter_map(move |it| Some((it.read(arg::MACHINE)?, it.read(key)?)))
+            facts.filter_map(move |facts| Some((facts.read(arg::MACHINE)?, facts.read(key)?)))
         };
         let members = self
             .agreement
             .iter()
-            .flat_map(|it| it.lost.iter().chain(&it.unfinished));
-        let members = members.map(|it| (&*it.uid, &*it.name));
+            .flat_map(|saved| saved.lost.iter().chain(&saved.unfinished));
+        let members = members.map(|resource| (&*resource.uid, &*resource.name));
         let hostnames: BTreeMap<&str, &str> = by_machine(arg::HOSTNAME).chain(members).collect();
         let images: BTreeMap<&str, &str> = by_machine(arg::IMAGE).collect();
 
@@ -157,8 +157,8 @@ impl PoolsPreview {
         let actions = self.plan.steps.iter().flat_map(|step| &step.actions);
         let joining = BTreeSet::from_iter(
             actions
-                .filter(|it| matches!(it.verb, Verb::Record { .. }))
-                .filter_map(|it| it.node()),
+                .filter(|action| matches!(action.verb, Verb::Record { .. }))
+                .filter_map(|action| action.node()),
         );
 
         let (mut totals, paces) = ([0; 3], Pace::of_pools(&self.plan));
@@ -171,13 +171,14 @@ impl PoolsPreview {
                     .chain(&pool.leaving)
                     .copied(),
             );
-            let unfinished = self.agreement.iter().flat_map(|it| &it.unfinished);
-            let unfinished = unfinished.filter(|it| {
-                it.pool.as_deref() == Some(name)
-                    && !deployed.contains(&*it.uid)
-                    && joining.contains(&*node_name(name, &it.uid))
+            let unfinished = self.agreement.iter().flat_map(|saved| &saved.unfinished);
+            let unfinished = unfinished.filter(|resource| {
+                resource.pool.as_deref() == Some(name)
+                    && !deployed.contains(&*resource.uid)
+                    && joining.contains(&*node_name(name, &resource.uid))
             });
-            pool.joining.splice(0..0, unfinished.map(|it| &*it.uid));
+            pool.joining
+                .splice(0..0, unfinished.map(|resource| &*resource.uid));
 
             let swapped = pool.leaving.len().min(pool.joining.len());
             let ((old, removed), (new, added)) = (
@@ -206,7 +207,7 @@ impl PoolsPreview {
             let swap = old
                 .zip(new)
                 .map(|(old, new)| format!("replace {old} with {new}"));
-            let parts = [redeployed.map(|it| format!("redeploy {it}")), swap];
+            let parts = [redeployed.map(|names| format!("redeploy {names}")), swap];
 
             if replaced > 0 {
                 let remarks = [

@@ -92,7 +92,11 @@ pub(crate) async fn run_repair(
     for warning in preview.warnings {
         reported.warn(warning, report);
     }
-    for machine in preview.machines.iter().filter(|it| it.next.is_none()) {
+    for machine in preview
+        .machines
+        .iter()
+        .filter(|machine| machine.next.is_none())
+    {
         report.report_step(machine.to_string());
     }
 
@@ -157,7 +161,7 @@ fn summarize_repairs_or_fail(
             .latest
             .machines
             .iter()
-            .filter(|it| it.decision.state == state);
+            .filter(|plan| plan.decision.state == state);
         let mut hostnames: Vec<String> = plans.map(|plan| plan.hostname.clone()).collect();
         hostnames.sort();
         hostnames

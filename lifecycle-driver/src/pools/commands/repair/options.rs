@@ -82,7 +82,7 @@ impl UnhealthyMachine {
     fn describe_problem(&self) -> String {
         let since = self
             .since_ms
-            .map(|it| format!(", since {}", moment_text(it)));
+            .map(|since_ms| format!(", since {}", moment_text(since_ms)));
         let stuck = if self.is_stuck { " (stuck)" } else { "" };
         format!("{}{}{stuck}", self.why, since.unwrap_or_default())
     }
@@ -126,12 +126,12 @@ impl RepairPreview {
 
         let header = ["MACHINE", "POOL", "PROBLEM", "NEXT STEP"].map(str::to_owned);
         let rows = self.machines.iter();
-        let rows = rows.map(|it| {
+        let rows = rows.map(|machine| {
             [
-                it.name.clone(),
-                it.pool.clone(),
-                it.describe_problem(),
-                it.describe_next_step(),
+                machine.name.clone(),
+                machine.pool.clone(),
+                machine.describe_problem(),
+                machine.describe_next_step(),
             ]
         });
         let rows = (!self.machines.is_empty())

@@ -70,7 +70,7 @@ pub(crate) fn to_preview(
         .latest
         .machines
         .iter()
-        .filter(|it| desired.has_policy_for(&it.pool) || it.input.requested_ms.is_some());
+        .filter(|plan| desired.has_policy_for(&plan.pool) || plan.input.requested_ms.is_some());
     for machine in covered.filter_map(|plan| snapshot.machine(&plan.input.system_id)) {
         let reason = machine_skip_reason(snapshot, machine);
         warnings.extend(reason.map(|reason| {
@@ -90,7 +90,9 @@ pub(crate) fn to_preview(
     let plans = repairs.latest.machines.iter();
     RepairPreview {
         name: snapshot.name.clone(),
-        machines: plans.filter_map(|it| describe_plan(it, snapshot)).collect(),
+        machines: plans
+            .filter_map(|plan| describe_plan(plan, snapshot))
+            .collect(),
         allocations: count_missing_machines(desired, snapshot),
         warnings,
     }
@@ -122,7 +124,7 @@ fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<UnhealthyMac
     (is_requested || decision.state != State::Healthy).then(|| UnhealthyMachine {
         name: plan.hostname.clone(),
         pool: plan.pool.clone(),
-        why: retiring.map_or_else(|| plan.reason(), |it| it.reason.clone()),
+        why: retiring.map_or_else(|| plan.reason(), |retiring| retiring.reason.clone()),
         since_ms: stored_since_ms.filter(|since| decision.incident.since_ms == Some(*since)),
         next: decision.next.map(|next| next.step.to_string()),
         next_ms: decision.next.and_then(|next| next.due_ms),
@@ -137,8 +139,8 @@ fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Opt
     let can_suspend = snapshot.cluster.can_suspend_remediation;
     let step = repairs.latest.inputs.values().find_map(|input| {
         let mut machines = input.machines.iter();
-        let has_request =
-            machines.any(|it| it.requested_ms.is_some() || it.label == Label::Restart);
+        let has_request = machines
+            .any(|machine| machine.requested_ms.is_some() || machine.label == Label::Restart);
         first_preempted_step(&input.policy, has_request, timeout_s, can_suspend)
     })?;
     let (name, timeout) = (&snapshot.name, duration_text(timeout_s));
@@ -151,7 +153,11 @@ fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Opt
 }
 
 fn check_no_fence(options: &RepairOptions) -> Result<(), Error> {
-    if options.allowed.as_ref().is_some_and(|it| it.fence) {
+    if options
+        .allowed
+        .as_ref()
+        .is_some_and(|allowed| allowed.fence)
+    {
         let error = Error::invalid_input(
             "`fence` requires a machine pools document with a `kubernetes` section",
         );

@@ -100,10 +100,11 @@ async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Err
         return Ok(());
     };
     let workers = &tick.snapshot.cluster.workers;
-    for worker in workers.iter().filter(|it| it.is_stranded) {
+    for worker in workers.iter().filter(|worker| worker.is_stranded) {
         let machine = read_member(tick.ctx, &worker.system_id).await?;
         let attempt = machine.incident.attempt.as_ref();
-        if attempt.is_some_and(|it| it.trigger != Trigger::Service) || !machine.is_being_serviced()
+        if attempt.is_some_and(|attempt| attempt.trigger != Trigger::Service)
+            || !machine.is_being_serviced()
         {
             manager
                 .set_remediation_pause(&tick.snapshot.name, &worker.system_id, None)
@@ -124,8 +125,8 @@ pub(crate) async fn end_own_steps(
         .latest
         .machines
         .iter()
-        .filter(|it| it.decision.is_pending);
-    if !pending.any(|it| repairs.observer.holds_step(&it.decision.incident)) {
+        .filter(|plan| plan.decision.is_pending);
+    if !pending.any(|plan| repairs.observer.holds_step(&plan.decision.incident)) {
         return;
     }
 

@@ -27,14 +27,15 @@ const TEST_SYSTEM_OFF: Duration = Duration::from_secs(300);
 /// Whether a step has failed because of the result of its own tests.
 pub(crate) fn has_failed_tests(plan: &MachinePlan) -> bool {
     let input = &plan.input;
-    let has_run_tests = input
-        .incident
-        .attempt
-        .as_ref()
-        .is_some_and(|it| match it.phase {
-            Phase::StartingTests => input.tests_ended_ms >= Some(it.phase_ms),
-            _ => it.phase == Phase::Testing,
-        });
+    let has_run_tests =
+        input
+            .incident
+            .attempt
+            .as_ref()
+            .is_some_and(|attempt| match attempt.phase {
+                Phase::StartingTests => input.tests_ended_ms >= Some(attempt.phase_ms),
+                _ => attempt.phase == Phase::Testing,
+            });
     has_run_tests && input.has_failed_latest_tests
 }
 
@@ -57,7 +58,7 @@ pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Opti
 
     let error = tested
         .err()
-        .filter(|it| it.kind() == ErrorKind::FailedState)?;
+        .filter(|error| error.kind() == ErrorKind::FailedState)?;
     let error = error.with_evidence(
         "state",
         format!("{} remains out of service", machine.hostname),
@@ -121,7 +122,8 @@ pub(crate) fn replaced_error(snapshot: &Snapshot, hostname: &str, is_managed: bo
 }
 
 pub(crate) fn other_process_error(hostname: &str, holder: &str) -> Error {
-    let process = ControllerId::parse(holder).map_or_else(|| holder.to_owned(), |it| it.instance);
+    let process = ControllerId::parse(holder)
+        .map_or_else(|| holder.to_owned(), |controller| controller.instance);
     Error::refused(
         OTHER_PROGRAM,
         format!("another process is restarting or testing {hostname}"),

@@ -116,11 +116,11 @@ async fn clear_finished_jobs(
     };
     let snapshot = poll_until(&ctx.clock, &without_timeout(&ctx.watch), report, read).await?;
 
-    for machine in snapshot.member_machines().filter(|it| !it.locked) {
+    for machine in snapshot.member_machines().filter(|member| !member.locked) {
         let record = machine.job.as_ref();
         // Another controller may have started on the machine again.
         let is_finished =
-            record.is_some_and(|it| it.phase == Phase::Done && it.job.is_same_as(job));
+            record.is_some_and(|record| record.phase == Phase::Done && record.job.is_same_as(job));
         if is_finished && hostnames.contains(&machine.hostname) {
             ctx.annotate_machine(&machine.system_id, transitions::end_job())
                 .await?;

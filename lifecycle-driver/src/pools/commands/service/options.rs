@@ -113,9 +113,9 @@ impl ServicePreview {
         let saved = self
             .agreement
             .iter()
-            .flat_map(|it| it.lost.iter().chain(&it.unfinished));
+            .flat_map(|saved| saved.lost.iter().chain(&saved.unfinished));
         let pools: BTreeMap<_, _> = saved
-            .filter_map(|it| Some((&it.name, it.pool.as_ref()?)))
+            .filter_map(|resource| Some((&resource.name, resource.pool.as_ref()?)))
             .collect();
         for names in self
             .machines

@@ -37,7 +37,7 @@ pub(crate) async fn give_up_after_resuming(
         machine
             .job
             .as_ref()
-            .is_some_and(|it| it.job.is_same_as(&job) && it.phase != Phase::Done)
+            .is_some_and(|record| record.job.is_same_as(&job) && record.phase != Phase::Done)
     };
     let mut observer = Observer::new(Scope::Members);
     let mut repairs = Repairs::for_service(options.to_settings(&job));
@@ -53,7 +53,11 @@ pub(crate) async fn give_up_after_resuming(
             let interrupted = snapshot.members().filter(|(machine, owner)| {
                 is_interrupted(machine) && options.selects(machine, owner)
             });
-            repairs.request_service(interrupted.map(|(it, _)| it.system_id.clone()).collect());
+            repairs.request_service(
+                interrupted
+                    .map(|(member, _)| member.system_id.clone())
+                    .collect(),
+            );
             repairs.refresh_plan(ctx, desired, &mut snapshot).await?;
 
             let tick = Tick::new(ctx, desired, &snapshot, report);

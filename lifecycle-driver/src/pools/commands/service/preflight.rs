@@ -94,7 +94,7 @@ pub(crate) async fn plan_restarts_or_tests(
     preview.warnings.extend(pause_warning(snapshot));
 
     let pending = planner.select_machines(&mut preview).await?;
-    preview.machines = pending.iter().map(|it| it.hostname.clone()).collect();
+    preview.machines = pending.iter().map(|job| job.hostname.clone()).collect();
     planner.check_drains(&mut preview).await?;
     planner.schedule(&pending, &mut preview);
 
@@ -103,12 +103,16 @@ pub(crate) async fn plan_restarts_or_tests(
     proposal.blockers.clone_from(&preview.blockers);
     preview.agreement = preview.feasible().then(|| proposal.effect.to_saved_plan());
 
-    let stranded = snapshot.cluster.workers.iter().filter(|it| it.is_stranded);
+    let stranded = snapshot
+        .cluster
+        .workers
+        .iter()
+        .filter(|worker| worker.is_stranded);
     let plan = ServicePlan {
         job: job.clone(),
         preview,
         pending,
-        stranded: stranded.map(|it| it.system_id.clone()).collect(),
+        stranded: stranded.map(|worker| worker.system_id.clone()).collect(),
     };
     Ok((plan, proposal))
 }
@@ -200,7 +204,7 @@ impl ServicePlanner<'_> {
         let mut members: Vec<_> = snapshot.members().collect();
         let pool_index = |pool: &Option<String>| {
             let mut pools = desired.spec.pools();
-            pools.position(|it| Some(&it.id) == pool.as_ref())
+            pools.position(|spec| Some(&spec.id) == pool.as_ref())
         };
         // Interrupted machines go first, because they are already out of service.
         members.sort_by_key(|(machine, owner)| {
@@ -250,7 +254,11 @@ impl ServicePlanner<'_> {
             if let Some(reason) = unsafe_to_restart_reason(machine, job, own.is_some(), &hosts) {
                 let problem = unsafe_to_restart_problem(machine, &reason);
                 // Another machine must not keep an interrupted one out of service.
-                if own.is_none() && pending.iter().any(|it: &PendingJob| it.is_resumed) {
+                if own.is_none()
+                    && pending
+                        .iter()
+                        .any(|earlier: &PendingJob| earlier.is_resumed)
+                {
                     warnings.push(problem.into_warning());
                     continue;
                 }
@@ -340,7 +348,7 @@ impl ServicePlanner<'_> {
 
         let decisions = preview_decisions(ctx, desired, snapshot, options, job, pending);
         let unavailable = describe_unavailable_machines(snapshot, &decisions);
-        let resumed = pending.iter().filter(|it| it.is_resumed).count();
+        let resumed = pending.iter().filter(|job| job.is_resumed).count();
         // Resuming an interrupted machine needs no free slot.
         if resumed == 0 {
             blockers.extend(max_parallel_blocker(&decisions, &unavailable));
@@ -363,12 +371,13 @@ impl ServicePlanner<'_> {
             .saturating_add(options.between_s);
 
         let calendar = ctx.calendar(desired.document.as_ref());
-        if let Some(schedule) =
-            calendar.and_then(|it| schedule_of_rounds(it, rounds, job_s, snapshot.at_ms))
+        if let Some(schedule) = calendar
+            .and_then(|calendar| schedule_of_rounds(calendar, rounds, job_s, snapshot.at_ms))
         {
             let window = AwaitedWindow::new(calendar, schedule.waits_until_ms);
-            warnings.extend(window.map(|it| {
-                it.to_warning()
+            warnings.extend(window.map(|window| {
+                window
+                    .to_warning()
                     .with_evidence("at the maximum time", schedule.summary)
             }));
         }
@@ -386,7 +395,7 @@ impl ServicePlanner<'_> {
             ..
         } = *self;
         let is_planned =
-            |machine: &Member| pending.iter().any(|it| it.system_id == machine.system_id);
+            |machine: &Member| pending.iter().any(|job| job.system_id == machine.system_id);
         let masked = ServiceOptions {
             parameters: job.parameters.clone(),
             ..options.clone()
@@ -462,10 +471,10 @@ fn preview_decisions(
     job: &JobSpec,
     pending: &[PendingJob],
 ) -> RepairPlan {
-    let is_cordoned = |it: &&PendingJob| snapshot.is_cordoned_by_user(&it.system_id);
+    let is_cordoned = |job: &&PendingJob| snapshot.is_cordoned_by_user(&job.system_id);
     let strictest = pending.iter().min_by_key(is_cordoned);
     let mut repairs = Repairs::for_service(options.to_settings(job));
-    repairs.request_service(strictest.iter().map(|it| it.system_id.clone()).collect());
+    repairs.request_service(strictest.iter().map(|job| job.system_id.clone()).collect());
     // A closed window must not hide a blocker that would remain when it opens.
     let mut ctx = ctx.clone();
     ctx.ignores_windows = true;

@@ -176,12 +176,12 @@ impl<'a> ServiceRun<'a> {
         } = &job.machine;
 
         let member = snapshot.member(system_id).map(|(machine, _)| machine);
-        let record = member.and_then(|it| it.job.as_ref());
+        let record = member.and_then(|member| member.job.as_ref());
         let phase = record
             .filter(|record| record.belongs_to(&self.spec))
-            .map(|it| it.phase);
+            .map(|record| record.phase);
         let member =
-            member.filter(|it| snapshot.pool_membership_state(it) != Membership::Releasing);
+            member.filter(|member| snapshot.pool_membership_state(member) != Membership::Releasing);
 
         let Some(machine) = member else {
             if !job.has_step {
@@ -297,7 +297,11 @@ impl<'a> ServiceRun<'a> {
             }
             (_, Some(blocker)) => {
                 let (pool, reason) = self.describe_wait(blocker, snapshot)?;
-                let ready = self.desired.templates.get(&pool).map(|it| &it.ready);
+                let ready = self
+                    .desired
+                    .templates
+                    .get(&pool)
+                    .map(|template| &template.ready);
                 let within_s = ready.unwrap_or(&ReadyCheck::default()).within_s;
                 if snapshot.at_ms - waiting_since_ms >= ms_of(within_s) {
                     return Some(Exit::Failed(waited_too_long_error(hostname, &reason)));
@@ -350,8 +354,9 @@ impl<'a> ServiceRun<'a> {
         let mut others = plans
             .machines
             .iter()
-            .filter(|it| it.input.requested_ms.is_none());
-        let unhealthy = others.find(|it| it.decision.availability == Availability::Unhealthy)?;
+            .filter(|plan| plan.input.requested_ms.is_none());
+        let unhealthy =
+            others.find(|plan| plan.decision.availability == Availability::Unhealthy)?;
         let label = machine_label(&unhealthy.hostname, &unhealthy.pool);
         Some((
             unhealthy.pool.clone(),
@@ -387,14 +392,16 @@ impl<'a> ServiceRun<'a> {
         let mut plans = self.repairs.latest.machines.iter();
         self.jobs.is_empty()
             && (self.queue.is_empty() || self.failure.is_some())
-            && !plans.any(|it| it.decision.is_pending && self.touched.contains(&it.input.system_id))
+            && !plans.any(|plan| {
+                plan.decision.is_pending && self.touched.contains(&plan.input.system_id)
+            })
     }
 }
 
 /// Describes what a machine that has been powered on is waiting for.
 fn describe_boot(plan: &MachinePlan) -> Option<String> {
     let attempt = plan.decision.incident.attempt.as_ref();
-    attempt.filter(|it| it.phase == Phase::Booting)?;
+    attempt.filter(|attempt| attempt.phase == Phase::Booting)?;
     Some(match &plan.input.health_failure {
         Some(reason) => format!("not ready: {reason}"),
         None if plan.input.has_readiness_check => {
@@ -458,11 +465,11 @@ impl Reconciler for ServiceRun<'_> {
 
     fn timeout_error(&self) -> Error {
         let jobs = self.jobs.iter().filter(|job| job.has_step);
-        let resumed = self.queue.iter().filter(|it| it.is_resumed);
+        let resumed = self.queue.iter().filter(|pending| pending.is_resumed);
         let machines = jobs.map(|job| &job.machine).chain(resumed);
         timeout_error(
             &self.desired.spec.id,
-            &Vec::from_iter(machines.map(|it| &*it.hostname)),
+            &Vec::from_iter(machines.map(|machine| &*machine.hostname)),
         )
     }
 }

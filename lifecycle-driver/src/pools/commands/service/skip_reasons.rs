@@ -19,7 +19,7 @@ pub(crate) fn find_skip_reason(
         && machine
             .job
             .as_ref()
-            .is_some_and(|it| it.job.is_same_as(job));
+            .is_some_and(|record| record.job.is_same_as(job));
     let is_tagged = machine.is_in_maintenance;
     if is_resumed && !machine.locked && !is_tagged {
         return machine_skip_reason(snapshot, machine);

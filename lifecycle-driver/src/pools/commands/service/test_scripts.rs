@@ -29,7 +29,11 @@ pub(crate) async fn check_repair_tests(
     ctx: &Context,
     document: &PoolsDocument,
 ) -> Result<(), Error> {
-    for repair in document.pools.iter().filter_map(|it| it.repair.as_ref()) {
+    for repair in document
+        .pools
+        .iter()
+        .filter_map(|pool| pool.repair.as_ref())
+    {
         let scripts = list_test_scripts(ctx, &repair.tests).await?;
         let problems = test_script_blockers(&repair.tests, &scripts);
         if !problems.is_empty() {
@@ -93,7 +97,10 @@ pub(crate) async fn has_passed_tests_recently(
     let passed = |script: &Script| {
         sets.iter().any(|set| {
             // A storage script has one result for each disk.
-            let mut results = set.results.iter().filter(|it| it.name == script.name);
+            let mut results = set
+                .results
+                .iter()
+                .filter(|result| result.name == script.name);
             let is_passed = |result: &ScriptResult| {
                 let ended = result.ended.map(Timestamp::as_millisecond);
                 is_test_passed_or_skipped(result.status)
@@ -103,15 +110,22 @@ pub(crate) async fn has_passed_tests_recently(
         })
     };
 
-    let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|it| passed(it));
+    let (passed, others): (Vec<&Script>, _) = scripts.iter().partition(|script| passed(script));
     let mut others = others.into_iter();
-    Ok(!passed.is_empty() && others.all(|it| script_is_inapplicable(it, &job.tests, &sets)))
+    Ok(
+        !passed.is_empty()
+            && others.all(|script| script_is_inapplicable(script, &job.tests, &sets)),
+    )
 }
 
 /// Whether a script targets other hardware: MAAS skipped it on this machine when it ran the other scripts of its tag.
 fn script_is_inapplicable(script: &Script, tests: &[String], sets: &[ScriptSet]) -> bool {
-    let created = script.history.iter().filter_map(|it| it.created).min();
-    let has_run = |set: &ScriptSet| set.results.iter().any(|it| it.name == script.name);
+    let created = script
+        .history
+        .iter()
+        .filter_map(|revision| revision.created)
+        .min();
+    let has_run = |set: &ScriptSet| set.results.iter().any(|result| result.name == script.name);
     !script.for_hardware.is_empty()
         && !tests.contains(&script.name)
         && !sets.iter().any(has_run)

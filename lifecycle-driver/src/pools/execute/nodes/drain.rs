@@ -37,7 +37,9 @@ impl Drains {
         snapshot: &'a Snapshot,
     ) -> impl Iterator<Item = String> {
         self.blocked.iter().filter_map(|(id, blocker)| {
-            let machine = snapshot.machine(id).filter(|it| !it.joined.is_set())?;
+            let machine = snapshot
+                .machine(id)
+                .filter(|machine| !machine.joined.is_set())?;
             Some(format!(
                 "cannot drain {}: {}",
                 machine.hostname,
@@ -61,7 +63,7 @@ impl Drains {
             // A repair policy reports cordons itself, because a label overrides them.
             let has_policy = desired
                 .pool_template(owner)
-                .is_some_and(|it| it.repair.is_some());
+                .is_some_and(|template| template.repair.is_some());
             let is_removed = machine.removed.is_set();
             let is_skipped =
                 !has_policy && !is_removed && workers.is_cordoned_by_user(&machine.system_id);
@@ -146,12 +148,12 @@ impl Drains {
             };
 
             // If the machine has become off limits since the snapshot, the next tick cancels the drain.
-            let is_held = |it: &Member| it.locked || it.is_in_maintenance;
+            let is_held = |member: &Member| member.locked || member.is_in_maintenance;
             let has_work = worker.cordon.is_none() || !worker.pods.is_empty();
             if has_work
                 && reload_if_owned(tick.ctx, &snapshot.name, machine)
                     .await?
-                    .is_none_or(|it| is_held(&it))
+                    .is_none_or(|member| is_held(&member))
             {
                 is_progressing = true;
                 continue;
@@ -200,7 +202,7 @@ impl Drains {
                     if self
                         .blocked
                         .get(id)
-                        .is_none_or(|it| it.cause != blocker.cause)
+                        .is_none_or(|known| known.cause != blocker.cause)
                     {
                         NodeEvent::DrainBlocked
                             .create(snapshot, id, &blocker.describe())
@@ -237,7 +239,7 @@ async fn annotate_node(
     let is_same_machine = tick
         .desired
         .pool_template(owner)
-        .is_some_and(|it| it.same_machine);
+        .is_some_and(|template| template.same_machine);
     let mut restored = None;
     let is_redeployed = is_same_machine
         && annotated.is_none()

@@ -31,7 +31,7 @@ impl NodeEvent {
         let Some((workers, worker)) = snapshot
             .workers
             .as_ref()
-            .and_then(|it| Some((it, it.by_machine.get(system_id)?)))
+            .and_then(|workers| Some((workers, workers.by_machine.get(system_id)?)))
         else {
             return;
         };

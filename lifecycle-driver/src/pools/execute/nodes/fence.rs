@@ -73,11 +73,17 @@ pub(crate) async fn unfence_node(workers: &Workers, system_id: &str) -> Result<(
     for _ in 0..MAX_CONFLICTS {
         let Some(node) = reload(&workers.api, observed)
             .await?
-            .filter(|it| it.spec.taints.contains(&own))
+            .filter(|node| node.spec.taints.contains(&own))
         else {
             return Ok(());
         };
-        let others = Vec::from_iter(node.spec.taints.iter().filter(|it| **it != own).cloned());
+        let others = Vec::from_iter(
+            node.spec
+                .taints
+                .iter()
+                .filter(|taint| **taint != own)
+                .cloned(),
+        );
         if patch(&workers.api, &node, &others, None).await? {
             return Ok(());
         }
@@ -89,7 +95,7 @@ async fn reload(api: &ApiServer, node: &Node) -> Result<Option<Node>, Error> {
     Ok(api
         .find_node(&node.metadata.name)
         .await?
-        .filter(|it| it.metadata.uid == node.metadata.uid))
+        .filter(|current| current.metadata.uid == node.metadata.uid))
 }
 
 /// Writes the taints and the marker together. Returns false if the Node has changed since it was read.
@@ -99,7 +105,7 @@ async fn patch(
     taints: &[Taint],
     marker: Option<&Marker>,
 ) -> Result<bool, Error> {
-    let marker = marker.map(|it| json!(it).to_string());
+    let marker = marker.map(|marker| json!(marker).to_string());
     let patch = node.unless_modified(
         json!({"metadata": {"annotations": {FENCED: marker}}, "spec": {"taints": taints}}),
     );

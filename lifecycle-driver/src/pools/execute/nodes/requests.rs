@@ -215,7 +215,7 @@ fn autoscaler_annotations(metadata: &Metadata, is_disabled: bool) -> Option<Valu
             Some(json!({SCALE_DOWN_DISABLED: "true", PREVIOUS_SCALE_DOWN: now.unwrap_or_default()}))
         }
         Some(before) if !is_disabled => {
-            let before = Some(before).filter(|it| !it.is_empty());
+            let before = Some(before).filter(|value| !value.is_empty());
             Some(json!({SCALE_DOWN_DISABLED: before, PREVIOUS_SCALE_DOWN: null}))
         }
         _ => None,

@@ -49,7 +49,8 @@ pub(crate) async fn prepare_release(
 
     let stays = must_return && protection.stays;
     let selection = protection.identify_disks(machine).ok();
-    let has_disks_to_hide = !is_new(machine) && selection.is_some_and(|it| !it.listed.is_empty());
+    let has_disks_to_hide =
+        !is_new(machine) && selection.is_some_and(|selection| !selection.listed.is_empty());
     let needs_tag = stays || has_disks_to_hide;
     let mut list = protection.to_disk_list(machine);
     list.leaving = needs_tag && !stays;

@@ -109,7 +109,7 @@ pub(crate) async fn restore_after_failed_allocation(
         return error;
     };
 
-    let is_member = now.iter().any(|it| it.has_pool_tag(&list.pool));
+    let is_member = now.iter().any(|machine| machine.has_pool_tag(&list.pool));
     let Ok(caller) = ctx.identity.resolve_caller(&allocated).await else {
         return error;
     };
@@ -154,7 +154,7 @@ pub(crate) async fn finish_releases(
 
         let protection = Protection::derive(&machine, pool, settings, lists);
         let is_tagged = machine.has_pool_tag(&tag);
-        let is_leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
+        let is_leaving = protection.stored.as_ref().is_some_and(|list| list.leaving);
         let is_member = machine.assignment.as_ref().is_some_and(|owner| {
             owner.cluster == settings.name && owner.pool.as_deref() == Some(pool)
         });
@@ -172,7 +172,7 @@ pub(crate) async fn finish_releases(
             let stored = protection.stored.as_ref();
             finished
                 .warnings
-                .extend(stored.and_then(|it| exposed_disks_warning(&machine, it)));
+                .extend(stored.and_then(|list| exposed_disks_warning(&machine, list)));
         }
 
         if is_tagged {
@@ -223,7 +223,11 @@ async fn list_released_machines(
     // MAAS rejects a filter by a tag that does not exist.
     let mut machines = ignore_error_kinds(&[ErrorKind::BadRequest], ready)?.unwrap_or_default();
     let leaving = lists.of_tag(tag).filter(|list| list.leaving);
-    let leaving = leaving.filter(|list| machines.iter().all(|it| it.system_id != list.machine));
+    let leaving = leaving.filter(|list| {
+        machines
+            .iter()
+            .all(|machine| machine.system_id != list.machine)
+    });
     let leaving = leaving.map(|list| list.machine.clone()).collect();
     for filter in restrict_filter(MachineFilter::new(), Some(&leaving)) {
         machines.extend(list_members(ctx, &filter).await?);
@@ -244,7 +248,7 @@ pub(crate) async fn finish_release(
     }
     let mut lists = DiskLists::default();
     lists.read(ctx, &tag).await?;
-    let is_other = |it: &Member| it.system_id != machine.system_id;
+    let is_other = |other: &Member| other.system_id != machine.system_id;
     let finished = finish_releases(ctx, pool, settings, &lists, is_other);
     finished.await.map(drop)
 }
@@ -262,7 +266,7 @@ async fn hide_disks(
         return Ok(true);
     }
 
-    selection.list.leaving = protection.stored.as_ref().is_some_and(|it| it.leaving);
+    selection.list.leaving = protection.stored.as_ref().is_some_and(|list| list.leaving);
     if protection.stored.as_ref() != Some(&selection.list) {
         save_list(ctx, &selection.list).await?;
     }

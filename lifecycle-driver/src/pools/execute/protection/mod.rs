@@ -55,25 +55,27 @@ pub(crate) async fn finish_all_releases(
     let (mut changed, mut warnings) = (Vec::new(), Vec::new());
     for pool in spec
         .pools()
-        .filter(|it| protections.tagged_pools.contains(&it.id))
+        .filter(|pool| protections.tagged_pools.contains(&pool.id))
     {
         let settings = &protections.settings;
         let members = snapshot.pool_members(&pool.id);
-        let in_place = members.filter(|it| {
-            !it.leaving.is_set() && !it.removed.is_set() && !RELEASE_STATUSES.contains(&it.status)
+        let in_place = members.filter(|member| {
+            !member.leaving.is_set()
+                && !member.removed.is_set()
+                && !RELEASE_STATUSES.contains(&member.status)
         });
         let has_room = in_place.count() < pool.size as usize;
         // Another controller may have released a member since the snapshot, in order to redeploy it.
-        let may_return = |it: &Member| {
-            snapshot.owners.contains_key(&it.system_id)
-                || has_room && protections.of(it, &pool.id).stays
+        let may_return = |member: &Member| {
+            snapshot.owners.contains_key(&member.system_id)
+                || has_room && protections.of(member, &pool.id).stays
         };
 
         let finished =
             finish_releases(ctx, &pool.id, settings, &protections.lists, may_return).await?;
         let tag = pool_tag(&settings.name, &pool.id);
         for system_id in &finished.untagged {
-            snapshot.update_machine(system_id, |it| it.without_pool_tag(&tag));
+            snapshot.update_machine(system_id, |member| member.without_pool_tag(&tag));
         }
         changed.extend(finished.untagged);
         warnings.extend(finished.warnings);

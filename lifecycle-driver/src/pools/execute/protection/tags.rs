@@ -17,7 +17,7 @@ use crate::reconcile::Reporter;
 /// Returns the tags of a document's pools, including pools whose machines are all free.
 pub(crate) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<String>, Error> {
     let tags = ctx.maas.tags().list().await?.complete()?;
-    let names = tags.into_iter().map(|it| it.name);
+    let names = tags.into_iter().map(|tag| tag.name);
     let prefix = pool_tag(name, "");
     Ok(names
         .filter(|tag| tag.starts_with(&prefix) || *tag == adoption_tag(name))
@@ -54,7 +54,7 @@ pub(crate) async fn delete_pool_tags(
     if !tags.is_empty() {
         // Another user's machine pools of the same name depend on their tags.
         let foreign = read_snapshot(ctx, name).await?.foreign;
-        tags.retain(|tag| !foreign.machines().any(|it| it.has_pool_tag(tag)));
+        tags.retain(|tag| !foreign.machines().any(|machine| machine.has_pool_tag(tag)));
     }
 
     for tag in tags {
@@ -91,7 +91,7 @@ async fn move_lists_to_machines(
     let mut warnings = finished.warnings;
 
     lists.read(ctx, &tag).await?;
-    for list in lists.of_tag(&tag).filter(|it| it.names_disks()) {
+    for list in lists.of_tag(&tag).filter(|list| list.names_disks()) {
         let Some(machine) = none_if_not_found(read_member(ctx, &list.machine).await)? else {
             continue;
         };

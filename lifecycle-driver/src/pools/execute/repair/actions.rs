@@ -96,11 +96,11 @@ impl ActionTarget {
         service: Option<Arc<ServiceSettings>>,
     ) -> Box<Self> {
         let retiring = tick.snapshot.retiring.get(&machine.system_id);
-        let reason = retiring.map_or_else(|| plan.reason(), |it| it.reason.clone());
+        let reason = retiring.map_or_else(|| plan.reason(), |retiring| retiring.reason.clone());
         let attempt = &plan.decision.incident.attempt;
         let is_service = attempt
             .as_ref()
-            .is_some_and(|it| it.trigger == Trigger::Service);
+            .is_some_and(|attempt| attempt.trigger == Trigger::Service);
 
         Box::new(Self {
             ctx: tick.ctx.clone(),
@@ -112,7 +112,7 @@ impl ActionTarget {
                 pool: plan.pool.clone(),
                 reason,
             },
-            stage: retiring.map(|it| it.stage),
+            stage: retiring.map(|retiring| retiring.stage),
             policy: input.policy.repair.clone().unwrap_or_default(),
             controller: input.controller.clone(),
             attempt: if retiring.is_some() {
@@ -160,12 +160,15 @@ impl ActionTarget {
                 let is_test = self
                     .attempt
                     .as_ref()
-                    .is_some_and(|it| it.step == Step::Test);
+                    .is_some_and(|attempt| attempt.step == Step::Test);
                 if is_first_try && !is_test {
                     report.announce_step(format!("{label}: restarting")).await;
                 }
 
-                let may_cut_power = self.service.as_ref().is_none_or(|it| it.allows_power_cut);
+                let may_cut_power = self
+                    .service
+                    .as_ref()
+                    .is_none_or(|service| service.allows_power_cut);
                 Box::pin(request_shutdown(
                     ctx,
                     desired,
@@ -261,7 +264,8 @@ impl ActionTarget {
 
         let snapshot = read_snapshot_with_nodes(&self.ctx, &self.desired).await?;
         // The decision did not see a lock or a maintenance tag that has been added since.
-        let is_unchanged = |it: &Member| it.locked == self.machine.locked && !it.is_in_maintenance;
+        let is_unchanged =
+            |now: &Member| now.locked == self.machine.locked && !now.is_in_maintenance;
         if !snapshot
             .machine(&self.machine.system_id)
             .is_some_and(is_unchanged)
@@ -365,7 +369,11 @@ impl ActionTarget {
             let (id, name) = (&self.machine.system_id, &self.intent.document);
             let mut snapshot = read_snapshot(&self.ctx, name).await?;
             observe_pause_tag(&self.ctx, &mut snapshot).await?;
-            let Some(machine) = snapshot.retiring.remove(id).map(|it| it.machine) else {
+            let Some(machine) = snapshot
+                .retiring
+                .remove(id)
+                .map(|retiring| retiring.machine)
+            else {
                 return Ok(Outcome::Incomplete);
             };
             let is_protected = machine.locked || machine.is_in_maintenance;
@@ -414,7 +422,7 @@ impl ActionTarget {
         let tests = self
             .service
             .as_ref()
-            .map_or(&self.policy.tests, |it| &it.job.tests);
+            .map_or(&self.policy.tests, |service| &service.job.tests);
         let message = format!("{}: testing ({})", self.label(), tests.join(", "));
         self.report.announce_step(message).await;
         // Otherwise MAAS would make the machine Ready once its tests pass.

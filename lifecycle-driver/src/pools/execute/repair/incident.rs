@@ -83,10 +83,10 @@ pub(crate) async fn store_incident(
 fn timestamp_new_repair_claim(incident: &Incident, machine: &Member, now_ms: Millis) -> Incident {
     let (mut incident, stored) = (incident.clone(), machine.incident.attempt.as_ref());
     let stored_claim_ms = stored.as_ref().map(|stored| stored.claimed_ms);
-    let is_new = |it: &&mut Attempt| stored_claim_ms != Some(it.claimed_ms);
+    let is_new = |attempt: &&mut Attempt| stored_claim_ms != Some(attempt.claimed_ms);
     if let Some(attempt) = incident.attempt.as_mut().filter(is_new) {
         attempt.claimed_ms = now_ms;
-        let is_same_claim = stored.is_some_and(|it| it.phase_ms == attempt.phase_ms);
+        let is_same_claim = stored.is_some_and(|stored| stored.phase_ms == attempt.phase_ms);
         if attempt.phase == Phase::Claimed && !is_same_claim {
             attempt.phase_ms = now_ms;
         }

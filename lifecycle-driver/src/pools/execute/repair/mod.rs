@@ -97,8 +97,11 @@ async fn store_decision(
         return Ok(true);
     }
 
-    let is_claimed =
-        |attempt: &Option<Attempt>| attempt.as_ref().map(|it| it.phase == Phase::Claimed);
+    let is_claimed = |attempt: &Option<Attempt>| {
+        attempt
+            .as_ref()
+            .map(|attempt| attempt.phase == Phase::Claimed)
+    };
     let begins_step = is_claimed(&plan.input.incident.attempt) == Some(true)
         && is_claimed(&plan.decision.incident.attempt) == Some(false);
     // Once the step has begun, an old marker would make a user's cordon look like the step's own.
@@ -110,7 +113,8 @@ async fn store_decision(
         record_match(workers, machine).await?;
     }
 
-    let is_stored = store_incident(tick, machine, plan, service.map(|it| &it.job)).await?;
+    let is_stored =
+        store_incident(tick, machine, plan, service.map(|service| &service.job)).await?;
     if is_stored {
         report_transition(tick, plan).await;
     }
@@ -186,7 +190,7 @@ impl Progress {
         }
 
         let attempt = after.attempt.as_ref();
-        if attempt.is_some_and(|it| it.phase == Phase::Leaving) {
+        if attempt.is_some_and(|attempt| attempt.phase == Phase::Leaving) {
             self.failed.remove(name);
         }
 
@@ -236,7 +240,7 @@ impl Progress {
     async fn report_blocker(&mut self, tick: Tick<'_>, plan: &MachinePlan) {
         let (report, name, decision) = (tick.report, &plan.hostname, &plan.decision);
         let blocker = decision.blocker.as_ref();
-        let Some(blocker) = blocker.filter(|it| **it != Blocker::NoPolicy) else {
+        let Some(blocker) = blocker.filter(|blocker| **blocker != Blocker::NoPolicy) else {
             self.blockers.remove(name);
             return;
         };

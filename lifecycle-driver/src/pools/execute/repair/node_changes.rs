@@ -68,7 +68,7 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
     );
 
     let (event, message) = match (
-        after.attempt.as_ref().map(|it| it.step),
+        after.attempt.as_ref().map(|attempt| attempt.step),
         &plan.decision.ended,
     ) {
         (Some(Step::Restart | Step::PowerCycle), _) if was_on && is_down => {
@@ -89,7 +89,7 @@ pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
 }
 
 fn phase(incident: &Incident) -> Option<&Phase> {
-    incident.attempt.as_ref().map(|it| &it.phase)
+    incident.attempt.as_ref().map(|attempt| &attempt.phase)
 }
 
 fn warn_of_stuck_workloads(tick: Tick<'_>, plan: &MachinePlan, state: &str, stuck: &[String]) {

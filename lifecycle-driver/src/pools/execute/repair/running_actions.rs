@@ -45,7 +45,8 @@ impl Actions {
     /// An expired lease does not end a step: a hook that blocks the operation must not run again and again.
     pub(crate) fn forget_finished_step(&mut self, machine: &repair::Machine, controller: &str) {
         let attempt = machine.incident.attempt.as_ref();
-        if attempt.is_none_or(|it| it.holder != controller || it.phase == Phase::Claimed)
+        if attempt
+            .is_none_or(|attempt| attempt.holder != controller || attempt.phase == Phase::Claimed)
             && let Some((_, memory)) = self.last.get_mut(&machine.system_id)
         {
             *memory = ActionMemory::default();

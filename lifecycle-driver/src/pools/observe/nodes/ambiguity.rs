@@ -9,6 +9,9 @@ pub(crate) fn find_ambiguity<'a>(snapshot: &'a Snapshot, system_id: &str) -> Opt
 }
 
 pub(crate) fn ambiguity_warnings(snapshot: &Snapshot) -> Vec<Problem> {
-    let ambiguous = snapshot.workers.iter().flat_map(|it| it.ambiguous.values());
+    let ambiguous = snapshot
+        .workers
+        .iter()
+        .flat_map(|workers| workers.ambiguous.values());
     ambiguous.map(Ambiguity::to_warning).collect()
 }

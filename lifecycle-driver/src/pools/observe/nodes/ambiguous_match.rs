@@ -25,7 +25,7 @@ impl Ambiguity {
             hostname: machine.hostname.clone(),
             system_id: machine.system_id.clone(),
             is_serving: machine.joined.is_set()
-                && candidates.iter().any(|it| it.is_ready().is_true()),
+                && candidates.iter().any(|node| node.is_ready().is_true()),
             candidates,
         }
     }
@@ -33,7 +33,8 @@ impl Ambiguity {
     /// Describes the machine, in words that can follow "it is".
     pub(crate) fn state(&self) -> String {
         let plural = if self.candidates.len() == 1 { "" } else { "s" };
-        let names = Vec::from_iter(self.candidates.iter().map(|it| &*it.metadata.name)).join(", ");
+        let names =
+            Vec::from_iter(self.candidates.iter().map(|node| &*node.metadata.name)).join(", ");
         format!("ambiguously matched to Kubernetes node{plural} {names}")
     }
 

@@ -59,7 +59,7 @@ pub(crate) async fn list_remaining_workloads(
     let volumes = count_attached_volumes(&workers.api, node, &staying).await?;
     let pods = leaving
         .iter()
-        .map(|it| format!("pod {}", it.metadata.full_name()));
+        .map(|pod| format!("pod {}", pod.metadata.full_name()));
     Ok(pods
         .chain((volumes > 0).then(|| describe_attached_volumes(volumes)))
         .collect())

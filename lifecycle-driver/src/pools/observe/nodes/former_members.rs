@@ -33,8 +33,8 @@ pub(crate) async fn keep_nodes_of_protected_machines(
             &[ErrorKind::NotFound, ErrorKind::Forbidden],
             read_member(ctx, id).await,
         )?;
-        let deployed = machine.filter(|it| it.status == NodeStatus::Deployed);
-        if deployed.is_some_and(|it| it.locked || it.is_in_maintenance) {
+        let deployed = machine.filter(|machine| machine.status == NodeStatus::Deployed);
+        if deployed.is_some_and(|machine| machine.locked || machine.is_in_maintenance) {
             kept.push(node.id.clone());
         }
     }

@@ -54,7 +54,7 @@ fn find_pool_in_document<'d>(
     document: Option<&'d PoolsDocument>,
     owner: &Owner,
 ) -> Option<&'d MachinePool> {
-    let mut pools = document.into_iter().flat_map(|it| &it.pools);
+    let mut pools = document.into_iter().flat_map(|document| &document.pools);
     pools.find(|pool| Some(&pool.name) == owner.pool.as_ref())
 }
 
@@ -121,7 +121,7 @@ pub(crate) async fn read_worker_nodes(
                 .partition(|pod| rules.blocks_drain(pod, awaits_termination, snapshot.at_ms));
 
             let pool = find_pool_in_document(document, owner);
-            let deadline_ms = drain_deadline_ms(pool.map(|it| it.drain_deadline_s));
+            let deadline_ms = drain_deadline_ms(pool.map(|pool| pool.drain_deadline_s));
             let is_expired = since.is_none_or(|since| snapshot.at_ms - since >= deadline_ms);
 
             let worker = Worker {
@@ -142,21 +142,26 @@ pub(crate) async fn read_worker_nodes(
     let by_machine = try_join_all(workers).await?.into_iter().collect();
 
     // A machine that was renamed registers a new Node when it is redeployed.
-    let is_redeployed = |it: &Member| !it.joined.is_set();
+    let is_redeployed = |machine: &Member| !machine.joined.is_set();
     let free = found.into_iter().map(|(id, node)| (Some(id), node));
     let others = others.into_iter().map(|node| (None, node));
     // The engine deletes a Node by this name, so the name must not also select a member's Node.
-    let mut names = BTreeSet::from_iter(snapshot.owners.values().filter_map(|it| it.node.clone()));
+    let mut names = BTreeSet::from_iter(
+        snapshot
+            .owners
+            .values()
+            .filter_map(|owner| owner.node.clone()),
+    );
 
     let left_over = free.chain(others).filter_map(|(system_id, node)| {
         let owner = parse_owner(&node.metadata.annotations)?;
         let annotation = node_path_of(&node);
         // A replaced machine keeps its Node until it is released, because its pods may still be running.
-        let unreleased = snapshot.retiring.values().map(|it| &it.machine);
+        let unreleased = snapshot.retiring.values().map(|retiring| &retiring.machine);
         let mut foreign = snapshot.foreign.machines().chain(unreleased);
         let is_member = owner.cluster == snapshot.name
             && !snapshot.disowned_nodes.contains(annotation?)
-            && !foreign.any(|it| it.node_path.as_ref() == annotation);
+            && !foreign.any(|machine| machine.node_path.as_ref() == annotation);
         // A Ready Node without a known machine runs on a machine that has a new owner.
         let is_expired = system_id.is_some() || !node.is_ready().is_true();
 
@@ -197,13 +202,15 @@ pub(crate) async fn find_missing_permissions(
     document: Option<&PoolsDocument>,
     after: AfterDrain,
 ) -> Result<Option<Error>, Error> {
-    let mut pools = document.into_iter().flat_map(|it| &it.pools);
+    let mut pools = document.into_iter().flat_map(|document| &document.pools);
     let deletes_pods = pools.any(|pool| pool.on_drain_deadline == OnDrainDeadline::Force);
-    let required = REQUIRED_PERMISSIONS.into_iter().filter(|it| match *it {
-        ("delete", "nodes") => after == AfterDrain::DeleteNode,
-        ("delete", "pods") => deletes_pods,
-        _ => true,
-    });
+    let required = REQUIRED_PERMISSIONS
+        .into_iter()
+        .filter(|permission| match *permission {
+            ("delete", "nodes") => after == AfterDrain::DeleteNode,
+            ("delete", "pods") => deletes_pods,
+            _ => true,
+        });
 
     let checks = required.map(async |(verb, resource)| {
         let is_allowed = api.is_allowed(verb, resource).await?;
@@ -240,7 +247,7 @@ struct NodeMatches {
 
 impl NodeMatches {
     fn new(snapshot: &Snapshot, nodes: Vec<Node>) -> Self {
-        let retiring = snapshot.retiring.values().map(|it| &it.machine);
+        let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);
         let outside = snapshot.foreign.machines().chain(retiring);
         let outside = outside.chain(snapshot.unassigned.values());
         let machines = Vec::from_iter(snapshot.machines().iter().chain(outside));
@@ -255,7 +262,8 @@ impl NodeMatches {
                 Match::Node(position) => drop(protected.insert(position)),
                 Match::Ambiguous(positions) => {
                     if let Some((machine, _)) = snapshot.member(&system_id) {
-                        let candidates = Vec::from_iter(positions.iter().map(|it| &nodes[*it]));
+                        let candidates =
+                            Vec::from_iter(positions.iter().map(|position| &nodes[*position]));
                         let ambiguity = Ambiguity::new(machine, &candidates);
                         matched.ambiguous.insert(system_id, ambiguity);
                     }
@@ -280,21 +288,20 @@ impl NodeMatches {
     /// # Errors
     /// [`Refused`](ErrorKind::Refused) if a Node with a member's name runs on another machine, or no member has a Node.
     fn check_cluster_identity(&self, snapshot: &Snapshot, kubeconfig: &str) -> Result<(), Error> {
-        let has_joined = |it: &&Member| {
-            let is_leaving = it.leaving.is_set() || it.removed.is_set();
+        let has_joined = |member: &&Member| {
+            let is_leaving = member.leaving.is_set() || member.removed.is_set();
             // A machine whose Node is missing registers one only after its boot.
-            let is_registering = it
-                .incident
-                .attempt
-                .as_ref()
-                .is_some_and(|it| matches!(it.phase, Phase::PoweringOn | Phase::Booting));
-            is_running(it) && it.joined.is_set() && !is_leaving && !is_registering
+            let is_registering =
+                member.incident.attempt.as_ref().is_some_and(|attempt| {
+                    matches!(attempt.phase, Phase::PoweringOn | Phase::Booting)
+                });
+            is_running(member) && member.joined.is_set() && !is_leaving && !is_registering
         };
         let joined: Vec<&Member> = snapshot.member_machines().filter(has_joined).collect();
 
-        let lacks_node = |it: &&&Member| {
-            !self.by_machine.contains_key(&it.system_id)
-                && !self.ambiguous.contains_key(&it.system_id)
+        let lacks_node = |member: &&&Member| {
+            !self.by_machine.contains_key(&member.system_id)
+                && !self.ambiguous.contains_key(&member.system_id)
         };
         let missing: Vec<&&Member> = joined.iter().filter(lacks_node).collect();
 
@@ -310,12 +317,12 @@ impl NodeMatches {
 
         let has_member_node = snapshot
             .member_machines()
-            .any(|it| self.by_machine.contains_key(&it.system_id));
+            .any(|member| self.by_machine.contains_key(&member.system_id));
         let are_all_missing = !joined.is_empty() && missing.len() == joined.len();
         let cause = match mismatch {
             Some(cause) => cause,
             None if are_all_missing && !has_member_node => {
-                let names: Vec<&str> = joined.iter().map(|it| &*it.hostname).collect();
+                let names: Vec<&str> = joined.iter().map(|member| &*member.hostname).collect();
                 format!("the cluster has no node for {}", names.join(", "))
             }
             None => return Ok(()),
@@ -336,5 +343,5 @@ impl NodeMatches {
 pub(crate) fn is_kubernetes_error(error: &Error) -> bool {
     error
         .operation()
-        .is_some_and(|it| it.starts_with("kubernetes."))
+        .is_some_and(|operation| operation.starts_with("kubernetes."))
 }

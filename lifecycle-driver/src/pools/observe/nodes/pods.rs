@@ -21,7 +21,11 @@ pub(crate) async fn load_drain_rules(
     system_id: &str,
 ) -> Result<PodRules, Error> {
     let worker = snapshot.cluster.find_worker(system_id);
-    PodRules::load(&workers.api, worker.map_or(&[], |it| &it.drain_rules)).await
+    PodRules::load(
+        &workers.api,
+        worker.map_or(&[], |worker| &worker.drain_rules),
+    )
+    .await
 }
 
 /// The Node of one member, with its current pods.
@@ -62,7 +66,10 @@ impl<'a> RestartDrain<'a> {
                 && initial_pods.contains(&pod.metadata.uid)
         });
 
-        let pool = owner.pool.as_deref().and_then(|it| desired.spec.pool(it));
+        let pool = owner
+            .pool
+            .as_deref()
+            .and_then(|name| desired.spec.pool(name));
         Ok(Some(Self {
             workers,
             worker: Worker {
@@ -76,7 +83,7 @@ impl<'a> RestartDrain<'a> {
             },
             staying,
             is_forced,
-            deadline_ms: drain_deadline_ms(pool.map(|it| it.drain_deadline_s)),
+            deadline_ms: drain_deadline_ms(pool.map(|pool| pool.drain_deadline_s)),
             now_ms: snapshot.at_ms,
         }))
     }

@@ -69,7 +69,7 @@ impl Workers {
     /// Fails if it is uncertain which Node to drain for a machine.
     pub(crate) fn check_unambiguous(&self, system_id: &str) -> Result<(), Error> {
         let ambiguity = self.ambiguous.get(system_id);
-        ambiguity.map_or(Ok(()), |it| Err(it.to_error()))
+        ambiguity.map_or(Ok(()), |ambiguity| Err(ambiguity.to_error()))
     }
 
     /// Returns a member's Node, or all candidates if the match is ambiguous.
@@ -122,8 +122,8 @@ impl Workers {
 
     /// Whether a member has a Node that is not known to be older than `since_ms`.
     pub(crate) fn has_node_created_since(&self, system_id: &str, since_ms: Option<Millis>) -> bool {
-        self.by_machine.get(system_id).is_some_and(|it| {
-            let created = it.node.metadata.creation_timestamp;
+        self.by_machine.get(system_id).is_some_and(|worker| {
+            let created = worker.node.metadata.creation_timestamp;
             created
                 .zip(since_ms)
                 .is_none_or(|(created, since_ms)| created.as_millisecond() >= since_ms)
@@ -132,19 +132,21 @@ impl Workers {
 
     pub(crate) fn is_node_ready(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
-        worker.is_some_and(|it| it.node.is_ready().is_true())
+        worker.is_some_and(|worker| worker.node.is_ready().is_true())
     }
 
     /// Whether a user has cordoned the Node, or has tainted it as out of service.
     pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
         let worker = self.by_machine.get(system_id);
-        worker.is_some_and(|it| it.cordon == Some(Cordon::ByUser) || has_foreign_taint(&it.node))
+        worker.is_some_and(|worker| {
+            worker.cordon == Some(Cordon::ByUser) || has_foreign_taint(&worker.node)
+        })
     }
 
     pub(crate) fn is_schedulable(&self, system_id: &str) -> bool {
         self.by_machine
             .get(system_id)
-            .is_some_and(|it| !it.node.spec.unschedulable)
+            .is_some_and(|worker| !worker.node.spec.unschedulable)
     }
 
     pub(crate) fn drain_status(
@@ -154,10 +156,11 @@ impl Workers {
         blocked: Option<&DrainBlocker>,
     ) -> Drain {
         let worker = self.by_machine.get(system_id);
-        let pods = worker.map_or(0, |it| it.pods.len());
+        let pods = worker.map_or(0, |worker| worker.pods.len());
         // Until the Node is cordoned, new pods can arrive.
-        let is_empty =
-            worker.is_none_or(|it| it.node.spec.unschedulable && pods == 0 && it.volumes == 0);
+        let is_empty = worker.is_none_or(|worker| {
+            worker.node.spec.unschedulable && pods == 0 && worker.volumes == 0
+        });
 
         let mut drain = Drain {
             by: DrainBy::Engine,
@@ -181,8 +184,14 @@ impl Workers {
     }
 
     pub(crate) fn find_node(&self, id: &str) -> Option<&core_v1::Node> {
-        let left_over = self.left_over.iter().map(|(it, node)| (&it.id, node));
-        let workers = self.by_machine.values().map(|it| (&it.id, &it.node));
+        let left_over = self
+            .left_over
+            .iter()
+            .map(|(worker, node)| (&worker.id, node));
+        let workers = self
+            .by_machine
+            .values()
+            .map(|worker| (&worker.id, &worker.node));
         let mut all = workers.chain(left_over);
         all.find(|(node_id, _)| *node_id == id)
             .map(|(_, node)| node)
@@ -195,7 +204,7 @@ impl Workers {
     pub(crate) fn boot_id(&self, system_id: &str) -> Option<String> {
         let worker = self.by_machine.get(system_id)?;
         let boot_id = &worker.node.status.node_info.boot_id;
-        Some(boot_id.clone()).filter(|it| !it.is_empty())
+        Some(boot_id.clone()).filter(|boot_id| !boot_id.is_empty())
     }
 
     pub(crate) fn node_label(&self, system_id: &str, key: &str) -> Option<&str> {

@@ -32,11 +32,11 @@ pub(crate) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Rep
     let template = desired.templates.get(pool);
     Policy {
         repair,
-        replace_after_s: template.and_then(|it| it.ready.replace_after_s),
-        redeploys_first: template.is_some_and(|it| it.same_machine),
-        max_parallel: desired.spec.pool(pool).map_or(1, |it| it.max_parallel),
+        replace_after_s: template.and_then(|template| template.ready.replace_after_s),
+        redeploys_first: template.is_some_and(|template| template.same_machine),
+        max_parallel: desired.spec.pool(pool).map_or(1, |spec| spec.max_parallel),
         is_managed: desired.manager.is_some(),
-        size: desired.spec.pool(pool).map_or(0, |it| it.size),
+        size: desired.spec.pool(pool).map_or(0, |spec| spec.size),
         service_step: None,
     }
 }
@@ -44,7 +44,7 @@ pub(crate) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Rep
 /// Returns the reason why neither a repair nor a rolling restart can restart a member.
 pub(crate) fn machine_skip_reason(snapshot: &Snapshot, machine: &Member) -> Option<String> {
     let worker = snapshot.cluster.find_worker(&machine.system_id);
-    if let Some(reason) = worker.and_then(|it| it.skip_reason.as_ref()) {
+    if let Some(reason) = worker.and_then(|worker| worker.skip_reason.as_ref()) {
         Some(reason.clone())
     } else if let Some(ambiguity) = find_ambiguity(snapshot, &machine.system_id) {
         Some(ambiguity.reason())
@@ -170,7 +170,7 @@ impl<'a> MemberObserver<'a> {
         let can_drain = observed.is_node_ready && !observed.is_schedulable;
         if precedes_power_off && can_drain {
             let drain = RestartDrain::read(snapshot, desired, id, &mut initial_pods).await?;
-            observed.has_pods_to_evict = drain.is_some_and(|it| it.has_pods_to_evict());
+            observed.has_pods_to_evict = drain.is_some_and(|drain| drain.has_pods_to_evict());
         }
 
         Ok(())
@@ -212,12 +212,17 @@ impl<'a> MemberObserver<'a> {
             return Ok(Some(Blocker::RegionErasesDisks));
         }
         let obstacle = Obstacle::find_except_vm_host(machine, &protection, after);
-        Ok(obstacle.map(|it| Blocker::NotReleasable(format!("the machine is {}", it.describe()))))
+        Ok(obstacle.map(|obstacle| {
+            Blocker::NotReleasable(format!("the machine is {}", obstacle.describe()))
+        }))
     }
 
     pub(crate) fn to_input(&self, machine: &Member, policy: &Policy) -> repair::Machine {
         let (snapshot, id) = (self.snapshot, &*machine.system_id);
-        let node = snapshot.workers.as_ref().filter(|it| it.has_node(id));
+        let node = snapshot
+            .workers
+            .as_ref()
+            .filter(|workers| workers.has_node(id));
         let has_label = |label: &str| {
             let found = label_of(label).zip(node);
             found.is_some_and(|((key, value), node)| node.node_label(id, key) == Some(value))
@@ -225,7 +230,7 @@ impl<'a> MemberObserver<'a> {
         let template = snapshot
             .owners
             .get(id)
-            .and_then(|it| self.desired.pool_template(it));
+            .and_then(|owner| self.desired.pool_template(owner));
 
         let cluster = &snapshot.cluster;
         let unsupported_reason = cluster.tests_unsupported_reason.clone();
@@ -233,8 +238,11 @@ impl<'a> MemberObserver<'a> {
 
         let incident = machine.incident.clone();
         let attempt = incident.attempt.as_ref();
-        let leaving = attempt.filter(|it| it.phase == Phase::Leaving);
-        let marked_ms = machine.removed.at_ms().or(leaving.map(|it| it.phase_ms));
+        let leaving = attempt.filter(|attempt| attempt.phase == Phase::Leaving);
+        let marked_ms = machine
+            .removed
+            .at_ms()
+            .or(leaving.map(|attempt| attempt.phase_ms));
 
         // Without a readiness check, only the BMC can show that a machine has recovered.
         let has_readiness_check = has_readiness_check(self.ctx, self.desired, snapshot, id);
@@ -259,7 +267,7 @@ impl<'a> MemberObserver<'a> {
             is_health_unknown: snapshot
                 .unready
                 .get(id)
-                .is_some_and(|it| it.check == CheckOutcome::Unknown),
+                .is_some_and(|unready| unready.check == CheckOutcome::Unknown),
             has_readiness_check,
             power: to_engine_machine(machine).power,
             tests: match machine.status {
@@ -277,14 +285,16 @@ impl<'a> MemberObserver<'a> {
             can_shut_down: supports_graceful_shutdown(machine)
                 || self.ctx.hooks.is_registered(Hook::ShutDown),
             is_cordoned_by_user: snapshot.is_cordoned_by_user(id),
-            is_schedulable: node.is_some_and(|it| it.is_schedulable(id)),
-            is_node_ready: node.is_some_and(|it| it.is_node_ready(id)),
-            boot_id: node.and_then(|it| it.boot_id(id)),
-            drain_deadline_ms: drain_deadline_ms(template.map(|it| it.drain_deadline_s)),
+            is_schedulable: node.is_some_and(|workers| workers.is_schedulable(id)),
+            is_node_ready: node.is_some_and(|workers| workers.is_node_ready(id)),
+            boot_id: node.and_then(|workers| workers.boot_id(id)),
+            drain_deadline_ms: drain_deadline_ms(
+                template.map(|template| template.drain_deadline_s),
+            ),
             fence: snapshot
                 .workers
                 .as_ref()
-                .map_or(Fence::NoNode, |it| observe_fence(it, id)),
+                .map_or(Fence::NoNode, |workers| observe_fence(workers, id)),
             label: match &policy.repair {
                 _ if node.is_none() => Label::Unknown,
                 Some(repair) if has_label(&repair.replace_label) => Label::Replace,

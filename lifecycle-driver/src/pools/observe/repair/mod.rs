@@ -95,7 +95,11 @@ impl RepairObserver {
                 observer.add_details(machine, &input.policy, pods).await?;
             }
 
-            for retiring in snapshot.retiring.values().filter(|it| it.pool == *scope) {
+            for retiring in snapshot
+                .retiring
+                .values()
+                .filter(|retiring| retiring.pool == *scope)
+            {
                 let mut machine = observer.observe_replaced_machine(retiring).await?;
                 machine.is_out_of_scope =
                     self.is_recovering || (self.is_stopping && !self.holds_step(&machine.incident));
@@ -145,10 +149,13 @@ impl RepairObserver {
         desired: &DesiredState,
         snapshot: &Snapshot,
     ) -> RepairInputs {
-        let controller = self.controller.as_ref().map(|it| it.id.to_string());
+        let controller = self
+            .controller
+            .as_ref()
+            .map(|controller| controller.id.to_string());
         let openings = ctx
             .calendar(desired.document.as_ref())
-            .map(|it| it.openings(snapshot.at_ms, 0));
+            .map(|calendar| calendar.openings(snapshot.at_ms, 0));
         let new_input = |pool: &str| repair::Pool {
             now_ms: snapshot.at_ms,
             observed_ms: snapshot.at_ms,
@@ -192,7 +199,7 @@ impl RepairObserver {
             let request = self.requests.get(&machine.hostname);
             observed.requested_ms = match self.service_requests.contains(&machine.system_id) {
                 true => Some(snapshot.at_ms),
-                false => request.and_then(|it| Some(it.as_ref()?.0)),
+                false => request.and_then(|request| Some(request.as_ref()?.0)),
             };
             observed.is_out_of_scope = !self.is_in_scope(desired, &observed, owner);
 
@@ -200,7 +207,7 @@ impl RepairObserver {
                 .incident
                 .attempt
                 .as_ref()
-                .map(|it| it.holder.clone());
+                .map(|attempt| attempt.holder.clone());
             let has_stopped =
                 |id: &String| ControllerId::parse(id).is_none_or(|id| id.has_ended_locally());
             input.stopped_controllers.extend(holder.filter(has_stopped));
@@ -216,7 +223,7 @@ impl RepairObserver {
         self.requests.retain(|hostname, request| {
             let member = snapshot
                 .member_machines()
-                .find(|it| it.hostname == *hostname);
+                .find(|member| member.hostname == *hostname);
             let is_same = member.is_some_and(|machine| {
                 let current = machine.current_installation_result_id;
                 request.get_or_insert((snapshot.at_ms, current)).1 == current
@@ -231,9 +238,12 @@ impl RepairObserver {
 
     /// Whether this operation has taken the machine out of service for a step that brings it back.
     pub(crate) fn holds_step(&self, incident: &Incident) -> bool {
-        let own = self.controller.as_ref().map(|it| it.id.to_string());
-        incident.attempt.as_ref().is_some_and(|it| {
-            Some(&it.holder) == own.as_ref() && it.phase != repair::Phase::Leaving
+        let own = self
+            .controller
+            .as_ref()
+            .map(|controller| controller.id.to_string());
+        incident.attempt.as_ref().is_some_and(|attempt| {
+            Some(&attempt.holder) == own.as_ref() && attempt.phase != repair::Phase::Leaving
         })
     }
 }

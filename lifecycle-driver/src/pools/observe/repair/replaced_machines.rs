@@ -52,7 +52,7 @@ impl Retirements {
             (self.tracked, self.next_search_ms) = (found, snapshot.at_ms + SEARCH_INTERVAL_MS);
         }
 
-        let retiring = snapshot.retiring.values().map(|it| &it.machine);
+        let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);
         for machine in snapshot.member_machines().chain(retiring) {
             if machine.broken_reason.is_some() {
                 let intent = Intent::from_annotations(machine, &snapshot.name);
@@ -76,8 +76,9 @@ impl Retirements {
                 _ => continue,
             };
 
-            let has_work =
-                |(it, stage): &(Member, _)| *stage != Retirement::Finished || is_quarantined(it);
+            let has_work = |(machine, stage): &(Member, _)| {
+                *stage != Retirement::Finished || is_quarantined(machine)
+            };
             let Some((machine, stage)) = found.filter(has_work) else {
                 self.untrack_machine(&id);
                 continue;
@@ -167,7 +168,7 @@ async fn read_mark_broken_progress(
 
     let intent = events
         .iter()
-        .position(|it| it.username == caller && Intent::from_event(it).is_some());
+        .position(|event| event.username == caller && Intent::from_event(event).is_some());
     let is_reserved = intent == Some(0) && events[0].kind == ALLOCATION_EVENT;
     // Without a comment, the quarantine or this process's memory holds the intent.
     let later: &[Event] = match intent {
@@ -208,6 +209,11 @@ async fn list_quarantined_machines(
     let machines = list_members(ctx, &MachineFilter::new().pool(pools)).await?;
     Ok(machines
         .iter()
-        .map(|it| (it.system_id.clone(), Intent::from_annotations(it, cluster)))
+        .map(|machine| {
+            (
+                machine.system_id.clone(),
+                Intent::from_annotations(machine, cluster),
+            )
+        })
         .collect())
 }

@@ -65,7 +65,8 @@ impl Cordon {
             Self::ForRelease => machine.leaving.is_set() || !machine.joined.is_set(),
             Self::ForRestart => {
                 let attempt = machine.incident.attempt.as_ref();
-                attempt.is_some_and(|it| it.phase != Phase::Claimed) || machine.has_unreadable_job
+                attempt.is_some_and(|attempt| attempt.phase != Phase::Claimed)
+                    || machine.has_unreadable_job
             }
         }
     }
@@ -82,7 +83,7 @@ impl Cordon {
     pub(crate) fn removal_patch(self, node: &Node, actual: Option<Self>) -> Option<Value> {
         let marker = self
             .marker()
-            .filter(|it| node.metadata.annotations.contains_key(*it))?;
+            .filter(|marker| node.metadata.annotations.contains_key(*marker))?;
         let mut patch = json!({"metadata": {"annotations": {marker: null}}});
         if actual == Some(self) {
             patch["spec"] = json!({"unschedulable": null});
@@ -95,9 +96,9 @@ impl Cordon {
 pub(crate) fn stale_marker_patch(node: &Node, actual: Option<Cordon>) -> Option<Value> {
     let stale = [Cordon::ForRelease, Cordon::ForRestart].into_iter();
     let stale = stale
-        .filter(|it| Some(*it) != actual)
+        .filter(|marker| Some(*marker) != actual)
         .filter_map(Cordon::marker);
-    let stale = stale.filter(|it| node.metadata.annotations.contains_key(*it));
+    let stale = stale.filter(|marker| node.metadata.annotations.contains_key(*marker));
     let annotations = Map::from_iter(stale.map(|key| (key.to_owned(), Value::Null)));
     // Another controller may be cordoning the Node at this moment.
     (!annotations.is_empty())
@@ -108,7 +109,10 @@ pub(crate) fn stale_marker_patch(node: &Node, actual: Option<Cordon>) -> Option<
 fn is_cordoned_by_other_client(node: &Node, marker: &str) -> bool {
     let marked_by = node.metadata.managers_of(Field::Annotation(marker));
     let cordoned_by = node.metadata.managers_of(Field::Unschedulable);
-    !marked_by.is_empty() && cordoned_by.iter().any(|it| !marked_by.contains(it))
+    !marked_by.is_empty()
+        && cordoned_by
+            .iter()
+            .any(|manager| !marked_by.contains(manager))
 }
 
 #[cfg(test)]

@@ -42,6 +42,6 @@ pub(crate) fn has_foreign_taint(node: &Node) -> bool {
         .spec
         .taints
         .iter()
-        .filter(|it| it.key == OUT_OF_SERVICE);
-    taints.any(|taint| Marker::of(node).is_none_or(|it| it.taint() != *taint))
+        .filter(|taint| taint.key == OUT_OF_SERVICE);
+    taints.any(|taint| Marker::of(node).is_none_or(|marker| marker.taint() != *taint))
 }

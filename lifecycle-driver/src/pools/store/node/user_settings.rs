@@ -61,13 +61,13 @@ impl UserSettings {
     fn from_node(node: &Node, policy: &Repair) -> Self {
         let requests = [&policy.restart_label, &policy.replace_label];
         let is_request = |key: &str| {
-            let mut requests = requests.iter().filter_map(|it| label_of(it));
+            let mut requests = requests.iter().filter_map(|request| label_of(request));
             requests.any(|(request, _)| request == key)
         };
         let mut labels = node.metadata.labels.clone();
         labels.retain(|key, _| is_user_label(node, key) && !is_request(key));
         let mut taints = node.spec.taints.clone();
-        taints.retain(|it| !is_reserved(&it.key) && !TEMPORARY_TAINTS.contains(&&*it.key));
+        taints.retain(|taint| !is_reserved(&taint.key) && !TEMPORARY_TAINTS.contains(&&*taint.key));
         Self { labels, taints }
     }
 
@@ -98,7 +98,7 @@ impl UserSettings {
             .retain(|key, _| !node.metadata.labels.contains_key(key));
         self.taints.retain(|saved| {
             let mut current = node.spec.taints.iter();
-            !current.any(|it| it.key == saved.key && it.effect == saved.effect)
+            !current.any(|taint| taint.key == saved.key && taint.effect == saved.effect)
         });
         if self == Self::default() {
             return None;
@@ -115,7 +115,10 @@ impl UserSettings {
 
 fn is_user_label(node: &Node, key: &str) -> bool {
     let managers = node.metadata.managers_of(Field::Label(key));
-    if managers.iter().any(|it| SYSTEM_MANAGERS.contains(it)) {
+    if managers
+        .iter()
+        .any(|manager| SYSTEM_MANAGERS.contains(manager))
+    {
         return false;
     }
     !is_reserved(key) || key.starts_with(TOPOLOGY_PREFIX) && !managers.is_empty()
@@ -129,7 +132,9 @@ fn is_reserved(key: &str) -> bool {
         let rest = domain.strip_suffix(parent);
         rest.is_some_and(|rest| rest.is_empty() || rest.ends_with('.'))
     };
-    let is_for_administrators = ADMINISTRATOR_KEYS.iter().any(|it| key.starts_with(it))
+    let is_for_administrators = ADMINISTRATOR_KEYS
+        .iter()
+        .any(|prefix| key.starts_with(prefix))
         || is_within("node-restriction.kubernetes.io");
     RESERVED_DOMAINS.into_iter().any(is_within) && !is_for_administrators
 }

@@ -93,7 +93,9 @@ impl DiskList {
     pub(crate) fn set_kept_names(&mut self, names: &BTreeSet<String>) {
         let mut known = std::mem::take(&mut self.former);
         known.append(&mut self.keeps);
-        (self.keeps, self.former) = known.into_iter().partition(|(it, _)| names.contains(it));
+        (self.keeps, self.former) = known
+            .into_iter()
+            .partition(|(name, _)| names.contains(name));
         let is_unidentified =
             |name: &&String| !self.keeps.contains_key(*name) || self.unidentified.contains(*name);
         self.unidentified = names.iter().filter(is_unidentified).cloned().collect();

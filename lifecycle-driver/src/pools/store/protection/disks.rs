@@ -44,7 +44,7 @@ pub(crate) fn identify_kept_disks(
     for name in names {
         let (disk, id) = match known.remove(name) {
             Some(id) => {
-                if stored.is_some_and(|it| it.unidentified.contains(name)) {
+                if stored.is_some_and(|stored| stored.unidentified.contains(name)) {
                     list.unidentified.insert(name.clone());
                 }
                 (find_block_device(id, machine)?, id.clone())
@@ -76,10 +76,10 @@ pub(crate) fn identify_kept_disks(
     }
 
     let mut is_known: BTreeSet<i64> = listed.iter().map(|disk| disk.id).collect();
-    is_known.extend(stored.map_or(&list.others, |it| &it.others));
+    is_known.extend(stored.map_or(&list.others, |stored| &stored.others));
     let mut former = BTreeMap::new();
     for (name, id) in known {
-        let is_assumed = stored.is_some_and(|it| it.unidentified.contains(name));
+        let is_assumed = stored.is_some_and(|stored| stored.unidentified.contains(name));
         match find_block_device(id, machine) {
             Ok(Some(disk)) => drop(is_known.insert(disk.id)),
             Ok(None) if !is_assumed => drop(former.insert(name.clone(), id.clone())),

@@ -26,7 +26,9 @@ pub(crate) struct Erasure {
 impl Erasure {
     pub(crate) async fn read(ctx: &Context, machines: &[Member]) -> Result<Self, Error> {
         let records = DiskRecords::read(&ctx.maas).await?;
-        let has_hidden_disks = machines.iter().any(|it| !records.hidden_on(it).is_empty());
+        let has_hidden_disks = machines
+            .iter()
+            .any(|machine| !records.hidden_on(machine).is_empty());
         let region_erases = has_hidden_disks && region_may_erase(&ctx.maas).await?;
         Ok(Self {
             records,

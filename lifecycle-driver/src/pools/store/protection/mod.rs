@@ -96,14 +96,16 @@ impl Protection {
         let recorded_names = recorded.map(DiskList::kept_names).unwrap_or_default();
 
         let written = settings.pools.get(pool);
-        let mut same_machine = written.is_some_and(|it| it.same_machine);
-        let mut keep_disks = written.map(|it| it.keep_disks.clone()).unwrap_or_default();
+        let mut same_machine = written.is_some_and(|written| written.same_machine);
+        let mut keep_disks = written
+            .map(|written| written.keep_disks.clone())
+            .unwrap_or_default();
         let mut removed = Removed::default();
         if settings.replaces_stored && written.is_some() {
             removed.same_machine = was_protected && !same_machine;
-            let kept = recorded.iter().flat_map(|it| it.keeps.keys());
+            let kept = recorded.iter().flat_map(|list| list.keeps.keys());
             removed.keep_disks = kept
-                .filter(|it| !keep_disks.contains(*it))
+                .filter(|disk| !keep_disks.contains(*disk))
                 .cloned()
                 .collect();
         } else {
@@ -180,7 +182,10 @@ impl Protection {
 
     /// Whether the machine could have any protection, so that its pool's disk lists must be read.
     pub(crate) fn is_possible(machine: &Member, pool: &str, settings: &Settings) -> bool {
-        settings.pools.get(pool).is_some_and(|it| it.same_machine)
+        settings
+            .pools
+            .get(pool)
+            .is_some_and(|written| written.same_machine)
             || machine.has_pool_tag(&pool_tag(&settings.name, pool))
             || machine.disk_list_json.is_some()
             || machine.removed.is_set() && !settings.replaces_stored

@@ -46,7 +46,7 @@ impl Writes {
 
         let current = lists.find(&protection.tag, &machine.system_id);
         // A release that has failed or is still to be requested has the last word on `leaving`.
-        let leaving = current.is_some_and(|it| it.leaving) && protection.same_machine;
+        let leaving = current.is_some_and(|list| list.leaving) && protection.same_machine;
         let list =
             needs_stored_list(machine, protection, &list).then_some(DiskList { leaving, ..list });
 
@@ -101,7 +101,7 @@ pub(crate) async fn store_protection(
     for (tag, writes) in &by_tag {
         let lists_to_write = writes
             .iter()
-            .filter_map(|(id, it)| Some((id.clone(), it.list.clone()?)));
+            .filter_map(|(id, write)| Some((id.clone(), write.list.clone()?)));
         lists
             .write(ctx, tag, &lists_to_write.collect::<Changes>())
             .await?;
@@ -109,7 +109,7 @@ pub(crate) async fn store_protection(
         let ids = |is_tagged: bool| -> Vec<String> {
             let changed = writes
                 .iter()
-                .filter(|(_, it)| it.is_tagged == Some(is_tagged));
+                .filter(|(_, write)| write.is_tagged == Some(is_tagged));
             changed.map(|(id, _)| id.clone()).collect()
         };
         add_to_pool_tag(ctx, tag, &ids(true)).await?;

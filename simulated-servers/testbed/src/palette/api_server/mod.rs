@@ -59,7 +59,7 @@ fn try_handle_request(
     let mut segments = parts.uri.path().splitn(4, '/').skip(2);
     let uid = segments.next().unwrap_or_default();
     let path = segments.next().unwrap_or_default();
-    let cluster = state.clusters.iter().position(|it| it.uid == uid);
+    let cluster = state.clusters.iter().position(|cluster| cluster.uid == uid);
     let cluster = cluster.filter(|at| state.clusters[*at].has_kubeconfig());
     let at = cluster.ok_or_else(|| Failure::unavailable("the cluster does not exist"))?;
 
@@ -67,7 +67,11 @@ fn try_handle_request(
     if !cluster.is_authenticated(&parts.headers, state.origin.starts_with("https")) {
         return Err(Failure::new(401, "Unauthorized", "Unauthorized"));
     }
-    let nodes: Vec<&Node> = state.nodes.iter().filter(|it| it.cluster == uid).collect();
+    let nodes: Vec<&Node> = state
+        .nodes
+        .iter()
+        .filter(|node| node.cluster == uid)
+        .collect();
     let is_leader = |node: &&Node| node.is_control_plane && node.is_ready();
     if !cluster.is_nested && !nodes.iter().any(is_leader) {
         return Err(Failure::unavailable("no control plane node is running"));
@@ -91,7 +95,7 @@ impl ApiServer {
         self.objects
             .nodes
             .get(node)
-            .is_some_and(|it| it["spec"]["unschedulable"] == true)
+            .is_some_and(|node| node["spec"]["unschedulable"] == true)
     }
 
     pub(crate) fn count_evictable_pods(&self, node: &str) -> usize {
@@ -123,7 +127,7 @@ impl ApiServer {
         }
         let nodes = &self.objects.nodes;
         self.patches
-            .retain(|uid, _| nodes.values().any(|it| it["metadata"]["uid"] == **uid));
+            .retain(|uid, _| nodes.values().any(|node| node["metadata"]["uid"] == **uid));
         system_pods::reconcile(&mut self.objects);
     }
 

@@ -61,9 +61,9 @@ pub(super) fn node_object(node: &Node, cluster: &Cluster, region: &Region, now_m
     }
     let version = node
         .k8s_version
-        .map_or_else(String::new, |it| format!("v{it}"));
+        .map_or_else(String::new, |version| format!("v{version}"));
     let resources = machine.as_ref().map(
-        |it| json!({"cpu": it.cpu_count.to_string(), "memory": format!("{}Mi", it.memory_mib), "pods": "110"}),
+        |machine| json!({"cpu": machine.cpu_count.to_string(), "memory": format!("{}Mi", machine.memory_mib), "pods": "110"}),
     );
     let starts = machine.as_ref().map_or(0, |machine| machine.starts);
 

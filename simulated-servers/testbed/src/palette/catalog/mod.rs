@@ -178,7 +178,7 @@ pub(crate) fn presets_json(pack: &str) -> Vec<Value> {
 impl CatalogEntry {
     pub(crate) fn values_for_version(&self, tag: &str) -> String {
         let numbers =
-            |version: &str| Vec::from_iter(version.split('.').map(|it| it.parse::<u32>().ok()));
+            |version: &str| Vec::from_iter(version.split('.').map(|part| part.parse::<u32>().ok()));
         let lines = self.values.lines().filter_map(|line| {
             match (line.split_once(" @since "), line.split_once(" @before ")) {
                 (Some((line, first)), _) => (numbers(tag) >= numbers(first)).then_some(line),

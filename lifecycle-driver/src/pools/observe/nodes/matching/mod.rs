@@ -92,7 +92,7 @@ impl<'a> Index<'a> {
             if let Some(uuid) = machine_uuid(machine) {
                 index.by_uuid.entry(uuid).or_default().push(machine);
             }
-            let names = [&machine.hostname, &machine.fqdn].map(|it| it.to_ascii_lowercase());
+            let names = [&machine.hostname, &machine.fqdn].map(|name| name.to_ascii_lowercase());
             for name in BTreeSet::from(names) {
                 index.by_name.entry(name).or_default().push(machine);
             }
@@ -156,18 +156,24 @@ impl<'a> Index<'a> {
 
     fn find_by_name(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let mut named = self.machines_named_like(node);
-        named.retain(|it| !has_other_uuid(it, node) && !has_other_addresses(it, node));
+        named.retain(|machine| {
+            !has_other_uuid(machine, node) && !has_other_addresses(machine, node)
+        });
         if named.is_empty() {
             return None;
         }
-        let is_confirmed = |it: &&Member| shares_address(it, node) || is_annotated_for(node, it);
+        let is_confirmed =
+            |machine: &&Member| shares_address(machine, node) || is_annotated_for(node, machine);
         if named.iter().any(is_confirmed) {
             named.retain(is_confirmed);
             return Some((Evidence::Name, named));
         }
         // Another machine has the Node's address. Either the address or the hostname was reused.
         let holders = self.machines_at_address_of(node);
-        if holders.iter().any(|it| is_annotated_for(node, it)) {
+        if holders
+            .iter()
+            .any(|machine| is_annotated_for(node, machine))
+        {
             return None;
         }
         if is_reporting(node) && !holders.is_empty() {
@@ -181,8 +187,11 @@ impl<'a> Index<'a> {
         if holders.is_empty() {
             return None;
         }
-        if holders.iter().any(|it| is_annotated_for(node, it)) {
-            holders.retain(|it| is_annotated_for(node, it));
+        if holders
+            .iter()
+            .any(|machine| is_annotated_for(node, machine))
+        {
+            holders.retain(|machine| is_annotated_for(node, machine));
             return Some((Evidence::Address, holders));
         }
         if is_reporting(node) {
@@ -199,8 +208,10 @@ impl<'a> Index<'a> {
     fn find_by_earlier_match(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let owner = node_path_of(node)?;
         let mut owners = self.by_owner_annotation.get(owner)?.clone();
-        owners.retain(|it| {
-            it.joined.is_set() && !has_other_uuid(it, node) && !has_other_addresses(it, node)
+        owners.retain(|machine| {
+            machine.joined.is_set()
+                && !has_other_uuid(machine, node)
+                && !has_other_addresses(machine, node)
         });
         (!owners.is_empty()).then_some((Evidence::EarlierMatch, owners))
     }
@@ -220,12 +231,15 @@ impl<'a> Index<'a> {
     /// Returns the installed machines that have one of the Node's addresses, and that nothing else rules out.
     fn machines_at_address_of(&self, node: &Node) -> Vec<&'a Member> {
         let owner = node_path_of(node);
-        let has_known_owner = owner.is_some_and(|it| self.by_owner_annotation.contains_key(it));
+        let has_known_owner =
+            owner.is_some_and(|owner| self.by_owner_annotation.contains_key(owner));
         let addresses = node_addresses(node);
-        let holders = addresses.iter().filter_map(|it| self.by_address.get(it));
+        let holders = addresses
+            .iter()
+            .filter_map(|address| self.by_address.get(address));
         let mut holders: Vec<&Member> = holders.flatten().copied().collect();
-        holders.sort_unstable_by_key(|it| &it.system_id);
-        holders.dedup_by_key(|it| &it.system_id);
+        holders.sort_unstable_by_key(|machine| &machine.system_id);
+        holders.dedup_by_key(|machine| &machine.system_id);
         holders.retain(|machine| {
             may_run_kubelet(machine)
                 && !has_other_uuid(machine, node)
@@ -245,23 +259,27 @@ struct Claim<'a> {
 
 /// Chooses among the Nodes that claim a machine. A machine that was renamed or redeployed can have several.
 fn choose_node(machine: &Member, claims: &[Claim<'_>]) -> Match {
-    let ambiguous =
-        |claims: &[Claim<'_>]| Match::Ambiguous(claims.iter().map(|it| it.position).collect());
+    let ambiguous = |claims: &[Claim<'_>]| {
+        Match::Ambiguous(claims.iter().map(|claim| claim.position).collect())
+    };
 
     let mut best = claims.to_vec();
-    retain_max(&mut best, |it| it.evidence);
-    if best.iter().any(|it| it.evidence == Evidence::Inconclusive) {
+    retain_max(&mut best, |claim| claim.evidence);
+    if best
+        .iter()
+        .any(|claim| claim.evidence == Evidence::Inconclusive)
+    {
         return ambiguous(&best);
     }
 
-    retain_max(&mut best, |it| {
-        (it.node.is_ready().is_true(), is_reporting(it.node))
+    retain_max(&mut best, |claim| {
+        (claim.node.is_ready().is_true(), is_reporting(claim.node))
     });
     // If two Nodes report, both may have pods. Of two unreachable Nodes, the current one will return.
-    if !best.iter().any(|it| is_reporting(it.node)) {
-        retain_max(&mut best, |it| {
-            let is_named = is_named_after(it.node, machine);
-            (is_annotated_for(it.node, machine), is_named)
+    if !best.iter().any(|claim| is_reporting(claim.node)) {
+        retain_max(&mut best, |claim| {
+            let is_named = is_named_after(claim.node, machine);
+            (is_annotated_for(claim.node, machine), is_named)
         });
     }
 
@@ -275,7 +293,8 @@ fn choose_node(machine: &Member, claims: &[Claim<'_>]) -> Match {
     }
 
     // The strongest evidence may be left from an earlier installation, while the pods run under another Node.
-    let is_rival = |it: &&Claim<'_>| it.evidence > Evidence::Inconclusive && is_reporting(it.node);
+    let is_rival =
+        |claim: &&Claim<'_>| claim.evidence > Evidence::Inconclusive && is_reporting(claim.node);
     best.extend(claims.iter().filter(is_rival));
     match best.len() {
         1 => Match::Node(chosen.position),
@@ -309,12 +328,16 @@ fn has_other_uuid(machine: &Member, node: &Node) -> bool {
 
 fn node_addresses(node: &Node) -> BTreeSet<IpAddr> {
     let addresses = node.status.addresses.iter();
-    addresses.filter_map(|it| it.address.parse().ok()).collect()
+    addresses
+        .filter_map(|address| address.address.parse().ok())
+        .collect()
 }
 
 fn machine_addresses(machine: &Member) -> BTreeSet<IpAddr> {
     let addresses = addresses_of(machine).into_iter();
-    addresses.filter_map(|it| it.parse().ok()).collect()
+    addresses
+        .filter_map(|address| address.parse().ok())
+        .collect()
 }
 
 fn shares_address(machine: &Member, node: &Node) -> bool {

@@ -19,7 +19,7 @@ impl SystemUuid {
     /// Returns `None` for a placeholder, and for text such as `Not Settable`.
     pub(super) fn parse(text: &str) -> Option<Self> {
         let digits = text.trim().replace('-', "");
-        if digits.len() != 32 || !digits.bytes().all(|it| it.is_ascii_hexdigit()) {
+        if digits.len() != 32 || !digits.bytes().all(|byte| byte.is_ascii_hexdigit()) {
             return None;
         }
         let value = u128::from_str_radix(&digits, 16).ok()?;
