@@ -169,9 +169,10 @@ impl Client {
         C: Future<Output = Result<T, Error>>,
         I: Fn() -> Option<Error>,
     {
-        let is_one_request = match self.is_maas {
-            true => is_one_request::<maas_client::Client>(name),
-            false => is_one_request::<palette_client::Client>(name),
+        let is_one_request = if self.is_maas {
+            is_one_request::<maas_client::Client>(name)
+        } else {
+            is_one_request::<palette_client::Client>(name)
         };
         let mut closed = self.closed.subscribe();
         async move {
@@ -421,9 +422,10 @@ impl Client {
                 type_name(value)
             ))));
         }
-        let key = match self.is_maas {
-            true => key_of::<maas_client::Client>(definition, name, given),
-            false => key_of::<palette_client::Client>(definition, name, given),
+        let key = if self.is_maas {
+            key_of::<maas_client::Client>(definition, name, given)
+        } else {
+            key_of::<palette_client::Client>(definition, name, given)
         };
         match key.map_err(|error| to_py_err(&error))? {
             Value::String(key) => Ok(key),
@@ -433,9 +435,10 @@ impl Client {
 
     /// Suggests the correct call if a related class, rather than this class, has the method.
     fn elsewhere(&self, class: &str, function: &str) -> Option<String> {
-        match self.is_maas {
-            true => method_hints::suggest_for_class::<maas_client::Client>(class, function),
-            false => method_hints::suggest_for_class::<palette_client::Client>(class, function),
+        if self.is_maas {
+            method_hints::suggest_for_class::<maas_client::Client>(class, function)
+        } else {
+            method_hints::suggest_for_class::<palette_client::Client>(class, function)
         }
     }
 

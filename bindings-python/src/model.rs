@@ -455,9 +455,10 @@ impl Model {
         let py = slf.py();
         let (model, text) = (other.cast::<Self>(), other.cast::<PyString>());
         if let (CompareOp::Eq | CompareOp::Ne, Ok(model)) = (operator, &model) {
-            let order = match Self::equals(slf, model)? {
-                true => Ordering::Equal,
-                false => Ordering::Less,
+            let order = if Self::equals(slf, model)? {
+                Ordering::Equal
+            } else {
+                Ordering::Less
             };
             return operator.matches(order).into_bound_py_any(py);
         }

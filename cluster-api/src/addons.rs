@@ -214,9 +214,12 @@ pub(crate) fn read_addon_manifests(objects: &[&Value], cluster: &Value) -> Vec<S
     }
 
     // A cluster document treats an addon without a line break as a file name.
-    let several_lines = |text: String| match text.trim_end().contains('\n') {
-        true => text,
-        false => format!("---\n{text}"),
+    let several_lines = |text: String| {
+        if text.trim_end().contains('\n') {
+            text
+        } else {
+            format!("---\n{text}")
+        }
     };
     texts
         .into_iter()

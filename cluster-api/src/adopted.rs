@@ -210,13 +210,12 @@ impl AdoptedObject {
             if let Some(own) = own.as_object_mut() {
                 own.retain(|name, _| !STATE_ANNOTATIONS.contains(&name.as_str()));
             }
-            match own.as_object().is_some_and(|own| !own.is_empty()) {
-                true => object["metadata"][field] = own,
-                false => {
-                    object["metadata"]
-                        .as_object_mut()
-                        .map(|metadata| metadata.remove(field));
-                }
+            if own.as_object().is_some_and(|own| !own.is_empty()) {
+                object["metadata"][field] = own;
+            } else {
+                object["metadata"]
+                    .as_object_mut()
+                    .map(|metadata| metadata.remove(field));
             }
         }
         if let Some(namespace) = self.existing.pointer("/metadata/namespace") {

@@ -396,9 +396,10 @@ impl Metrics {
                 let _encoding = self.gauges_lock.lock();
                 let mut text = String::new();
                 let is_written = encode(&mut text, &self.registry).is_ok();
-                let status = match is_written {
-                    true => StatusCode::OK,
-                    false => StatusCode::INTERNAL_SERVER_ERROR,
+                let status = if is_written {
+                    StatusCode::OK
+                } else {
+                    StatusCode::INTERNAL_SERVER_ERROR
                 };
                 (status, CONTENT_TYPE, text)
             }

@@ -413,9 +413,10 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
         let all_released = status.machines.iter().all(|machine| machine.back);
         let release_timed_out = status.at_ms.saturating_sub(deleted_at_ms) >= RELEASE_TIMEOUT_MS
             && !status.machines.iter().any(is_machine_releasing);
-        Ok(match all_released || release_timed_out || self.is_forced {
-            true => Next::Done,
-            false => Next::Wait,
+        Ok(if all_released || release_timed_out || self.is_forced {
+            Next::Done
+        } else {
+            Next::Wait
         })
     }
 

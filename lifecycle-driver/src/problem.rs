@@ -180,9 +180,10 @@ impl Problem {
                 && excluded.is_some_and(|excluded| {
                     excluded.len() == 1 && excluded.contains_key(&Constraint::ResourcePool)
                 });
-            self.hint = match is_limited_by_default {
-                true => format!("to use any resource pool, set `resource_pool: \"\"` in {field}"),
-                false => format!("add a matching machine, or lower the requirements in {field}"),
+            self.hint = if is_limited_by_default {
+                format!("to use any resource pool, set `resource_pool: \"\"` in {field}")
+            } else {
+                format!("add a matching machine, or lower the requirements in {field}")
             };
         }
         self
@@ -208,9 +209,10 @@ impl Problem {
     #[must_use]
     pub fn report(&self) -> Report {
         let message = self.to_message(&self.message);
-        let mut report = match self.is_error() {
-            true => Report::error(&self.code, message),
-            false => Report::warning(&self.code, message),
+        let mut report = if self.is_error() {
+            Report::error(&self.code, message)
+        } else {
+            Report::warning(&self.code, message)
         };
         for Evidence { label, value } in &self.evidence {
             report = report.with_evidence(label, self.to_message(value));

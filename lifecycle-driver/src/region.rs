@@ -192,9 +192,10 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
             .iter()
             .any(|(_, machine)| !is_providers(machine) && machine.status != NodeStatus::Allocated),
     };
-    match is_contradicted || nodes.iter().any(|node| node.ready) {
-        true => Location::Elsewhere,
-        false => Location::Undecided,
+    if is_contradicted || nodes.iter().any(|node| node.ready) {
+        Location::Elsewhere
+    } else {
+        Location::Undecided
     }
 }
 

@@ -57,9 +57,10 @@ async fn main() {
     let took = testbed.clock().now().duration_since(began).as_secs_f64();
     let (mut looks, mut events) = (0, 0);
     for request in testbed.history().requests() {
-        match request.path.contains("/events/") {
-            true => events += 1,
-            false => looks += 1,
+        if request.path.contains("/events/") {
+            events += 1
+        } else {
+            looks += 1
         }
     }
     let cost = f64::from(looks) * 0.1 + f64::from(events) * 0.01;

@@ -319,10 +319,12 @@ fn classify_not_found(call: &Call, headers: &HeaderMap, body: &ErrorBody) -> Fai
     }
 
     let failure = body.to_failure(ErrorKind::NotFound, "object not found");
-    match is_endpoint {
-        true if call.request.uri().path().ends_with('/') => with_hint(failure, URL_HINT),
-        true => with_hint(failure, "add a trailing slash to the path"),
-        false => failure,
+    if !is_endpoint {
+        failure
+    } else if call.request.uri().path().ends_with('/') {
+        with_hint(failure, URL_HINT)
+    } else {
+        with_hint(failure, "add a trailing slash to the path")
     }
 }
 

@@ -278,9 +278,10 @@ impl Client {
                 Err(error) => {
                     let error = resolver.explained(self, error).await;
                     Err(
-                        match error.kind() == ErrorKind::NotFound && !operation.tenant {
-                            true => self.explain_other_scope(&resolver, error).await,
-                            false => error,
+                        if error.kind() == ErrorKind::NotFound && !operation.tenant {
+                            self.explain_other_scope(&resolver, error).await
+                        } else {
+                            error
                         },
                     )
                 }

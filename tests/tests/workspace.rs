@@ -228,9 +228,12 @@ const CROSS_BACK_END_MODULES: &[&str] = &[
 fn rust_source_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
-    let each = paths.flat_map(|path| match path.is_dir() {
-        true => rust_source_files(&path),
-        false => vec![path],
+    let each = paths.flat_map(|path| {
+        if path.is_dir() {
+            rust_source_files(&path)
+        } else {
+            vec![path]
+        }
     });
     let is_source = |path: &PathBuf| path.extension().is_some_and(|it| it == "rs");
     each.filter(is_source).collect()

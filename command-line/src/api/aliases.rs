@@ -243,10 +243,10 @@ pub(crate) fn api_of_resource(word: &str) -> Option<&'static str> {
     let word = word.replace('-', "_");
     let has_it =
         |known: ApiCommands| !find_resources_matching_user_spelling(&known, &word).is_empty();
-    match has_it(api::group_api_calls_by_resource::<maas_client::Client>()) {
-        true => Some("maas"),
-        false => has_it(api::group_api_calls_by_resource::<palette_client::Client>())
-            .then_some("palette"),
+    if has_it(api::group_api_calls_by_resource::<maas_client::Client>()) {
+        Some("maas")
+    } else {
+        has_it(api::group_api_calls_by_resource::<palette_client::Client>()).then_some("palette")
     }
 }
 

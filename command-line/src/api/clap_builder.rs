@@ -225,11 +225,10 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
     let response = call.answer.required().0;
     let is_list = api_response::returns_list(call);
     let is_table = is_list || matches!(response, Type::Record(_) | Type::OneOf(_));
-    let formats = match is_table {
-        true => {
-            "Output format: table, wide, json, yaml, name, csv or custom-columns=NAME:.field,..."
-        }
-        false => "Output format: json or yaml",
+    let formats = if is_table {
+        "Output format: table, wide, json, yaml, name, csv or custom-columns=NAME:.field,..."
+    } else {
+        "Output format: json or yaml"
     };
     let has_no_format = matches!(response, Type::Nothing | Type::Bytes);
 

@@ -201,11 +201,12 @@ pub(super) async fn find_system_id_by_serial_or_address(
     };
 
     // Only admins can read power parameters, so errors are ignored.
-    let found = match found.is_empty() && is_ip {
-        true => find_machines_by_bmc_address(maas, text)
+    let found = if found.is_empty() && is_ip {
+        find_machines_by_bmc_address(maas, text)
             .await
-            .unwrap_or_default(),
-        false => found,
+            .unwrap_or_default()
+    } else {
+        found
     };
 
     let mut ids = found.into_keys();
@@ -288,10 +289,12 @@ async fn find_machines_by_bmc_address(
 /// Extracts `10.0.0.9` from `qemu+ssh://ubuntu@10.0.0.9/system` or `10.0.0.9:623`.
 fn parse_bmc_host(address: &str) -> String {
     let address = address.trim();
-    let whole = match address.contains("://") {
-        true => address.to_owned(),
-        false if address.parse::<IpAddr>().is_ok() => return address.to_lowercase(),
-        false => format!("bmc://{address}"),
+    let whole = if address.contains("://") {
+        address.to_owned()
+    } else if address.parse::<IpAddr>().is_ok() {
+        return address.to_lowercase();
+    } else {
+        format!("bmc://{address}")
     };
     let host = Url::parse(&whole)
         .ok()

@@ -212,9 +212,10 @@ fn describe_reference(known: &ApiCommand, field: &Field) -> Option<String> {
         _ if has_name(record) => "name or ID",
         _ => "ID",
     };
-    Some(match is_repeatable_argument(field.kind.required().0) {
-        true => format!("The {identifier} of each {noun}, or `@FILE` with one per line"),
-        false => format!("The {identifier} of the {noun}"),
+    Some(if is_repeatable_argument(field.kind.required().0) {
+        format!("The {identifier} of each {noun}, or `@FILE` with one per line")
+    } else {
+        format!("The {identifier} of the {noun}")
     })
 }
 
@@ -270,9 +271,12 @@ fn to_words(name: &str) -> String {
     });
     let spaced: String = spaced.collect();
     let words = spaced.split([' ', '_']).filter(|word| !word.is_empty());
-    let words = words.map(|word| match ACRONYMS.contains(&word) {
-        true => word.to_uppercase(),
-        false => word.to_owned(),
+    let words = words.map(|word| {
+        if ACRONYMS.contains(&word) {
+            word.to_uppercase()
+        } else {
+            word.to_owned()
+        }
     });
     words.collect::<Vec<_>>().join(" ")
 }

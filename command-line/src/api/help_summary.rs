@@ -125,9 +125,10 @@ pub(super) fn summarize_api_call(
     let imperative = to_imperative_sentence(sentence);
     let path = format!("{resource} {}", known.call.function);
     let summary = summarize(path.trim_start(), &imperative);
-    let description = match summary == imperative {
-        true => doc[sentence.len()..].trim_start_matches(['.', ' ']),
-        false => doc,
+    let description = if summary == imperative {
+        doc[sentence.len()..].trim_start_matches(['.', ' '])
+    } else {
+        doc
     };
     (summary, description.to_owned())
 }
@@ -184,9 +185,10 @@ fn to_imperative_sentence(sentence: &str) -> String {
             "and" => COORDINATED_VERBS.contains(&word),
             _ => false,
         };
-        match is_verb {
-            true => to_imperative_verb(word),
-            false => word.to_owned(),
+        if is_verb {
+            to_imperative_verb(word)
+        } else {
+            word.to_owned()
         }
     });
     words.collect::<Vec<_>>().join(" ")

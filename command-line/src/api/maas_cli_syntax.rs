@@ -120,13 +120,13 @@ pub(crate) fn convert_key_value_pairs_to_options(
                 .iter()
                 .any(|literal| word.eq_ignore_ascii_case(literal))
         };
-        let mut value =
-            value.map(
-                |value| match is_pair && maas_cli_expects_base64(field, arguments) {
-                    true => OsString::from(decode_base64_text(value)),
-                    false => value.into(),
-                },
-            );
+        let mut value = value.map(|value| {
+            if is_pair && maas_cli_expects_base64(field, arguments) {
+                OsString::from(decode_base64_text(value))
+            } else {
+                value.into()
+            }
+        });
         if value.is_none()
             && (!is_flag
                 || rest

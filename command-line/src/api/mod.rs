@@ -126,9 +126,10 @@ impl ApiCall {
                 execute_api_call(invocation, client.for_handle(), changes, self, None).await
             }
         };
-        match is_streaming {
-            true => run_until_stdout_closes(work).await,
-            false => work.await,
+        if is_streaming {
+            run_until_stdout_closes(work).await
+        } else {
+            work.await
         }
     }
 }
@@ -303,9 +304,10 @@ impl CallRequest<'_> {
             self.resource_name_for_not_found_error(&error),
             error.to_string(),
         );
-        match error.kind() == ErrorKind::NotFound && !text.contains(&name) {
-            true => Err(error.with_evidence("requested", name).into()),
-            false => Err(error.into()),
+        if error.kind() == ErrorKind::NotFound && !text.contains(&name) {
+            Err(error.with_evidence("requested", name).into())
+        } else {
+            Err(error.into())
         }
     }
 }

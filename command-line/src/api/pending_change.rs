@@ -26,15 +26,18 @@ impl PendingChange {
     pub(super) fn from_response(call: &Definition, response: &Value) -> Option<Self> {
         let hostname = response.get("hostname")?.as_str()?;
         let is_machine = call.name.starts_with("machine.");
-        let power_hint = |state: &str| match is_machine {
-            true => format!(
-                "to wait for it, run `{}`",
-                command!("maas", "machine", "wait-power", hostname, state)
-            ),
-            false => format!(
-                "to check it, run `{}`",
-                command!("maas", "rack-controllers", "query-power-state", hostname)
-            ),
+        let power_hint = |state: &str| {
+            if is_machine {
+                format!(
+                    "to wait for it, run `{}`",
+                    command!("maas", "machine", "wait-power", hostname, state)
+                )
+            } else {
+                format!(
+                    "to check it, run `{}`",
+                    command!("maas", "rack-controllers", "query-power-state", hostname)
+                )
+            }
         };
 
         let (action, hint) = match call.function {

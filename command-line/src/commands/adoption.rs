@@ -83,9 +83,10 @@ pub(crate) struct DisownArguments {
 /// Returns a driver that also asks Palette which machines are in use, if Palette is configured.
 pub(super) fn adoption_driver(servers: &ApiConfig) -> Result<PoolDriver, sdk_transport::Error> {
     let driver = lifecycle_driver::pools::for_one_command(&PoolDriver::new(servers.maas_client()?));
-    Ok(match servers.has_palette_url() {
-        true => driver.with_palette(servers.palette_driver()?),
-        false => driver,
+    Ok(if servers.has_palette_url() {
+        driver.with_palette(servers.palette_driver()?)
+    } else {
+        driver
     })
 }
 

@@ -149,9 +149,10 @@ fn format_saved_profile_urls(stored: &Variables, exported: &[&str]) -> String {
     let urls = [("MAAS", "MAAS_URL"), ("Palette", "PALETTE_URL")];
     let urls = urls.iter().filter_map(|(server, variable)| {
         let url = stored.get(*variable)?;
-        let origin = match exported.contains(variable) {
-            true => format!(" (from {variable})"),
-            false => String::new(),
+        let origin = if exported.contains(variable) {
+            format!(" (from {variable})")
+        } else {
+            String::new()
         };
         Some(format!("{server} at {url}{origin}"))
     });

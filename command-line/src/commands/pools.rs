@@ -56,10 +56,12 @@ fn redact_hook_command_arguments(command: &str) -> String {
     let is_plain = |character: char| character.is_alphanumeric() || "/\\.:_-~".contains(character);
     let command = command.trim();
     let program = command.split_whitespace().next().unwrap_or_default();
-    match program.chars().all(is_plain) {
-        true if program == command => program.to_owned(),
-        true => format!("{program} …"),
-        false => "…".to_owned(),
+    if !program.chars().all(is_plain) {
+        "…".to_owned()
+    } else if program == command {
+        program.to_owned()
+    } else {
+        format!("{program} …")
     }
 }
 

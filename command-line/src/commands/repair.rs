@@ -92,9 +92,10 @@ pub(crate) async fn run(
         invocation.serve_metrics(address).await?;
     }
 
-    let (name, document) = match may_be_hostname(&arguments.name) {
-        true => (arguments.name, None),
-        false => parse_name_or_document_file_argument(&arguments.name)?,
+    let (name, document) = if may_be_hostname(&arguments.name) {
+        (arguments.name, None)
+    } else {
+        parse_name_or_document_file_argument(&arguments.name)?
     };
     let document = document.as_ref();
 

@@ -74,9 +74,10 @@ pub(crate) async fn run(
         .await?;
 
     if arguments.watch {
-        let detail = match arguments.verbose {
-            true => Detail::Verbose,
-            false => Detail::AllStates,
+        let detail = if arguments.verbose {
+            Detail::Verbose
+        } else {
+            Detail::AllStates
         };
         let events = driver.follow(&name, document.as_ref());
         return print_events_until_stdout_closes(invocation, events, detail).await;

@@ -197,15 +197,14 @@ impl Invocation {
         }
         let servers = self.resolve_api_config()?;
         let driver = Driver::new(servers.maas_client()?, servers.palette_client()?);
-        let driver = match can_prompt() {
-            true => {
-                let prompt = format!("MAAS API key for gateway \"{}\": ", document.name());
-                let key = prompt_for_secret(&prompt).await;
-                let key = key.map_err(|_| Error::invalid_input("no MAAS API key was entered"))?;
-                driver.account_api_key(key.trim())
-            }
+        let driver = if can_prompt() {
+            let prompt = format!("MAAS API key for gateway \"{}\": ", document.name());
+            let key = prompt_for_secret(&prompt).await;
+            let key = key.map_err(|_| Error::invalid_input("no MAAS API key was entered"))?;
+            driver.account_api_key(key.trim())
+        } else {
             // The preflight check reports the missing key.
-            false => driver,
+            driver
         };
         Ok(AnyDriver::Clusters(Box::new(driver)))
     }

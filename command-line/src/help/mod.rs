@@ -49,9 +49,12 @@ pub(crate) fn build_cli() -> Command {
         .action(ArgAction::Version)
         .display_order(usize::MAX)
         .help("Print version");
-    root.mut_subcommands(|command| match is_api_command(command.get_name()) {
-        true => command,
-        false => lay_out_page(command, "", &globals),
+    root.mut_subcommands(|command| {
+        if is_api_command(command.get_name()) {
+            command
+        } else {
+            lay_out_page(command, "", &globals)
+        }
     })
     .mut_arg("output", |output| {
         output.help(

@@ -53,13 +53,15 @@ impl DocumentArgs {
         let options = self.filename_args.read_options();
         let paths = [&*self.file, &*self.filename_args.filename].concat();
         let is_empty = |path: &Path| SetReader::new(options.clone()).is_empty_directory(path);
-        let earlier = match is_empty(from) {
-            true => Vec::new(),
-            false => read_with_unused_patterns(&[from.to_owned()], options.clone())?.0,
+        let earlier = if is_empty(from) {
+            Vec::new()
+        } else {
+            read_with_unused_patterns(&[from.to_owned()], options.clone())?.0
         };
-        let documents = match !earlier.is_empty() && paths.iter().all(|path| is_empty(path)) {
-            true => Vec::new(),
-            false => self.read_documents()?,
+        let documents = if !earlier.is_empty() && paths.iter().all(|path| is_empty(path)) {
+            Vec::new()
+        } else {
+            self.read_documents()?
         };
         // Single files say nothing about the other documents of the earlier folder.
         let is_complete = !from.is_dir() || paths.iter().any(|path| path.is_dir());

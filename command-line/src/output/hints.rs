@@ -167,12 +167,14 @@ fn rust_path_to_cli_syntax<A: Api>(client: &str, code: &str) -> Option<String> {
             call.function == name && known == class
         })
         .map(full_command)
-        .or_else(|| match name.starts_with(char::is_uppercase) {
-            true => Some(split_camel_case(name).join("-")),
-            false if class.ends_with("Filter") || class.ends_with("Options") => {
+        .or_else(|| {
+            if name.starts_with(char::is_uppercase) {
+                Some(split_camel_case(name).join("-"))
+            } else if class.ends_with("Filter") || class.ends_with("Options") {
                 Some(format!("--{}", name.replace('_', "-")))
+            } else {
+                None
             }
-            false => None,
         });
     }
 

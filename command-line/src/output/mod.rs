@@ -187,10 +187,12 @@ pub(crate) fn mask_secrets(text: &str) -> String {
 /// Writes a message to standard error, with secrets masked. Write errors are ignored.
 pub(crate) fn write_log(text: &str) {
     let shown = &mask_secrets(text);
-    let shown = match are_json_logs_enabled() {
-        true if shown.trim().is_empty() => return,
-        true => json!({"time": Timestamp::now(), "message": shown.trim()}).to_string(),
-        false => wrap_for(&Term::stderr(), escape_control_chars(shown)),
+    let shown = if !are_json_logs_enabled() {
+        wrap_for(&Term::stderr(), escape_control_chars(shown))
+    } else if shown.trim().is_empty() {
+        return;
+    } else {
+        json!({"time": Timestamp::now(), "message": shown.trim()}).to_string()
     };
     drop(writeln!(std::io::stderr(), "{shown}"));
 }

@@ -33,20 +33,23 @@ impl NodeTable {
             .map(|node| node_to_table_row(node, snapshot, is_machine_pools))
             .collect();
 
-        let headline = match is_machine_pools {
-            false => Some(match &snapshot.kubernetes_version {
+        let headline = if !is_machine_pools {
+            Some(match &snapshot.kubernetes_version {
                 Some(version) => format!("{name}: {}, Kubernetes {version}", snapshot.describe()),
                 None => format!("{name}: {}", snapshot.describe()),
-            }),
-            true if snapshot.nodes.is_empty() => Some(format!("{name} has no machines")),
-            true if !snapshot.is("Paused") => snapshot
+            })
+        } else if snapshot.nodes.is_empty() {
+            Some(format!("{name} has no machines"))
+        } else if !snapshot.is("Paused") {
+            snapshot
                 .conditions
                 .first()
-                .map(|condition| format!("{name}: {}", condition.message)),
-            true => Some(format!(
+                .map(|condition| format!("{name}: {}", condition.message))
+        } else {
+            Some(format!(
                 "{name} is paused. To allow changes again, run `{}`.",
                 command!("pools", "resume", name)
-            )),
+            ))
         };
 
         let columns = if is_machine_pools {

@@ -36,9 +36,11 @@ impl Layout {
         let mut out = format!("{}{}", style.apply_to(&line.label), line.columns);
         let width = self.width.unwrap_or(usize::MAX);
         let column = measure_text_width(&out);
-        let indent = match line.columns.is_empty() && line.kind == LineKind::Heading {
-            false if column + MIN_TEXT_WIDTH <= width => column,
-            _ => 4,
+        let is_plain_heading = line.columns.is_empty() && line.kind == LineKind::Heading;
+        let indent = if !is_plain_heading && column + MIN_TEXT_WIDTH <= width {
+            column
+        } else {
+            4
         };
         append_wrapped(&mut out, &line.text, indent, width);
         out + "\n"

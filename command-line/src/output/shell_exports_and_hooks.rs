@@ -22,9 +22,10 @@ pub(crate) enum Shell {
 impl Shell {
     /// Returns the likely shell on this platform. Git Bash and MSYS2 also set `SHELL` on Windows.
     pub(crate) fn platform_default() -> Self {
-        match cfg!(windows) && std::env::var_os("SHELL").is_none() {
-            true => Self::Powershell,
-            false => Self::Sh,
+        if cfg!(windows) && std::env::var_os("SHELL").is_none() {
+            Self::Powershell
+        } else {
+            Self::Sh
         }
     }
 

@@ -17,9 +17,12 @@ const PREFIXES: &[&str] = &[
 fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
-    let files = paths.flat_map(|path| match path.is_dir() {
-        true => markdown_files(&path),
-        false => vec![path],
+    let files = paths.flat_map(|path| {
+        if path.is_dir() {
+            markdown_files(&path)
+        } else {
+            vec![path]
+        }
     });
     let is_page = |path: &PathBuf| path.extension().is_some_and(|extension| extension == "md");
     files.filter(is_page).collect()

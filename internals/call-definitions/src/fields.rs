@@ -470,9 +470,10 @@ pub(crate) fn expand_options(
     let puts = fields.iter().map(|described| {
         let (name, ident, kind) = (&described.name, &described.field.ident, &described.field.ty);
         let put = quote! { given.put_field(#name, &self.#ident); };
-        match described.marks.is_omissible {
-            true => quote! { if self.#ident != <#kind>::default() { #put } },
-            false => put,
+        if described.marks.is_omissible {
+            quote! { if self.#ident != <#kind>::default() { #put } }
+        } else {
+            put
         }
     });
     let new = marks.new.then(|| {

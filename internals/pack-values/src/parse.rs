@@ -145,8 +145,9 @@ pub(crate) fn parse_scalar(text: &str, style: ScalarStyle, is_tagged_as_string: 
         ScalarStyle::SingleQuoted => original.replace("''", "'"),
         _ => original,
     });
-    match style == ScalarStyle::Plain && !is_tagged_as_string {
-        true => Value::from_unquoted(text),
-        false => Value::Text(text),
+    if style == ScalarStyle::Plain && !is_tagged_as_string {
+        Value::from_unquoted(text)
+    } else {
+        Value::Text(text)
     }
 }

@@ -47,9 +47,12 @@ pub fn of_call() -> Option<Arc<BTreeMap<String, String>>> {
 pub fn variable(name: &str) -> Option<OsString> {
     match of_call() {
         Some(variables) => {
-            let is_match = |known: &str| match cfg!(windows) {
-                true => known.eq_ignore_ascii_case(name),
-                false => known == name,
+            let is_match = |known: &str| {
+                if cfg!(windows) {
+                    known.eq_ignore_ascii_case(name)
+                } else {
+                    known == name
+                }
             };
             let found = variables.iter().find(|(known, _)| is_match(known));
             found.map(|(_, value)| value.into())

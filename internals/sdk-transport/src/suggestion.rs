@@ -195,9 +195,12 @@ impl Suggestion {
 /// Joins words with spaces, and quotes each word that a POSIX shell would split or expand.
 pub fn shell_words(words: &[impl AsRef<str>]) -> String {
     let is_plain = |letter: char| letter.is_alphanumeric() || "-_./:=@,+".contains(letter);
-    let quote = |word: &str| match !word.is_empty() && word.chars().all(is_plain) {
-        true => word.to_owned(),
-        false => format!("'{}'", word.replace('\'', r"'\''")),
+    let quote = |word: &str| {
+        if !word.is_empty() && word.chars().all(is_plain) {
+            word.to_owned()
+        } else {
+            format!("'{}'", word.replace('\'', r"'\''"))
+        }
     };
     Vec::from_iter(words.iter().map(|word| quote(word.as_ref()))).join(" ")
 }

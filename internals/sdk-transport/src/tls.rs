@@ -136,9 +136,12 @@ impl TlsOptions {
         };
         let path = Path::new(&path);
         let found = load_certificates(path).map_err(|error| error.to_string());
-        let found = found.and_then(|found| match found.is_empty() {
-            true => Err("no certificates found".to_owned()),
-            false => Ok(found),
+        let found = found.and_then(|found| {
+            if found.is_empty() {
+                Err("no certificates found".to_owned())
+            } else {
+                Ok(found)
+            }
         });
         found.map_err(|error| {
             let message = format!(
@@ -155,9 +158,10 @@ impl TlsOptions {
         given: &[CertificateDer<'static>],
         provider: &Arc<CryptoProvider>,
     ) -> Result<Arc<dyn ServerCertVerifier>, Error> {
-        let root_override = match self.only_these_ca {
-            true => Some(Vec::new()),
-            false => per_call_system_roots(),
+        let root_override = if self.only_these_ca {
+            Some(Vec::new())
+        } else {
+            per_call_system_roots()
         };
         if let Some(system) = root_override {
             let mut roots = RootCertStore::empty();
@@ -168,12 +172,11 @@ impl TlsOptions {
             let these =
                 WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(provider));
             return Ok(these.build().map_err(|_| {
-                Error::invalid_input(match self.only_these_ca {
-                    true => "the client trusts only the specified CA certificates, but none were specified",
-                    false => {
-                        "no CA certificates found in SSL_CERT_FILE or SSL_CERT_DIR; point one to PEM certificates, or unset both"
-                    }
-                })
+                Error::invalid_input(if self.only_these_ca {
+"the client trusts only the specified CA certificates, but none were specified"
+} else {
+"no CA certificates found in SSL_CERT_FILE or SSL_CERT_DIR; point one to PEM certificates, or unset both"
+})
             })?);
         }
         system_verifier(given, provider)
@@ -277,13 +280,12 @@ fn per_call_system_roots() -> Option<Vec<CertificateDer<'static>>> {
 /// Loads the CA certificates from a PEM file or a directory. Skips unparsable certificates, because bundles contain
 /// obsolete ones.
 fn load_certificates(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>>> {
-    let files = match path.is_dir() {
-        true => {
-            let entries: std::io::Result<Vec<_>> = std::fs::read_dir(path)?.collect();
-            let files = entries?.into_iter().map(|entry| entry.path());
-            files.filter(|file| file.is_file()).collect()
-        }
-        false => vec![path.to_owned()],
+    let files = if path.is_dir() {
+        let entries: std::io::Result<Vec<_>> = std::fs::read_dir(path)?.collect();
+        let files = entries?.into_iter().map(|entry| entry.path());
+        files.filter(|file| file.is_file()).collect()
+    } else {
+        vec![path.to_owned()]
     };
     let mut found = Vec::new();
     for file in files {

@@ -204,9 +204,10 @@ impl Plan {
     fn short_path<'p>(&self, path: &'p str) -> &'p str {
         let [first, last] =
             [self.pools.first(), self.pools.last()].map(|pool| pool.map(|pool| &pool.cluster));
-        match first == last && !path.starts_with('/') {
-            true => SubjectPath::parse(path).without_cluster().unwrap_or(""),
-            false => path,
+        if first == last && !path.starts_with('/') {
+            SubjectPath::parse(path).without_cluster().unwrap_or("")
+        } else {
+            path
         }
     }
 

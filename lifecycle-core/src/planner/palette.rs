@@ -29,9 +29,10 @@ pub(crate) fn report_palette_state(
     state: State,
     out: &mut DecisionDraft<'_>,
 ) {
-    let gateway = match cluster.is_pcg {
-        true => index.observed.pcgs.get(cluster.id),
-        false => None,
+    let gateway = if cluster.is_pcg {
+        index.observed.pcgs.get(cluster.id)
+    } else {
+        None
     };
     let reported = gateway.map_or(&cluster.record.state, |gateway| &gateway.state);
     let word = reported.as_deref().unwrap_or("").to_ascii_lowercase();

@@ -36,9 +36,10 @@ impl RuleContext<'_, '_> {
         available: u32,
         minimum: u32,
     ) -> Result<(), DisruptionDenial> {
-        let candidate = match node.avail {
-            true => Availability::Available,
-            false => Availability::Unhealthy,
+        let candidate = if node.avail {
+            Availability::Available
+        } else {
+            Availability::Unhealthy
         };
         let others = UnavailableCounts {
             in_progress: drains,

@@ -418,11 +418,10 @@ impl PreviewStatistics {
         }
 
         for (key, served) in &self.pools {
-            let below_floor = match served.has_parallel_zones {
-                true => {
-                    "repair any unavailable nodes first, and raise `size` when you add a zone, so that no other zone shrinks"
-                }
-                false => "repair the unavailable nodes before you apply the change",
+            let below_floor = if served.has_parallel_zones {
+                "repair any unavailable nodes first, and raise `size` when you add a zone, so that no other zone shrinks"
+            } else {
+                "repair the unavailable nodes before you apply the change"
             };
             let both = [
                 (Code::BelowFloor, &served.below_floor, below_floor),
@@ -440,9 +439,11 @@ impl PreviewStatistics {
                             facts! {SECONDS: thin.total_seconds(), AVAILABLE: least, SIZE: of};
                         let of = count_with_noun(of, "node", "nodes");
                         let pool = SubjectPath::parse(key).without_cluster().unwrap_or(key);
-                        let text = match least == 0 && thin.of > 1 && served.has_parallel_zones {
-true => format!("the whole pool \"{pool}\" can be down: its zones are updated at the same time, which leaves 0 of {of} available {lasted}"),
-false => format!("pool \"{pool}\" has only {least} of {of} available {lasted}") };
+                        let text = if least == 0 && thin.of > 1 && served.has_parallel_zones {
+format!("the whole pool \"{pool}\" can be down: its zones are updated at the same time, which leaves 0 of {of} available {lasted}")
+} else {
+format!("pool \"{pool}\" has only {least} of {of} available {lasted}")
+};
                         let finding = Finding::new(code, key.clone(), text);
                         finding.hint(hint).args(args)
                     }));

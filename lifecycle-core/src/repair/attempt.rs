@@ -73,13 +73,11 @@ impl AttemptRunner<'_, '_> {
 
         let Attempt { step, trigger, .. } = self.attempt;
         // Once the machine is leaving, the progress of the rollout rules decides how long a one-shot run lasts.
-        let has_work_left = match self.pool.are_nodes_unknown {
-            true => self.awaits_power_on(),
-            false => {
-                self.attempt.phase != Phase::Leaving
-                    || self.machine.membership == Membership::ReleaseFailed
-                        && step == Step::Redeploy
-            }
+        let has_work_left = if self.pool.are_nodes_unknown {
+            self.awaits_power_on()
+        } else {
+            self.attempt.phase != Phase::Leaving
+                || self.machine.membership == Membership::ReleaseFailed && step == Step::Redeploy
         };
         self.decision.is_pending =
             has_work_left || self.decision.action.is_some() || self.machine.has_running_action();
@@ -192,10 +190,12 @@ impl AttemptRunner<'_, '_> {
         if !may_start {
             return End(None);
         }
-        match self.is_replacement() {
-            true if self.may_fence() => self.begin_power_off(),
-            true => Enter(Phase::Leaving),
-            false => Enter(Phase::Draining),
+        if !self.is_replacement() {
+            Enter(Phase::Draining)
+        } else if self.may_fence() {
+            self.begin_power_off()
+        } else {
+            Enter(Phase::Leaving)
         }
     }
 
@@ -271,9 +271,10 @@ impl AttemptRunner<'_, '_> {
         let is_graceful = self.is_rolling_service_step()
             || self.attempt.step == Step::Restart
             || machine.is_healthy();
-        Stay(Some(match is_graceful {
-            true => Action::ShutDown,
-            false => Action::CutPower,
+        Stay(Some(if is_graceful {
+            Action::ShutDown
+        } else {
+            Action::CutPower
         }))
     }
 
@@ -287,16 +288,18 @@ impl AttemptRunner<'_, '_> {
             self.record_power_step();
             return self.begin_boot();
         }
-        let timeout_ms = match self.is_rolling_service_step() {
-            true => service::power_off_timeout_ms(self.attempt.step),
-            false => POWER_OFF_TIMEOUT_MS,
+        let timeout_ms = if self.is_rolling_service_step() {
+            service::power_off_timeout_ms(self.attempt.step)
+        } else {
+            POWER_OFF_TIMEOUT_MS
         };
-        match self.has_phase_lasted(timeout_ms) {
-            true => self.fail_step(&timeout_reason(
+        if self.has_phase_lasted(timeout_ms) {
+            self.fail_step(&timeout_reason(
                 "the machine is still powered on",
                 timeout_ms,
-            )),
-            false => Stay(None),
+            ))
+        } else {
+            Stay(None)
         }
     }
 
@@ -458,18 +461,20 @@ impl AttemptRunner<'_, '_> {
         let machine = self.machine;
         self.end_shutdown_if_on();
 
-        let has_booted = match machine.has_readiness_check {
+        let has_booted = if machine.has_readiness_check {
             // A node can still show its earlier readiness after a quick restart.
-            true => self.attempt.boot_id.is_none() || self.has_rebooted(),
-            false => self.has_phase_lasted(BOOT_GRACE_MS),
+            self.attempt.boot_id.is_none() || self.has_rebooted()
+        } else {
+            self.has_phase_lasted(BOOT_GRACE_MS)
         };
         if machine.is_healthy() && has_booted {
             return Enter(Phase::Finishing(Ending::Recovered));
         }
 
-        let timeout_ms = match self.is_rolling_service_step() {
-            true => service::BOOT_TIMEOUT_MS,
-            false => BOOT_TIMEOUT_MS,
+        let timeout_ms = if self.is_rolling_service_step() {
+            service::BOOT_TIMEOUT_MS
+        } else {
+            BOOT_TIMEOUT_MS
         };
         if self.has_phase_lasted(timeout_ms) {
             let cause = machine
@@ -648,14 +653,15 @@ impl AttemptRunner<'_, '_> {
         } = self.attempt;
         let openings = self.pool.windows_for(step, trigger);
         // The drain begins with the cordon, which a slow hook delays.
-        match self.attempt.phase == Phase::Claimed || self.machine.is_schedulable {
-            true => WindowState::before_drain(openings, self.pool.now_ms),
-            false => WindowState::during_drain(
+        if self.attempt.phase == Phase::Claimed || self.machine.is_schedulable {
+            WindowState::before_drain(openings, self.pool.now_ms)
+        } else {
+            WindowState::during_drain(
                 openings,
                 self.pool.now_ms,
                 phase_ms,
                 self.machine.drain_deadline_ms,
-            ),
+            )
         }
     }
 

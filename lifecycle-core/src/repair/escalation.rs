@@ -107,9 +107,10 @@ pub fn first_preempted_step(
     timeout_s: u32,
     is_suspended_during_steps: bool,
 ) -> Option<Step> {
-    let exposed_ms = match is_suspended_during_steps {
-        true => 0,
-        false => POWER_OFF_TIMEOUT_MS + BOOT_TIMEOUT_MS,
+    let exposed_ms = if is_suspended_during_steps {
+        0
+    } else {
+        POWER_OFF_TIMEOUT_MS + BOOT_TIMEOUT_MS
     };
     let requested = is_requested.then_some((Step::Restart, 0));
     let mut steps = requested.into_iter().chain(configured_steps(policy));

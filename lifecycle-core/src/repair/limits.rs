@@ -131,14 +131,15 @@ impl<'a> Limits<'a> {
         machine: &Machine,
         window: WindowState,
     ) -> Option<Blocker> {
-        match machine.is_healthy() {
-            true => self.disruption_blocker(
+        if machine.is_healthy() {
+            self.disruption_blocker(
                 machine,
                 Health::Working,
                 self.count_other_unavailable(machine),
                 window,
-            ),
-            false => self.pause_blocker(machine),
+            )
+        } else {
+            self.pause_blocker(machine)
         }
     }
 

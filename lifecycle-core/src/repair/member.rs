@@ -32,9 +32,10 @@ pub(super) fn decide_for_member<'a>(
     };
 
     let is_skipped = member.belongs_to_other_operation();
-    match is_skipped {
-        true => member.report_blocker(Blocker::BeingServiced),
-        false => member.decide(),
+    if is_skipped {
+        member.report_blocker(Blocker::BeingServiced)
+    } else {
+        member.decide()
     }
 
     let mut decision = member.decision;
@@ -72,11 +73,13 @@ pub(super) fn decide_for_member<'a>(
 /// Whether the incident has changed, or its lease or its counted time is due to be stored again.
 fn needs_write(stored: &Incident, updated: &Incident, now_ms: Millis) -> bool {
     let is_old = |at_ms: Millis, interval_ms| !is_within_duration(at_ms, interval_ms, now_ms);
-    let check_interval_ms = match stored.is_paused {
-        false => RENEW_INTERVAL_MS,
+    let check_interval_ms = if !stored.is_paused {
+        RENEW_INTERVAL_MS
+    } else if stored.counted_ms == 0 {
         // An outage of the whole pool causes no writes, because there is no counted time to preserve.
-        true if stored.counted_ms == 0 => Millis::MAX,
-        true => PAUSED_RENEW_INTERVAL_MS,
+        Millis::MAX
+    } else {
+        PAUSED_RENEW_INTERVAL_MS
     };
 
     let is_check_stale = updated.checked_ms.is_some()
@@ -248,9 +251,10 @@ impl MemberEvaluator<'_, '_> {
             due_ms: None,
         });
         self.decision.blocker = Some(Blocker::OtherController);
-        self.decision.is_pending = match self.pool.are_nodes_unknown {
-            true => self.machine.power == Power::Off,
-            false => self.pool.policy.repair.is_some() || self.machine.requested_ms.is_some(),
+        self.decision.is_pending = if self.pool.are_nodes_unknown {
+            self.machine.power == Power::Off
+        } else {
+            self.pool.policy.repair.is_some() || self.machine.requested_ms.is_some()
         };
     }
 
@@ -290,9 +294,12 @@ impl MemberEvaluator<'_, '_> {
             .then_some(Blocker::TooManyUnhealthy);
         self.unavailable_reason(Initiator::Policy)
             .or(tripped)
-            .or_else(|| match has_slot {
-                true => limits.pause_blocker(machine),
-                false => limits.start_blocker(machine, WindowState::Open),
+            .or_else(|| {
+                if has_slot {
+                    limits.pause_blocker(machine)
+                } else {
+                    limits.start_blocker(machine, WindowState::Open)
+                }
             })
     }
 

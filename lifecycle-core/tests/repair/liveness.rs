@@ -129,15 +129,14 @@ fn check_member(world: &World<'_>, machine: usize) -> Result<(), Violation> {
     let unavailable = count_other_unavailable(world, machine)
         + (0..3).filter(is_held).count() as u32
         + world.servers.iter().filter(is_frozen).count() as u32;
-    let waits_for_slot = match is_service_requested {
-        true => {
-            unavailable > 0
-                || world
-                    .servers
-                    .iter()
-                    .any(|it| it.stage == Stage::FailedToJoin)
-        }
-        false => server.is_healthy() && unavailable >= scope.policy.max_parallel,
+    let waits_for_slot = if is_service_requested {
+        unavailable > 0
+            || world
+                .servers
+                .iter()
+                .any(|it| it.stage == Stage::FailedToJoin)
+    } else {
+        server.is_healthy() && unavailable >= scope.policy.max_parallel
     };
     require(
         request.is_none() || waits_for_slot && !world.is_paused,

@@ -245,9 +245,10 @@ impl Server {
                 _ => Tests::Idle,
             },
             tests_ended_ms: self.tests_ended_ms,
-            protection: match self.has(Condition::Lock) {
-                true => Some(Blocker::Locked),
-                false => self.is_protected().then_some(Blocker::InMaintenance),
+            protection: if self.has(Condition::Lock) {
+                Some(Blocker::Locked)
+            } else {
+                self.is_protected().then_some(Blocker::InMaintenance)
             },
             restart_blocker: power_blocker,
             test_blocker: None,
@@ -262,11 +263,14 @@ impl Server {
             boot_id: equipment
                 .has_node
                 .then(|| self.reported_boot_count.to_string()),
-            label: match equipment.has_node {
-                false => Label::Unknown,
-                true if self.has(Condition::ReplaceLabel) => Label::Replace,
-                true if self.has(Condition::RestartLabel) => Label::Restart,
-                true => Label::Absent,
+            label: if !equipment.has_node {
+                Label::Unknown
+            } else if self.has(Condition::ReplaceLabel) {
+                Label::Replace
+            } else if self.has(Condition::RestartLabel) {
+                Label::Restart
+            } else {
+                Label::Absent
             },
             incident: stored.clone(),
             drain_deadline_ms: crate::DRAIN_DEADLINE_MS,

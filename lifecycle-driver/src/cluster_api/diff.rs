@@ -177,9 +177,12 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
         let wanted = machine_template_spec(templates, &difference.path, &difference.desired);
         let is_bootstrap = difference.path.contains("configRef");
         let parts = diff_fields(&now, &wanted).into_iter();
-        pointers.extend(parts.map(|part| match is_bootstrap {
-            true => "/spec/kubeadmConfigSpec".to_owned(),
-            false => format!("/template{}", part.path),
+        pointers.extend(parts.map(|part| {
+            if is_bootstrap {
+                "/spec/kubeadmConfigSpec".to_owned()
+            } else {
+                format!("/template{}", part.path)
+            }
         }));
     }
 
@@ -358,9 +361,10 @@ fn describe_changed_fields(now: &Value, wanted: &Value) -> Vec<String> {
     let described = fields.map(|field| {
         let name = field.path.trim_start_matches('/');
         let name = unescape_pointer(name.strip_prefix("machines/").unwrap_or(name));
-        match field.path.starts_with(REDACTED_PATH) {
-            true => ADDONS.to_owned(),
-            false => format!("{name} {}", field.describe_change()),
+        if field.path.starts_with(REDACTED_PATH) {
+            ADDONS.to_owned()
+        } else {
+            format!("{name} {}", field.describe_change())
         }
     });
     let mut described: Vec<String> = described.collect();

@@ -196,9 +196,10 @@ impl Snapshot {
 
     /// Replica counts lag behind a change, so this also compares each machine with its pool.
     pub(super) fn is_pool_updated(&self, owner: &Object) -> bool {
-        let (version, template) = match is_control_plane(owner) {
-            true => ("/spec/version", CONTROL_PLANE_TEMPLATE_REF),
-            false => ("/spec/template/spec/version", WORKER_TEMPLATE_REF),
+        let (version, template) = if is_control_plane(owner) {
+            ("/spec/version", CONTROL_PLANE_TEMPLATE_REF)
+        } else {
+            ("/spec/template/spec/version", WORKER_TEMPLATE_REF)
         };
         let (version, template) = (owner.str_at(version), owner.str_at(template));
         let matches_owner = |machine: &Object| {

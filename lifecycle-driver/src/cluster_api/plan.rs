@@ -487,9 +487,10 @@ fn maas_preflight_problems(preflight: &Preflight, is_new: bool) -> impl Iterator
             // The provider uses its own API key.
             let is_about_key =
                 check.name == CheckName::MaasKey && problem.code == Code::ForbiddenRole.as_str();
-            match is_about_key {
-                true => problem.into_warning(),
-                false => problem,
+            if is_about_key {
+                problem.into_warning()
+            } else {
+                problem
             }
         })
     })

@@ -147,9 +147,10 @@ pub(super) fn build_rollout_stages(
             let are_behind = staged.observed.deployments.iter().any(is_behind);
             let batches = group_by_update_order(objects, &step.update_order, staged).into_iter();
             stages.extend(batches.map(|(pools, objects)| Stage {
-                description: match are_behind {
-                    true => describe_worker_stage(&pools, &version),
-                    false => format!("applying Cluster API objects{}", format_pool_names(&pools)),
+                description: if are_behind {
+                    describe_worker_stage(&pools, &version)
+                } else {
+                    format!("applying Cluster API objects{}", format_pool_names(&pools))
                 },
                 objects,
             }));

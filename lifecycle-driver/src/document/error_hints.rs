@@ -182,15 +182,16 @@ fn detect_tab_indent((index, line): Line<'_>) -> Option<Cause> {
 
 fn detect_unrendered_template((index, line): Line<'_>) -> Option<Cause> {
     let start = line.find("{{").or_else(|| line.find("{%"))?;
-    let (message, hint) = match line[start..].contains(".spectro.") {
-        true => (
+    let (message, hint) = if line[start..].contains(".spectro.") {
+        (
             "the line contains an unquoted Palette macro",
             "put the value in quotes",
-        ),
-        false => (
+        )
+    } else {
+        (
             "the line contains an unrendered template expression",
             "render the template first, or replace the expression with its value",
-        ),
+        )
     };
     Some((
         index,

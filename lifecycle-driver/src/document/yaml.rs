@@ -194,10 +194,12 @@ impl TreeBuilder {
             return Err(syntax_error(Some(at), message, hint));
         }
 
-        match pack_values::is_respelled_by_json(text) {
-            true if is_key => Ok(Value::String(text.to_owned())),
-            true => Ok(Node::from_json(&serde_json::json!({pack_values::NUMBER_KEY: text})).value),
-            false => parse_scalar(text, ScalarStyle::Plain, None, at),
+        if !pack_values::is_respelled_by_json(text) {
+            parse_scalar(text, ScalarStyle::Plain, None, at)
+        } else if is_key {
+            Ok(Value::String(text.to_owned()))
+        } else {
+            Ok(Node::from_json(&serde_json::json!({pack_values::NUMBER_KEY: text})).value)
         }
     }
 

@@ -65,9 +65,10 @@ impl AnyDriver {
         given: Value,
         hooks: &[String],
     ) -> Result<HookedOperation, Error> {
-        match sets::is_set(&given) {
-            true => sets::start_operation(self, name, given, hooks),
-            false => operations::start_operation(self, name, given, hooks),
+        if sets::is_set(&given) {
+            sets::start_operation(self, name, given, hooks)
+        } else {
+            operations::start_operation(self, name, given, hooks)
         }
     }
 
@@ -101,9 +102,10 @@ impl AnyDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for an unknown name or invalid arguments, and the
     /// errors of the method with that name.
     pub fn ask<'a>(&'a self, name: &'a str, given: Value) -> BoxFuture<'a, Result<String, Error>> {
-        match sets::is_set(&given) {
-            true => Box::pin(sets::run_query(self, name, given)),
-            false => Box::pin(queries::run_query(self, name, given)),
+        if sets::is_set(&given) {
+            Box::pin(sets::run_query(self, name, given))
+        } else {
+            Box::pin(queries::run_query(self, name, given))
         }
     }
 }

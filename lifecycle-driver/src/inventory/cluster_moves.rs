@@ -110,9 +110,12 @@ fn take_machine<'m>(
     pool: &PoolSpec,
     load: &BTreeMap<&str, u32>,
 ) -> Option<&'m Machine> {
-    let zone_load = |machine: &Machine| match pool.azs.is_empty() {
-        true => 0,
-        false => load.get(&*machine.zone).copied().unwrap_or(0),
+    let zone_load = |machine: &Machine| {
+        if pool.azs.is_empty() {
+            0
+        } else {
+            load.get(&*machine.zone).copied().unwrap_or(0)
+        }
     };
     let matching = free
         .iter()

@@ -87,9 +87,10 @@ impl MaasInventory {
     }
 
     pub(crate) fn describe_user(&self) -> String {
-        let role = match self.user.is_superuser {
-            true => "administrator",
-            false => "user",
+        let role = if self.user.is_superuser {
+            "administrator"
+        } else {
+            "user"
         };
         let (name, version) = (&self.user.username, &self.version);
         format!("valid for {role} {name} (MAAS {version})")
@@ -350,9 +351,10 @@ async fn list_resource_pool_machines(
         return Ok(machines);
     }
 
-    let filter = match wanted.contains("") {
-        true => MachineFilter::new(),
-        false => MachineFilter::new().pool(Vec::from_iter(wanted)),
+    let filter = if wanted.contains("") {
+        MachineFilter::new()
+    } else {
+        MachineFilter::new().pool(Vec::from_iter(wanted))
     };
     cache.list(maas, filter).await
 }

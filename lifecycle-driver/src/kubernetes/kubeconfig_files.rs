@@ -196,9 +196,10 @@ impl File {
     fn from_service_account(folder: &Path, environment: Environment<'_>) -> Option<Self> {
         let host = environment("KUBERNETES_SERVICE_HOST")?.into_string().ok()?;
         let port = environment("KUBERNETES_SERVICE_PORT")?.into_string().ok()?;
-        let host = match host.contains(':') {
-            true => format!("[{host}]"),
-            false => host,
+        let host = if host.contains(':') {
+            format!("[{host}]")
+        } else {
+            host
         };
         let path = folder.join("token");
         let namespace =

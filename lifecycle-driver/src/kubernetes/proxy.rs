@@ -145,9 +145,10 @@ mod tests {
                 ("https_proxy", "proxy.example:3128"),
                 ("NO_PROXY", no_proxy),
             ];
-            let expected = match is_exempt {
-                true => Proxy::None,
-                false => Proxy::Always("http://proxy.example:3128".to_owned()),
+            let expected = if is_exempt {
+                Proxy::None
+            } else {
+                Proxy::Always("http://proxy.example:3128".to_owned())
             };
 
             let found = select_proxy_with_env(server, "", &variables).unwrap();

@@ -587,9 +587,10 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
             return Ok(());
         };
         let cluster = self.watch.cluster_handle();
-        let sent = match self.is_forced {
-            true => permit.force_delete_cluster(&cluster).await,
-            false => permit.delete_cluster(&cluster).await,
+        let sent = if self.is_forced {
+            permit.force_delete_cluster(&cluster).await
+        } else {
+            permit.delete_cluster(&cluster).await
         };
         match sent {
             Err(error) if is_palette_not_found_error(&error) => Ok(()),
@@ -695,19 +696,20 @@ fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -
 
     let force_delete = Suggestion::Method("force_delete").for_object(name);
     let available_ms = started_ms.saturating_add(FORCE_DELETE_AFTER_MS);
-    let (available, hint) = match last.at_ms >= available_ms {
-        true => (
+    let (available, hint) = if last.at_ms >= available_ms {
+        (
             "now".to_owned(),
             message![
                 "force-delete the cluster with ",
                 force_delete,
                 ", then release its machines in MAAS"
             ],
-        ),
-        false => (
+        )
+    } else {
+        (
             format!("from {}", moment_text(available_ms)),
             message![keep_waiting, "; if it stays stuck, use ", force_delete],
-        ),
+        )
     };
 
     error
@@ -767,9 +769,10 @@ mod tests {
                 let mut status = deleting_for(*minute);
                 status.state = Some(state.to_owned());
                 status.machines.push(ObservedMachine {
-                    status: match *minute <= erases_until {
-                        true => MachineStatus::DiskErasing,
-                        false => MachineStatus::Deployed,
+                    status: if *minute <= erases_until {
+                        MachineStatus::DiskErasing
+                    } else {
+                        MachineStatus::Deployed
                     },
                     ..ObservedMachine::default()
                 });

@@ -395,9 +395,10 @@ impl UpdateSender<'_> {
     pub(crate) async fn announce_step(&self, message: impl Into<String>) {
         self.report.announce_step(message).await;
         let name = &self.document.name;
-        let call = match is_gateway_cluster(self.document) {
-            true => Suggestion::InstallGateway,
-            false => Suggestion::Update,
+        let call = if is_gateway_cluster(self.document) {
+            Suggestion::InstallGateway
+        } else {
+            Suggestion::Update
         };
         self.report.set_resume_hint(format!(
             "Palette continues to update \"{name}\": run {call} with the same document to wait for it"

@@ -151,9 +151,10 @@ pub(super) fn validate_changes(
         .iter()
         .map(|problem| locate(problem.clone(), source));
     let (errors, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
-    match errors.is_empty() {
-        true => Ok(warnings),
-        false => Err(problems_to_error(&errors)),
+    if errors.is_empty() {
+        Ok(warnings)
+    } else {
+        Err(problems_to_error(&errors))
     }
 }
 
@@ -309,9 +310,10 @@ async fn observe_cluster(
     }
 
     let status = poll_status_once(context, &document.name, &stored).await?;
-    let repave_reasons = match status.repave_pending {
-        true => fetch_repave_reasons(context, uid).await?,
-        false => Vec::new(),
+    let repave_reasons = if status.repave_pending {
+        fetch_repave_reasons(context, uid).await?
+    } else {
+        Vec::new()
     };
 
     // The answer does not cover a pending repave, or a cluster that a template manages.

@@ -326,9 +326,10 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
         return Check::failed(NAME, "not found", problem);
     };
     if inventory.is_gateway_planned {
-        let (code, fault) = match gateway.metadata.uid.is_empty() {
-            true => (Code::PcgMissing, "not found"),
-            false => (Code::PcgUnhealthy, "is not running"),
+        let (code, fault) = if gateway.metadata.uid.is_empty() {
+            (Code::PcgMissing, "not found")
+        } else {
+            (Code::PcgUnhealthy, "is not running")
         };
         let hint = "no action is needed: this command applies the gateway's document first";
         let warning = build_warning(code, path, format!("gateway \"{name}\" {fault}"), hint);

@@ -85,16 +85,19 @@ pub(crate) async fn find_cluster_or_fail(
     let found = found.ok_or_else(|| {
         let place = scoped.project.format_project_phrase();
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
+        let hint = if others.has_hidden_tenant_cluster {
+            "the project's cluster is deleted; to act on the cluster of this name in the tenant scope, select no project"
+        } else if others.projects.is_empty() {
+            "check the cluster name and the Palette project"
+        } else {
+            SELECT_PROJECT_HINT
+        };
         Error::new(
             ErrorKind::NotFound,
             format!("cluster \"{name}\" not found{place}"),
         )
         .with_evidence("projects with such a cluster", others.projects.join(", "))
-        .with_hint(match others.projects.is_empty() {
-            _ if others.has_hidden_tenant_cluster => "the project's cluster is deleted; to act on the cluster of this name in the tenant scope, select no project",
-            true => "check the cluster name and the Palette project",
-            false => SELECT_PROJECT_HINT,
-        })
+        .with_hint(hint)
     })?;
     Ok((scoped, found))
 }

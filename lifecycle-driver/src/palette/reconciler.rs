@@ -128,9 +128,10 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             approval,
             losses: ClusterLosses::new(limit, planned, in_use, pools),
-            unchanged_pools: match diff.resumes_approved_repave() {
-                true => BTreeSet::new(),
-                false => BTreeSet::from_iter(diff.stored.pool_names()),
+            unchanged_pools: if diff.resumes_approved_repave() {
+                BTreeSet::new()
+            } else {
+                BTreeSet::from_iter(diff.stored.pool_names())
             },
             ..Self::from_parts(context, source, watch, goal, status, permit)
         }
@@ -706,9 +707,10 @@ impl Reconciler for UpdateReconciler<'_> {
         }
         self.has_reported_waiting = true;
         let name = self.source.name();
-        report.report_step(match self.is_created {
-            true => format!("{name} (cluster): waiting until it is running and healthy"),
-            false => format!("{name} (cluster): waiting for the update to finish"),
+        report.report_step(if self.is_created {
+            format!("{name} (cluster): waiting until it is running and healthy")
+        } else {
+            format!("{name} (cluster): waiting for the update to finish")
         });
     }
 

@@ -175,12 +175,13 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
     let cluster = context.palette.cluster(uid);
     let cleared = async {
         let annotations = cluster.get().await?.metadata.annotations;
-        match annotations
+        if annotations
             .get(APPROVAL_ANNOTATION)
             .is_some_and(|value| !value.is_empty())
         {
-            true => cluster.set_own_annotation(APPROVAL_ANNOTATION, None).await,
-            false => Ok(()),
+            cluster.set_own_annotation(APPROVAL_ANNOTATION, None).await
+        } else {
+            Ok(())
         }
     };
     if let Err(error) = cleared.await {

@@ -86,9 +86,10 @@ impl LossLimit {
         };
 
         let error = Error::refused(TOO_MANY_LOST, excess.message);
-        Err(match is_from_document {
-            true => explain_document_limit(error, limit, consequence),
-            false => explain_call_limit(error, limit, consequence),
+        Err(if is_from_document {
+            explain_document_limit(error, limit, consequence)
+        } else {
+            explain_call_limit(error, limit, consequence)
         })
     }
 

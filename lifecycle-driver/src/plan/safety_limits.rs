@@ -24,12 +24,13 @@ impl PoolSize {
         // A second replacement of the named nodes adds to both counts, but does not allow a larger pool.
         let repeated = if named > 0 { chosen.min(taken) } else { 0 };
         let (taken, chosen) = (taken - repeated, chosen - repeated);
-        let (removed, allowed) = match self.is_replaced {
-            true => (self.current, named.max(taken)),
-            false => (
+        let (removed, allowed) = if self.is_replaced {
+            (self.current, named.max(taken))
+        } else {
+            (
                 self.current.saturating_sub(self.desired),
                 named.saturating_sub(taken) + chosen,
-            ),
+            )
         };
         describe_excess_removals(name, removed, allowed)
     }

@@ -28,10 +28,12 @@ impl PlanView {
         });
 
         let problems = counts.into_iter().map(|((code, is_error), count)| {
-            let noun = match is_error {
-                true => format!("{code} error"),
-                false if code.starts_with("W_") => format!("{code} warning"),
-                false => "warning".to_owned(),
+            let noun = if is_error {
+                format!("{code} error")
+            } else if code.starts_with("W_") {
+                format!("{code} warning")
+            } else {
+                "warning".to_owned()
             };
             (count.saturating_sub(items), noun)
         });

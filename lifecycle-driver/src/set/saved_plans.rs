@@ -80,9 +80,10 @@ impl SetPlan {
     #[doc(hidden)]
     pub fn for_names(&self, names: &[&str]) -> Result<Vec<SavedPlan>, Error> {
         let planned = self.plans.iter().map(|plan| &*plan.name);
-        match planned.eq(names.iter().copied()) {
-            true => Ok(self.plans.clone()),
-            false => Err(self.mismatch_error(names)),
+        if planned.eq(names.iter().copied()) {
+            Ok(self.plans.clone())
+        } else {
+            Err(self.mismatch_error(names))
         }
     }
 
@@ -157,9 +158,10 @@ impl SetPlan {
         }
 
         let is_done = |plan: &&SavedPlan| missing.iter().any(|target| deletes(plan, target));
-        match unused.iter().all(is_done) {
-            true => Ok(plans),
-            false => Err(mismatch()),
+        if unused.iter().all(is_done) {
+            Ok(plans)
+        } else {
+            Err(mismatch())
         }
     }
 

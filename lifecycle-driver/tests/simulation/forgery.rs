@@ -81,9 +81,10 @@ fn build_request(testbed: &Testbed, text: &str, nonce: &str) -> Request<Bytes> {
         request.uri(format!("{KUBERNETES_URL}{path}"))
     } else if path.starts_with('/') {
         // The profiles belong to the tenant.
-        let request = match path.starts_with("/v1/clusterprofiles") {
-            true => request,
-            false => request.header("ProjectUid", testbed.palette().project_uid()),
+        let request = if path.starts_with("/v1/clusterprofiles") {
+            request
+        } else {
+            request.header("ProjectUid", testbed.palette().project_uid())
         };
         request
             .uri(format!("{}{path}", testbed.palette_url()))

@@ -115,10 +115,12 @@ impl Generator {
     }
 
     fn theme<S: Scenario>(&self, seed: u64) -> Option<&Theme> {
-        let index = match self.has_uniform_histories && seed >= S::COUNTS.0 {
-            true if seed.is_multiple_of(UNIFORM_EVERY) => return None,
-            true => seed - seed / UNIFORM_EVERY,
-            false => seed,
+        let index = if !(self.has_uniform_histories && seed >= S::COUNTS.0) {
+            seed
+        } else if seed.is_multiple_of(UNIFORM_EVERY) {
+            return None;
+        } else {
+            seed - seed / UNIFORM_EVERY
         };
         Some(&self.themes[(index % self.themes.len() as u64) as usize])
     }

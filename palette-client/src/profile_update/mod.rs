@@ -28,9 +28,10 @@ pub(crate) struct PendingUpdates<'a> {
 impl<'a> PendingUpdates<'a> {
     pub(crate) async fn fetch(handle: &'a ClusterHandle) -> Result<Self, Error> {
         let mut offered = handle.offered_profiles().await?;
-        let (cluster, notices) = match offered.is_empty() {
-            true => Default::default(),
-            false => (handle.get().await?, handle.update_notices().await?),
+        let (cluster, notices) = if offered.is_empty() {
+            Default::default()
+        } else {
+            (handle.get().await?, handle.update_notices().await?)
         };
         let attached = &cluster.spec.profiles;
         offered.retain(|update| {

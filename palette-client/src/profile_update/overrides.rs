@@ -69,12 +69,14 @@ impl PackUpdate<'_> {
         };
 
         let may_have_own_password = is_overridden == Some(true) && has_masked_value(current);
-        match has_masked_value(&merged) {
-            false => Ok(Some(merged)),
-            true if merged == *offered && !may_have_own_password => Ok(None),
-            true => Err(self.conflict_error(
+        if !has_masked_value(&merged) {
+            Ok(Some(merged))
+        } else if merged == *offered && !may_have_own_password {
+            Ok(None)
+        } else {
+            Err(self.conflict_error(
                 "Palette masks a password, so the cluster's values cannot be sent again",
-            )),
+            ))
         }
     }
 

@@ -56,9 +56,10 @@ impl Transport for RecordingTransport {
             body: request.body().to_vec(),
         });
 
-        let (status, answer) = match sent.len() <= self.lookups {
-            true => (200, Bytes::from(r#"{"items": []}"#)),
-            false => (self.status, self.answer.clone()),
+        let (status, answer) = if sent.len() <= self.lookups {
+            (200, Bytes::from(r#"{"items": []}"#))
+        } else {
+            (self.status, self.answer.clone())
         };
         let body: BodyStream = Box::pin(futures_util::stream::iter([Ok(answer)]));
         Ok(http::Response::builder().status(status).body(body).unwrap())

@@ -456,9 +456,10 @@ impl Constraints {
                 self.tests.push(Box::new(move |machine| {
                     let own: Vec<u64> = linked_subnet_or_vlan_ids(&machine.network, key).collect();
                     let mut wanted = ids.iter();
-                    match needs_all {
-                        true => wanted.all(|id| own.contains(id)),
-                        false => wanted.any(|id| own.contains(id)) != negated,
+                    if needs_all {
+                        wanted.all(|id| own.contains(id))
+                    } else {
+                        wanted.any(|id| own.contains(id)) != negated
                     }
                 }));
                 return Ok(text.join(","));

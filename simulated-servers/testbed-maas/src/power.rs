@@ -101,10 +101,12 @@ impl State {
     fn store_power_state(&mut self, at: usize, is_on: bool) {
         let node = &mut self.nodes[at];
         let was_off = node.text_field("power_state") == "off";
-        let state = match is_on {
-            _ if !power_type::is_queryable(node.text_field("power_type")) => "unknown",
-            true => "on",
-            false => "off",
+        let state = if !power_type::is_queryable(node.text_field("power_type")) {
+            "unknown"
+        } else if is_on {
+            "on"
+        } else {
+            "off"
         };
         node.set("power_state", state);
         (node.bmc.unreported, node.bmc.queried) = (None, self.now);

@@ -366,9 +366,12 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
     let mut files: Vec<(String, String)> = Vec::new();
     for result in choice.matching_results(set) {
         let disk = result.disk.and_then(|id| node.storage.device(id));
-        let disk = disk.map(|disk| match is_text {
-            true => format!(" - /dev/{}", disk.name),
-            false => format!("-{}", disk.name),
+        let disk = disk.map(|disk| {
+            if is_text {
+                format!(" - /dev/{}", disk.name)
+            } else {
+                format!("-{}", disk.name)
+            }
         });
         for ending in endings {
             let title = format!(

@@ -208,9 +208,10 @@ impl State {
             recorded.push(recorded::parse_node(json));
         }
         for mut node in recorded.into_iter().filter(|node| !is_given(node)) {
-            node.hardware_fault = match beginning.healthy {
-                true => HardwareFault::None,
-                false => HardwareFault::for_hostname(node.hostname()),
+            node.hardware_fault = if beginning.healthy {
+                HardwareFault::None
+            } else {
+                HardwareFault::for_hostname(node.hostname())
             };
             nodes.push(node);
         }
@@ -224,9 +225,10 @@ impl State {
             }
         }
 
-        let events = match is_recorded {
-            true => serde_json::from_str::<Vec<Event>>(inventory!("events"))?,
-            false => Vec::new(),
+        let events = if is_recorded {
+            serde_json::from_str::<Vec<Event>>(inventory!("events"))?
+        } else {
+            Vec::new()
         };
         let mut state = Self {
             now,

@@ -259,9 +259,10 @@ impl TestbedBuilder {
                 Some((acceptor, ca_pem)) => (Some(acceptor), Some(ca_pem)),
                 None => (None, None),
             };
-            let listener = match self.is_in_process {
-                true => None,
-                false => Some(listen(self.port).await?),
+            let listener = if self.is_in_process {
+                None
+            } else {
+                Some(listen(self.port).await?)
             };
             let port = listener.as_ref().map_or(IN_PROCESS_PORT, |(_, port)| *port);
             let scheme = if self.tls { "https" } else { "http" };

@@ -85,9 +85,10 @@ impl SeededRng {
         for (name, pool) in &mut change {
             pool.replaces_nodes = self.next_below(2) == 0;
             let is_control_plane = name == CONTROL_PLANE;
-            pool.size = match is_control_plane {
-                true => pool.size.max([1, 3][self.next_below(2) as usize]),
-                false => 1 + self.next_below(5),
+            pool.size = if is_control_plane {
+                pool.size.max([1, 3][self.next_below(2) as usize])
+            } else {
+                1 + self.next_below(5)
             };
             let count = |rng: &mut Self| Pct::Count(rng.next_below(3));
             pool.strategy = match self.next_below(3) {

@@ -145,11 +145,12 @@ fn render_api_page(root: &Command, api: &str) -> String {
 
 /// Returns the commands below `command` that have no subcommands.
 fn leaf_commands(command: &Command) -> Vec<&Command> {
-    match command.has_subcommands() {
-        true => visible_subcommands(command)
+    if command.has_subcommands() {
+        visible_subcommands(command)
             .flat_map(leaf_commands)
-            .collect(),
-        false => vec![command],
+            .collect()
+    } else {
+        vec![command]
     }
 }
 

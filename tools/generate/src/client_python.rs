@@ -935,9 +935,10 @@ impl<'a> Package<'a> {
             "Its methods are blocking."
         };
         let summary = format!("A client for {}. {ways}", self.info.client);
-        let doc = match is_async {
-            true => docstring(&summary, "    "),
-            false => indented_docstring(&format!("{summary}\n\n{}", self.info.overview), "    "),
+        let doc = if is_async {
+            docstring(&summary, "    ")
+        } else {
+            indented_docstring(&format!("{summary}\n\n{}", self.info.overview), "    ")
         };
         module.body += &format!("\n\nclass {name}(_by_hand.{base}):\n    {doc}\n");
 
@@ -1004,14 +1005,15 @@ impl<'a> Package<'a> {
 
         // The API key is optional because a user can log in with a password.
         let key = "api_key: str | Secret[str] | None = None";
-        let project = match self
+        let project = if self
             .info
             .settings
             .iter()
             .any(|setting| setting[0] == "project")
         {
-            true => (", \"project\"", "@decisive(\"project\")"),
-            false => ("", "@checked"),
+            (", \"project\"", "@decisive(\"project\")")
+        } else {
+            ("", "@checked")
         };
         module.body += &format!(
             "\n    @decisive(\"url\", \"api_key\"{}, unless=\"url\")\n{}        {}\n{}",

@@ -188,9 +188,10 @@ impl<'a> File<'a> {
         let mut text = String::new();
         for (path, names) in from {
             // `import type` avoids loading the module at run time.
-            let (all, each) = match names.iter().all(is_type) {
-                true => ("type ", ""),
-                false => ("", "type "),
+            let (all, each) = if names.iter().all(is_type) {
+                ("type ", "")
+            } else {
+                ("", "type ")
             };
             let names: Vec<_> = names
                 .iter()
@@ -722,9 +723,10 @@ fn single_object_type(
         .iter()
         .all(|parameter| !parameter.contains(" = "));
     let (parameters, options) = (parameters.join("; "), kinds.join(" & "));
-    let required = match call.fields().any(has_snake_case_name) {
-        true => format!("AnyCase<{{ {parameters} }}>"),
-        false => format!("{{ {parameters} }}"),
+    let required = if call.fields().any(has_snake_case_name) {
+        format!("AnyCase<{{ {parameters} }}>")
+    } else {
+        format!("{{ {parameters} }}")
     };
     (is_named && !kinds.is_empty()).then(|| format!("({required} & {options} & CallOptions)"))
 }
@@ -896,9 +898,10 @@ fn link_name(client: &Client, target: &str) -> Option<String> {
 
 /// Returns the documentation of a field or method, with the tag that hides a former name from the reference.
 fn member_doc(name: &str, doc: &str) -> String {
-    match is_former_name(name) {
-        true => format!("@hidden {doc}"),
-        false => doc.to_owned(),
+    if is_former_name(name) {
+        format!("@hidden {doc}")
+    } else {
+        doc.to_owned()
     }
 }
 

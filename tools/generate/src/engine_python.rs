@@ -261,9 +261,12 @@ fn docstring_line(doc: &str) -> String {
 }
 
 fn render_typed_dict(record: &Record, name: &str, fields: &[(&Field, String)]) -> String {
-    let kind = |field: &Field, kind: &str| match field.is_required {
-        true => kind.to_owned(),
-        false => format!("NotRequired[{kind}]"),
+    let kind = |field: &Field, kind: &str| {
+        if field.is_required {
+            kind.to_owned()
+        } else {
+            format!("NotRequired[{kind}]")
+        }
     };
     if fields
         .iter()

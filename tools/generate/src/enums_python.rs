@@ -111,12 +111,13 @@ fn add_enum<'a>(
         members: members.clone(),
     });
 
-    match members.iter().all(|member| known.members.contains(member)) {
-        true => Ok(()),
-        false => Err(format!(
+    if members.iter().all(|member| known.members.contains(member)) {
+        Ok(())
+    } else {
+        Err(format!(
             "{source} and {} both need the enum {name}; add one to ENUM_NAMES",
             known.source
-        )),
+        ))
     }
 }
 

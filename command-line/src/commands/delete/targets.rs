@@ -41,12 +41,12 @@ pub(super) async fn reject_unresolved_targets(
         .iter()
         .zip(&errors)
         .find_map(|(target, error)| Some((target, error.as_ref()?)))?;
-    let hint = match is_gone(cause) {
-        true if culprit.document.is_some() => {
-            "add `--ignore-not-found` to skip the documents that have nothing to delete"
-        }
-        true => "correct that name, or add `--ignore-not-found` to skip it",
-        false => "fix that error, or remove that target from the command",
+    let hint = if !is_gone(cause) {
+        "fix that error, or remove that target from the command"
+    } else if culprit.document.is_some() {
+        "add `--ignore-not-found` to skip the documents that have nothing to delete"
+    } else {
+        "correct that name, or add `--ignore-not-found` to skip it"
     };
 
     let failures = found.iter().zip(errors).map(|((resource, _), error)| {

@@ -250,9 +250,10 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
     let mut lines = Vec::new();
     for (field, values) in fields {
         if let Some((least, most)) = values.first().zip(values.last()) {
-            let range = match least == most {
-                true => String::new(),
-                false => format!("  # The largest machine has {most}."),
+            let range = if least == most {
+                String::new()
+            } else {
+                format!("  # The largest machine has {most}.")
             };
             lines.push(format!("      {field}: {least}{range}"));
         }
@@ -297,11 +298,12 @@ fn describe_data_disks(machines: &[&Machine]) -> String {
         }
     }
 
-    match names.is_empty() {
-        true => comment,
-        false => format!(
+    if names.is_empty() {
+        comment
+    } else {
+        format!(
             "    # Data disks:\n{comment}{DISK_HELP}    # keep_disks: {}\n",
             one_line(&yaml_list(names))
-        ),
+        )
     }
 }

@@ -234,9 +234,12 @@ async fn start_in_background(
             _ => tokio::time::sleep(Duration::from_millis(5)).await,
         }
     };
-    let variables = startup.map_err(|(reason, hint)| match hint.is_empty() {
-        true => failed(reason),
-        false => failed(reason).with_hint(hint),
+    let variables = startup.map_err(|(reason, hint)| {
+        if hint.is_empty() {
+            failed(reason)
+        } else {
+            failed(reason).with_hint(hint)
+        }
     })?;
     simulator.detach();
 

@@ -115,9 +115,10 @@ async fn simulate_stop_finds_the_simulator_by_maas_or_palette_url() {
         let testbed = Testbed::builder().start().await.unwrap();
         let folder = tempfile::tempdir().unwrap();
         let mut stop = cli(folder.path(), &["simulate", "--stop"]);
-        match is_maas {
-            true => stop.env("MAAS_URL", testbed.maas_url()),
-            false => stop.env("PALETTE_URL", testbed.palette_url()),
+        if is_maas {
+            stop.env("MAAS_URL", testbed.maas_url())
+        } else {
+            stop.env("PALETTE_URL", testbed.palette_url())
         };
         let (code, _, err) = run(stop).await;
         assert_eq!(code, 0, "{err}");

@@ -158,9 +158,10 @@ async fn confirm_real_changes(real: &ConnectionSettings, cluster: &str) -> Resul
             "{what} Cannot prompt without a terminal: pass --yes to continue, or --dry-run to preview"
         )));
     }
-    match prompt_yes_no(&format!("{what} Continue?")).await? {
-        true => Ok(()),
-        false => Err(ExitReason::Usage("nothing was changed".to_owned())),
+    if prompt_yes_no(&format!("{what} Continue?")).await? {
+        Ok(())
+    } else {
+        Err(ExitReason::Usage("nothing was changed".to_owned()))
     }
 }
 

@@ -121,8 +121,9 @@ async fn main() -> ExitCode {
     let is_finished =
         !is_found || change_or_record_cluster(arguments, palette, maas, &mut table).await;
     let all_succeeded = examples::end(&table);
-    match is_finished {
-        true => ExitCode::from(u8::from(!all_succeeded)),
-        false => ExitCode::from(130),
+    if is_finished {
+        ExitCode::from(u8::from(!all_succeeded))
+    } else {
+        ExitCode::from(130)
     }
 }

@@ -32,12 +32,13 @@ pub(super) fn resolve_arguments(
 
     let names = Vec::from_iter(arguments.iter().map(|argument| &argument.name));
     let texts = Vec::from_iter(names.iter().map(ToString::to_string));
-    let (client, keys) = match is_client {
-        true => (quote! { this }, None),
-        false => (
+    let (client, keys) = if is_client {
+        (quote! { this }, None)
+    } else {
+        (
             quote! { this.client },
             Some(quote! { this.give_keys(given); }),
-        ),
+        )
     };
 
     quote! {

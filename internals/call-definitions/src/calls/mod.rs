@@ -128,9 +128,10 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
             && signature.asyncness.is_some()
             && (is_declared || is_public);
         // The language bindings box their own future, so they bypass the `Call` wrapper.
-        let direct = match is_future {
-            true => body_fn_name(&name),
-            false => name.clone(),
+        let direct = if is_future {
+            body_fn_name(&name)
+        } else {
+            name.clone()
         };
 
         let by_hand = if function.body.is_ok() {

@@ -392,9 +392,10 @@ impl<'de> Visitor<'de> for Normalizer<'_> {
                 Some(index) => {
                     present |= 1 << index;
                     let kind = &fields[index].kind;
-                    let (out, start) = match defers_lists && is_object_list(kind) {
-                        true => (&mut object_lists, 0),
-                        false => (&mut *out, start),
+                    let (out, start) = if defers_lists && is_object_list(kind) {
+                        (&mut object_lists, 0)
+                    } else {
+                        (&mut *out, start)
                     };
                     write_field_name(out, start, fields[index].name);
                     map.next_value_seed(Normalizer::for_nested_value(kind, out))?;

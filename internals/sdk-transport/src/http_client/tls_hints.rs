@@ -58,11 +58,10 @@ pub(super) fn tls_hint(error: &str, options: &TlsOptions, has_own_ca: bool) -> M
         "alert: UnknownCA",
         "alert: DecryptError",
     ]) {
-        match has_identity {
-            true => {
-                "the server rejected the client certificate; use a current one from a CA that the server trusts"
-            }
-            false => "the server requires a client certificate; configure one with its private key",
+        if has_identity {
+            "the server rejected the client certificate; use a current one from a CA that the server trusts"
+        } else {
+            "the server requires a client certificate; configure one with its private key"
         }
     } else if !has(&["invalid peer certificate"]) {
         "look for the cause in the server's TLS settings and its log"

@@ -593,9 +593,10 @@ impl Cluster {
             let mut nodes = pool.nodes.unready_nodes().map(|(_, node)| node);
             let mut args = facts! {POOL: name.as_str()};
             let (code, message, hint) = if pool.waiting > 0 {
-                let needed = match pool.spec.has_deployment_per_zone(self.spec.managed_by) {
-                    true => format!("{} more in zone \"{}\"", pool.waiting, pool.spec.azs[0]),
-                    false => format!("{} more", pool.waiting),
+                let needed = if pool.spec.has_deployment_per_zone(self.spec.managed_by) {
+                    format!("{} more in zone \"{}\"", pool.waiting, pool.spec.azs[0])
+                } else {
+                    format!("{} more", pool.waiting)
                 };
                 let message = shortage_message("pool", name, needed, 0);
                 (Code::Capacity, message, SHORTAGE_HINT)

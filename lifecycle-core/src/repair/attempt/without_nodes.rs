@@ -43,9 +43,10 @@ impl AttemptRunner<'_, '_> {
     /// Whether the step will reach a power-on without Kubernetes, so that a controller must not give up yet.
     pub(super) fn awaits_power_on(&self) -> bool {
         let is_off = self.machine.power == Power::Off;
-        let power_off_timeout_ms = match self.is_rolling_service_step() {
-            true => service::power_off_timeout_ms(self.attempt.step),
-            false => POWER_OFF_TIMEOUT_MS,
+        let power_off_timeout_ms = if self.is_rolling_service_step() {
+            service::power_off_timeout_ms(self.attempt.step)
+        } else {
+            POWER_OFF_TIMEOUT_MS
         };
 
         match self.attempt.phase {
@@ -85,9 +86,10 @@ impl AttemptRunner<'_, '_> {
     /// Restarts the boot timeout, because the machine may be ready without anyone seeing it.
     fn wait_for_nodes_after_boot(&mut self) -> Transition {
         self.end_shutdown_if_on();
-        match self.has_phase_lasted(RENEW_INTERVAL_MS) {
-            true => Enter(Phase::Booting),
-            false => self.power_on_after_late_shutdown(),
+        if self.has_phase_lasted(RENEW_INTERVAL_MS) {
+            Enter(Phase::Booting)
+        } else {
+            self.power_on_after_late_shutdown()
         }
     }
 

@@ -336,12 +336,13 @@ async fn create_gateway_account(
     match gateway.create_account(options).await {
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
             let uid = gateway.get().await?.spec.cloud_account_uid;
-            match uid.is_empty() {
-                true => Err(error
+            if uid.is_empty() {
+Err(error
                     .with_evidence("current state", "the gateway has no cloud account yet")
-                    .with_hint(message!["repeat ", Retry, " to resume"])),
-                false => Ok(uid),
-            }
+                    .with_hint(message!["repeat ", Retry, " to resume"]))
+} else {
+Ok(uid)
+}
         }
         Err(error) if error.kind() == ErrorKind::BadRequest && error.hint().is_none() => Err(error.with_hint(message![
             "set `maas.url` to the URL at which the gateway reaches MAAS, check `maas.api_key`, and repeat ",

@@ -184,21 +184,23 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
         SecretSource::Env(variable) => (
             environment::text(variable).ok_or_else(|| "the variable is not set".to_owned()),
             // Do not print a name that may be the secret itself, given by mistake.
-            match variable
+            if variable
                 .chars()
                 .all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_'))
             {
-                true => format!("environment variable {variable}"),
-                false => "the given environment variable".to_owned(),
+                format!("environment variable {variable}")
+            } else {
+                "the given environment variable".to_owned()
             },
         ),
         SecretSource::File(path) => (
             file::read(path)
                 .map_err(|error| error.to_string())
                 .and_then(|text| decode(&text, path).map_err(|error| error.message().to_owned())),
-            match looks_like_path(path) || Path::new(path).exists() {
-                true => format!("file {path}"),
-                false => "the given file".to_owned(),
+            if looks_like_path(path) || Path::new(path).exists() {
+                format!("file {path}")
+            } else {
+                "the given file".to_owned()
             },
         ),
         SecretSource::Prompt => {

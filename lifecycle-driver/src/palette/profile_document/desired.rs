@@ -25,9 +25,10 @@ pub(super) async fn build_content(
     current: &ProfileContent,
     problems: &mut Vec<Problem>,
 ) -> Result<ProfileContent, Error> {
-    let registries = match document.packs.iter().any(|pack| pack.registry.is_some()) {
-        true => palette.registries().list().await?.complete()?,
-        false => Vec::new(),
+    let registries = if document.packs.iter().any(|pack| pack.registry.is_some()) {
+        palette.registries().list().await?.complete()?
+    } else {
+        Vec::new()
     };
 
     let mut packs = Vec::new();

@@ -502,9 +502,10 @@ impl<'a> ProfileComparison<'a> {
 
         if !self.resolved.secrets.contains_key(name) {
             // A name with lowercase letters may be the secret itself, written there by mistake.
-            let variable = match secret.env.contains(char::is_lowercase) {
-                true => "the environment variable that `env` names",
-                false => &secret.env,
+            let variable = if secret.env.contains(char::is_lowercase) {
+                "the environment variable that `env` names"
+            } else {
+                &secret.env
             };
             let message =
                 format!("secret variable \"{name}\" has no value: {variable} is unset or empty");
@@ -567,12 +568,13 @@ impl<'a> ProfileComparison<'a> {
             None => return,
         };
 
-        let hint = match current.is_some() || definition.is_secret {
-            true => format!(
+        let hint = if current.is_some() || definition.is_secret {
+            format!(
                 "add `{name}: {{env: NAME}}` to the profile's `{}`",
                 entry.secrets_field()
-            ),
-            false => format!("set `{name}` in the profile's `variables`"),
+            )
+        } else {
+            format!("set `{name}` in the profile's `variables`")
         };
         let problem = Problem::new(Code::Required, format!("{}/variables", entry.path), message);
         self.request_problems.push(problem.hint(hint));

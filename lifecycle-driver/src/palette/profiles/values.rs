@@ -98,11 +98,12 @@ impl ValuesEntry<'_> {
             return Ok(());
         };
 
-        let reason = match is_values_path(text) {
-            true if looks_like_path(text) => format!("file {text} not found"),
-            true => "file not found (a single line without a colon is treated as a file path)"
-                .to_owned(),
-            false => error.to_string(),
+        let reason = if !is_values_path(text) {
+            error.to_string()
+        } else if looks_like_path(text) {
+            format!("file {text} not found")
+        } else {
+            "file not found (a single line without a colon is treated as a file path)".to_owned()
         };
         let message = format!("`values` of pack \"{}\": {reason}", self.pack.name);
         let hint = "write a YAML mapping below `values: |`, or give the path of a YAML file relative to the document's file";
@@ -119,13 +120,13 @@ impl ValuesEntry<'_> {
             let field = format!("presets/{index}");
             let Some(preset) = offered.iter().find(|preset| preset.name == *name) else {
                 let message = format!("pack \"{pack}\" has no preset \"{}\"", redact_key(name));
-                let hint = match offered.is_empty() {
-                    true => "remove `presets`: Palette lists none for this version of the pack"
-                        .to_owned(),
-                    false => format!(
+                let hint = if offered.is_empty() {
+                    "remove `presets`: Palette lists none for this version of the pack".to_owned()
+                } else {
+                    format!(
                         "use one of: {}",
                         Vec::from_iter(offered.iter().map(|preset| &*preset.name)).join(", ")
-                    ),
+                    )
                 };
                 return Err(self
                     .problem(Code::NotFound, &field, message)

@@ -76,9 +76,10 @@ pub(crate) async fn send_time_zone_update(sender: &UpdateSender<'_>) -> Result<(
 fn current_tags(stored: &StoredCluster, desired: &[String]) -> Vec<String> {
     let mut metadata = Metadata::default();
     metadata.labels.clone_from(&stored.labels);
-    match labels_from_tags(desired) == stored.labels {
-        true => desired.to_vec(),
-        false => metadata.tags(),
+    if labels_from_tags(desired) == stored.labels {
+        desired.to_vec()
+    } else {
+        metadata.tags()
     }
 }
 
@@ -137,9 +138,10 @@ pub(crate) fn read_current_ssh_and_ntp(sources: &DiffSources<'_>, current: &mut 
 }
 
 pub(crate) fn compare_ssh_and_ntp(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
-    let replaces = match comparison.replaces_nodes(|_| true, ACCESS_PATHS) {
-        true => ReplacedNodes::All,
-        false => ReplacedNodes::Nothing,
+    let replaces = if comparison.replaces_nodes(|_| true, ACCESS_PATHS) {
+        ReplacedNodes::All
+    } else {
+        ReplacedNodes::Nothing
     };
     let fields = comparison.describe_changes(ACCESS_PATHS);
     changes.add_settings_change(UpdateRequest::Access, fields, replaces);
@@ -161,9 +163,10 @@ pub(crate) async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result
     let palette = &sender.context.palette;
     let config = palette.cloud_config(&sender.diff.stored.config_uid);
     let current = config.get().await?.spec.cluster_config;
-    let setting = match current.enable_lxd_vm == document.vm_hosts {
-        true => "SSH keys and NTP servers",
-        false => "the VM host setting",
+    let setting = if current.enable_lxd_vm == document.vm_hosts {
+        "SSH keys and NTP servers"
+    } else {
+        "the VM host setting"
     };
     sender.announce_update(setting).await;
     let options = current.to_options();

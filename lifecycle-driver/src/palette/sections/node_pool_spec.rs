@@ -193,9 +193,10 @@ pub(crate) fn pool_to_document(pool: &NodePool, desired: &WorkerPoolDocument) ->
                 .annotations
                 .as_ref()
                 .map(|_| pool.additional_annotations.clone()),
-            taints: match normalize_taints(&desired.taints) == taints {
-                true => desired.taints.clone(),
-                false => taints,
+            taints: if normalize_taints(&desired.taints) == taints {
+                desired.taints.clone()
+            } else {
+                taints
             },
             ..desired.clone()
         },
@@ -218,16 +219,18 @@ fn normalize_taints(taints: &[Taint]) -> Vec<Taint> {
 
 /// Returns `desired` if it converts to `gib`, so that rounding causes no diff.
 fn disk_gb_ignoring_rounding(desired: u32, gib: u32) -> u32 {
-    match gb_to_gib(desired) == gib {
-        true => desired,
-        false => gib_to_gb(gib),
+    if gb_to_gib(desired) == gib {
+        desired
+    } else {
+        gib_to_gb(gib)
     }
 }
 
 pub(crate) fn keep_order_if_same_items(desired: &[String], current: &[String]) -> Vec<String> {
-    match sorted_unique(desired) == sorted_unique(current) {
-        true => desired.to_vec(),
-        false => current.to_vec(),
+    if sorted_unique(desired) == sorted_unique(current) {
+        desired.to_vec()
+    } else {
+        current.to_vec()
     }
 }
 
@@ -268,9 +271,10 @@ fn remove_pool_field(pool: &mut Value, field: &str) {
 
 impl NodePoolSpec {
     pub(crate) fn to_planner_pool_spec(&self) -> PoolSpec {
-        let role = match self.is_control_plane {
-            true => PoolRole::ControlPlane,
-            false => PoolRole::Worker,
+        let role = if self.is_control_plane {
+            PoolRole::ControlPlane
+        } else {
+            PoolRole::Worker
         };
         let mut spec = PoolSpec::new(&self.document.name, role, self.document.size);
         self.overwrite_planner_pool_spec(&mut spec);
@@ -285,12 +289,10 @@ impl NodePoolSpec {
             node_repave_interval_s: pool.node_repave_interval_s,
             skip_update: pool.skip_update,
             min_cpu: pool.machines.min_cpu.max(1),
-            min_disk_gb: match pool.on_vm_hosts {
-                true => pool.machines.of_nodes(true).min_disk_gb,
-                false => disk_gb_ignoring_rounding(
-                    spec.min_disk_gb,
-                    gb_to_gib(pool.machines.min_disk_gb),
-                ),
+            min_disk_gb: if pool.on_vm_hosts {
+                pool.machines.of_nodes(true).min_disk_gb
+            } else {
+                disk_gb_ignoring_rounding(spec.min_disk_gb, gb_to_gib(pool.machines.min_disk_gb))
             },
             allow_workloads: self.allow_workloads,
             reservation: reserved_for(&pool.name, pool.on_vm_hosts),
@@ -330,16 +332,18 @@ impl NodePoolSpec {
         options.use_lxd_vm = pool.on_vm_hosts;
         // MAAS reads this as GB for a virtual machine. Otherwise Palette only stores it, in GiB, for the next
         // comparison.
-        let disk = match pool.on_vm_hosts {
-            true => machines.min_disk_gb,
-            false => gb_to_gib(machines.min_disk_gb),
+        let disk = if pool.on_vm_hosts {
+            machines.min_disk_gb
+        } else {
+            gb_to_gib(machines.min_disk_gb)
         };
         options.min_disk_gib = Some(disk).filter(|size| *size > 0);
-        options.architecture = match machines.arch == Arch::Arm64 {
-            true => Some(Architecture::Arm64),
-            false => options
+        options.architecture = if machines.arch == Arch::Arm64 {
+            Some(Architecture::Arm64)
+        } else {
+            options
                 .architecture
-                .filter(|architecture| *architecture != Architecture::Arm64),
+                .filter(|architecture| *architecture != Architecture::Arm64)
         };
 
         (options.max_surge, options.max_unavailable) = (None, None);
@@ -358,9 +362,10 @@ impl NodePoolSpec {
 
         if !self.is_control_plane {
             options.node_repave_interval = Some(pool.node_repave_interval_s);
-            options.skip_kubernetes_upgrade = Some(match pool.skip_update {
-                true => SkipKubernetesUpgrade::Enabled,
-                false => SkipKubernetesUpgrade::Disabled,
+            options.skip_kubernetes_upgrade = Some(if pool.skip_update {
+                SkipKubernetesUpgrade::Enabled
+            } else {
+                SkipKubernetesUpgrade::Disabled
             });
         }
 

@@ -150,9 +150,10 @@ fn compare_pools(comparison: &FieldComparison<'_>, updates: PoolUpdates, changes
                 fields,
                 replaces_nodes,
             },
-            replaces: match replaces_nodes {
-                true => ReplacedNodes::Pool(name),
-                false => ReplacedNodes::Nothing,
+            replaces: if replaces_nodes {
+                ReplacedNodes::Pool(name)
+            } else {
+                ReplacedNodes::Nothing
             },
             is_certain: changes_machines,
         });

@@ -223,9 +223,10 @@ pub(crate) fn addon_change(resolved: &ResolvedProfile, profile: ProfileCompariso
         .map(|attached| attached.copy.profile_version.clone());
     Change::AddonProfile {
         name: resolved.profile.metadata.name.clone(),
-        to: match profile.update.needs_profile_request {
-            true => Some(resolved.profile.spec.version.clone()),
-            false => from.clone(),
+        to: if profile.update.needs_profile_request {
+            Some(resolved.profile.spec.version.clone())
+        } else {
+            from.clone()
         },
         from,
         details: profile.details,
@@ -238,10 +239,12 @@ fn add_addon_step(
     changes: &mut ChangeSet,
 ) {
     let path = resolved.entry.path.clone();
-    let request = match profile.update.needs_profile_request {
-        true => UpdateRequest::AddonProfile(path),
-        false if profile.details.is_empty() => return,
-        false => UpdateRequest::AddonVariables(path),
+    let request = if profile.update.needs_profile_request {
+        UpdateRequest::AddonProfile(path)
+    } else if profile.details.is_empty() {
+        return;
+    } else {
+        UpdateRequest::AddonVariables(path)
     };
     changes.add_in_place(request, addon_change(resolved, profile));
 }

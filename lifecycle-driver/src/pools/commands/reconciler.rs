@@ -37,9 +37,10 @@ pub(crate) async fn sleep_until_next_poll(
 ) {
     // Any MAAS user can allocate a returning machine as soon as it is Ready, so check for that often.
     let awaits_redeploy = state.progress.awaits_redeploy();
-    let checks = match awaits_redeploy {
-        true => EVENT_CHECKS_PER_INTERVAL,
-        false => 1,
+    let checks = if awaits_redeploy {
+        EVENT_CHECKS_PER_INTERVAL
+    } else {
+        1
     };
 
     for _ in 0..MAX_QUIET_INTERVALS {

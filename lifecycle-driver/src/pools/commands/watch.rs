@@ -229,9 +229,10 @@ impl ContinuousReconciler<'_> {
                 .is_some_and(|desired| desired.has_policy_for(pool))
         };
         let lacks_events = |pool: &MachinePool| has_policy(&pool.name) || pool.bounds().is_some();
-        let polls = match self.loaded.0.document.pools.iter().any(lacks_events) {
-            true => ANNOTATION_POLL_INTERVAL,
-            false => FULL_POLL_INTERVAL,
+        let polls = if self.loaded.0.document.pools.iter().any(lacks_events) {
+            ANNOTATION_POLL_INTERVAL
+        } else {
+            FULL_POLL_INTERVAL
         };
 
         let nodes = plan.status.nodes.iter();
@@ -427,9 +428,10 @@ impl Reconciler for ContinuousReconciler<'_> {
         }
 
         if plan.is_paused {
-            match plan.is_progressing {
-                true => self.last = Some(plan),
-                false => self.warn_and_reset_after_failure(&paused_error(&plan.snapshot), report),
+            if plan.is_progressing {
+                self.last = Some(plan);
+            } else {
+                self.warn_and_reset_after_failure(&paused_error(&plan.snapshot), report)
             }
             return Ok(Requeue::AfterInterval);
         }

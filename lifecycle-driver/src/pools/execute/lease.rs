@@ -212,15 +212,16 @@ impl Lease {
 
             if differs && is_later {
                 self.are_pools_deleted_by_other = deletes;
-                let (activity, hint) = match deletes {
-                    true => (
+                let (activity, hint) = if deletes {
+                    (
                         "deleting machine pools",
                         "wait until the deletion has finished",
-                    ),
-                    false => (
+                    )
+                } else {
+                    (
                         "applying a different document named",
                         "stop one of the processes, or change `name` in one of the documents",
-                    ),
+                    )
                 };
                 let message = format!("another process is {activity} \"{name}\"");
                 return Err(Error::refused(OTHER_DOCUMENT, message)

@@ -71,9 +71,10 @@ impl Readiness {
 
     /// Shortens a poll interval that would restart the clocks at every check.
     pub(crate) fn limit_poll_interval(&self, interval: Duration) -> Duration {
-        match self.clocks.is_empty() {
-            true => interval,
-            false => interval.min(MAX_CLOCK_POLL_INTERVAL),
+        if self.clocks.is_empty() {
+            interval
+        } else {
+            interval.min(MAX_CLOCK_POLL_INTERVAL)
         }
     }
 

@@ -380,9 +380,10 @@ async fn send_release_request(
 
     // A deletion has the document's settings, but no templates.
     let requested = departure.erase.or(desired.protection.erase_of(&pool));
-    let erase = match must_preserve {
-        true => Erase::None,
-        false => requested.unwrap_or(now.erase),
+    let erase = if must_preserve {
+        Erase::None
+    } else {
+        requested.unwrap_or(now.erase)
     };
     let options = match erase {
         Erase::None => ReleaseOptions::new(),

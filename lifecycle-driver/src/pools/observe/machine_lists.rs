@@ -118,9 +118,10 @@ fn free_machine_filter(spec: &ClusterSpec) -> Option<MachineFilter> {
     let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
     let ready = MachineFilter::new().status([NodeStatus::Ready]);
     // An empty name means any resource pool.
-    Some(match pools.first()?.is_empty() {
-        true => ready,
-        false => ready.pool(Vec::from_iter(pools)),
+    Some(if pools.first()?.is_empty() {
+        ready
+    } else {
+        ready.pool(Vec::from_iter(pools))
     })
 }
 

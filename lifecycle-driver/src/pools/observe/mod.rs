@@ -177,9 +177,10 @@ impl Observer {
         Box::pin(self.read_nodes(ctx, desired, snapshot)).await?;
 
         let checks_started_ms = ctx.now_ms();
-        let results = match snapshot.are_nodes_unknown() {
-            true => CheckResults::new(),
-            false => check_members(ctx, desired, snapshot).await,
+        let results = if snapshot.are_nodes_unknown() {
+            CheckResults::new()
+        } else {
+            check_members(ctx, desired, snapshot).await
         };
 
         let are_nodes_stale = ctx.now_ms() - checks_started_ms > STALE_SNAPSHOT_MS;

@@ -33,9 +33,10 @@ impl Member {
 
 /// Fails if the pools are paused, unless a machine may have to be returned to service first.
 pub(crate) fn check_may_start(snapshot: &Snapshot) -> Result<(), Error> {
-    match snapshot.is_paused() && !snapshot.member_machines().any(Member::is_disrupted) {
-        true => Err(paused_error(snapshot)),
-        false => Ok(()),
+    if snapshot.is_paused() && !snapshot.member_machines().any(Member::is_disrupted) {
+        Err(paused_error(snapshot))
+    } else {
+        Ok(())
     }
 }
 

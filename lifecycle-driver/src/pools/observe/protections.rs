@@ -58,9 +58,10 @@ impl Protections {
                     .get(&pool.id)
                     .is_some_and(PoolSettings::erases)
         };
-        self.erasure = match spec.pools().any(may_erase) {
-            true => Erasure::read(ctx, snapshot.machines()).await?,
-            false => Erasure::default(),
+        self.erasure = if spec.pools().any(may_erase) {
+            Erasure::read(ctx, snapshot.machines()).await?
+        } else {
+            Erasure::default()
         };
 
         let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > VM_HOSTS_TTL_MS;

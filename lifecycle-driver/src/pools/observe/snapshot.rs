@@ -96,9 +96,10 @@ impl Snapshot {
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) names the machines and their owners. `failure` says what cannot be done.
     pub(crate) fn check_owner(&self, failure: &str) -> Result<(), Error> {
-        match self.belongs_to_other_user() {
-            true => Err(self.foreign.forbidden_error(failure)),
-            false => Ok(()),
+        if self.belongs_to_other_user() {
+            Err(self.foreign.forbidden_error(failure))
+        } else {
+            Ok(())
         }
     }
 

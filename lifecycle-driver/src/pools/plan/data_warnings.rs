@@ -96,9 +96,10 @@ fn holds_system(machine: &Member, device: &BlockDevice) -> bool {
 /// Returns a device's name with the places where it holds data, such as `sdb (/srv/data)`.
 fn describe_device(device: &BlockDevice) -> String {
     let paths = Vec::from_iter(mount_points(device).filter(|path| !is_system_path(path)));
-    match paths.is_empty() {
-        true => device.name.clone(),
-        false => format!("{} ({})", device.name, paths.join(", ")),
+    if paths.is_empty() {
+        device.name.clone()
+    } else {
+        format!("{} ({})", device.name, paths.join(", "))
     }
 }
 

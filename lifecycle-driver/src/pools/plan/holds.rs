@@ -140,9 +140,10 @@ fn hold_members(
 
         node.must_stay = Some(obstacle.describe().to_owned());
         node.facts.release_held = true;
-        match is_due {
-            true => held.push(obstacle.to_problem(machine)),
-            false => optional.push(obstacle.to_problem(machine)),
+        if is_due {
+            held.push(obstacle.to_problem(machine))
+        } else {
+            optional.push(obstacle.to_problem(machine))
         }
     }
 

@@ -115,9 +115,10 @@ pub(crate) fn plan_tick(
     let is_paused = is_paused(desired, &snapshot);
 
     let mut limiter = history.limiter.for_next_plan();
-    let decision = match desired.purpose.is_repair() || is_paused {
-        true => decide(&world),
-        false => limiter.plan_within_limit(&ctx.limits, desired, &snapshot, &mut world),
+    let decision = if desired.purpose.is_repair() || is_paused {
+        decide(&world)
+    } else {
+        limiter.plan_within_limit(&ctx.limits, desired, &snapshot, &mut world)
     };
 
     let state = decision
@@ -143,12 +144,10 @@ pub(crate) fn plan_tick(
     let is_done =
         !is_blocked && !awaits_claim && is_purpose_met(desired, &snapshot, state, repairs, history);
     let has_changed = !status.changes(history.last_status).is_empty();
-    let is_progressing = match is_paused {
-        true => repairs.is_step_in_progress(),
-        false => {
-            has_changed
-                || !is_done && (awaits_claim || is_busy(desired, &snapshot, repairs, history))
-        }
+    let is_progressing = if is_paused {
+        repairs.is_step_in_progress()
+    } else {
+        has_changed || !is_done && (awaits_claim || is_busy(desired, &snapshot, repairs, history))
     };
 
     let (mut actions, mut drift) = (decision.actions.clone(), history.drift.clone());
@@ -217,9 +216,10 @@ fn is_purpose_met(
         return snapshot.members().next().is_none() && snapshot.retiring.is_empty();
     }
 
-    let has_all_machines = match desired.purpose.is_repair() {
-        true => count_missing_machines(desired, snapshot) == 0,
-        false => state == Some(State::Running) && !repairs.ends_step_of_unhealthy_machine(),
+    let has_all_machines = if desired.purpose.is_repair() {
+        count_missing_machines(desired, snapshot) == 0
+    } else {
+        state == Some(State::Running) && !repairs.ends_step_of_unhealthy_machine()
     };
     has_all_machines && !repairs.is_pending() && are_pools_converged(desired, snapshot, history)
 }
@@ -267,10 +267,11 @@ fn is_protected_member_being_released(
 /// Whether all members are ready, and no hook or Node deletion is outstanding.
 fn are_pools_converged(desired: &DesiredState, snapshot: &Snapshot, history: History<'_>) -> bool {
     let is_ready = snapshot.members().all(|(machine, owner)| {
-        let is_settled = match desired.purpose.is_repair() {
+        let is_settled = if desired.purpose.is_repair() {
             // The repair state machine decides whether an unhealthy machine is worth waiting for.
-            true => snapshot.pool_membership_state(machine) == Membership::InService,
-            false => snapshot.to_node_status(machine, owner).ready,
+            snapshot.pool_membership_state(machine) == Membership::InService
+        } else {
+            snapshot.to_node_status(machine, owner).ready
         };
         is_settled || machine.is_out_of_service() || !desired.is_pool_in_scope(owner.pool.as_ref())
     });

@@ -246,9 +246,10 @@ impl MachinePlan {
         let observed = self.input.health_failure.as_ref();
         // The repair's own power-off is not the fault.
         let is_off_by_repair = incident.shutdown.is_some() && self.input.power == Power::Off;
-        let reason = match is_off_by_repair {
-            true => stored.or(observed),
-            false => observed.or(stored),
+        let reason = if is_off_by_repair {
+            stored.or(observed)
+        } else {
+            observed.or(stored)
         };
         match (self.input.label, reason) {
             (repair::Label::Replace, _) => "replacement requested by a node label".to_owned(),

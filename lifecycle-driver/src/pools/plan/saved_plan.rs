@@ -291,9 +291,10 @@ impl SavedPlanDrift {
             .iter()
             .filter(|allocation| !self.initial.contains(allocation));
         let excess: Vec<String> = self.initial.iter().chain(new).cloned().collect();
-        let consequence = match self.has_acted {
-            true => "changes in progress were completed",
-            false => "nothing was changed",
+        let consequence = if self.has_acted {
+            "changes in progress were completed"
+        } else {
+            "nothing was changed"
         };
         (!excess.is_empty()).then(|| plan_changed_error(name, &excess, consequence))
     }

@@ -52,13 +52,14 @@ pub(crate) fn pending_step_warning(machine: &Member, now_ms: Millis) -> Option<P
     }
 
     let hostname = &*machine.hostname;
-    let message = match is_step_abandoned(machine, now_ms) {
-        true => format!(
+    let message = if is_step_abandoned(machine, now_ms) {
+        format!(
             "{hostname} was being repaired or restarted by a process that has stopped, so the run finishes that step first"
-        ),
-        false => format!(
+        )
+    } else {
+        format!(
             "a `service` run has claimed {hostname}, so the run waits until that step begins or the claim expires"
-        ),
+        )
     };
     Some(Problem::warning(LEFT_ALONE, message).with_arg(arg::MACHINE, hostname))
 }

@@ -30,14 +30,13 @@ pub(crate) fn check_user_data(
         let may_deploy = plan_has_action(plan, deploys, &pool.name)
             || lacks_up_to_date_machines(world, &pool.name);
         let is_fatal = may_deploy && user_data_error(text).is_some();
-        problems.extend(
-            user_data_problems(text)
-                .iter()
-                .map(|detail| match is_fatal {
-                    true => user_data_error_with_file_position(file, index, detail),
-                    false => user_data_error_with_file_position(file, index, detail).into_warning(),
-                }),
-        );
+        problems.extend(user_data_problems(text).iter().map(|detail| {
+            if is_fatal {
+                user_data_error_with_file_position(file, index, detail)
+            } else {
+                user_data_error_with_file_position(file, index, detail).into_warning()
+            }
+        }));
     }
 
     problems

@@ -44,9 +44,10 @@ impl JobSpec {
     }
 
     pub(crate) const fn step(&self) -> Step {
-        match self.tests.is_empty() {
-            true => Step::Restart,
-            false => Step::Test,
+        if self.tests.is_empty() {
+            Step::Restart
+        } else {
+            Step::Test
         }
     }
 
@@ -144,9 +145,10 @@ pub(crate) type Parameters = BTreeMap<String, BTreeMap<String, String>>;
 pub(crate) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Parameters {
     let mut masked = parameters.clone();
     for (name, value) in masked.values_mut().flatten() {
-        *value = match is_secret_parameter(name, scripts) {
-            true => MASK.to_owned(),
-            false => strip_url_credentials(value).into_owned(),
+        *value = if is_secret_parameter(name, scripts) {
+            MASK.to_owned()
+        } else {
+            strip_url_credentials(value).into_owned()
         };
     }
     masked

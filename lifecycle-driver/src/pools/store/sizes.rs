@@ -30,9 +30,10 @@ impl SizeOverride {
 pub(crate) type SizeOverrides = BTreeMap<String, SizeOverride>;
 
 pub(crate) fn serialize_size_overrides(sizes: &SizeOverrides) -> String {
-    match sizes.is_empty() {
-        true => String::new(),
-        false => serde_json::to_string(sizes).unwrap_or_default(),
+    if sizes.is_empty() {
+        String::new()
+    } else {
+        serde_json::to_string(sizes).unwrap_or_default()
     }
 }
 

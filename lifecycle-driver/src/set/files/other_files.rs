@@ -64,15 +64,16 @@ impl OtherFile {
                 )
             }
             None if !objects.is_empty() && objects.iter().all(is_object) => {
-                let hint = match objects.iter().any(|object| object["kind"] == "Cluster") {
-                    true => format!(
+                let hint = if objects.iter().any(|object| object["kind"] == "Cluster") {
+                    format!(
                         "convert it to a document with `{}`",
                         Suggestion::command(["manifests", "--read", file])
-                    ),
-                    false => format!(
+                    )
+                } else {
+                    format!(
                         "apply it with `{}`",
                         Suggestion::kubectl(["apply", "-f", file])
-                    ),
+                    )
                 };
                 ("a Kubernetes manifest", hint)
             }

@@ -132,9 +132,10 @@ async fn machine_that_changes_owner_during_an_operation_is_not_modified() {
         let restart = ServiceOptions::new().allow_power_cut(true);
         let mut shrink = fixture.admin.apply(&lab_document(1, "jammy", ""));
         let mut service = fixture.admin.service(&file, &restart);
-        let event = match is_service {
-            true => pause_at_event(&mut service, step).await,
-            false => pause_at_event(&mut shrink, step).await,
+        let event = if is_service {
+            pause_at_event(&mut service, step).await
+        } else {
+            pause_at_event(&mut shrink, step).await
         };
         let region = fixture.testbed.region();
         let mut machines = region.machines().into_iter();

@@ -232,9 +232,10 @@ async fn run_concurrently(environment: &Environment, task: Task, seed: u64) -> R
     let ended = controllers.join_all().await.into_iter();
     let mut errors: Vec<String> = ended.filter_map(Result::err).collect();
     errors.dedup();
-    match errors.is_empty() {
-        true => Ok(()),
-        false => Err(format!("{task:?}: {}", errors.join("; "))),
+    if errors.is_empty() {
+        Ok(())
+    } else {
+        Err(format!("{task:?}: {}", errors.join("; ")))
     }
 }
 
@@ -409,15 +410,16 @@ fn interrupted_concurrent_controllers_converge_without_leftovers() {
     );
     let outcomes = run_in_parallel(
         &cases,
-        async |(): &mut (), (back_end, seed, is_deletion)| match is_deletion {
-            true => {
+        async |(): &mut (), (back_end, seed, is_deletion)| {
+            if is_deletion {
                 let outcome = delete_during_apply(*back_end, *seed).await;
                 (format!("{back_end:?}, deletion {seed}"), outcome)
+            } else {
+                (
+                    format!("{back_end:?}, life {seed}"),
+                    run_lifecycle(Environment::start(*back_end, *seed).await, *seed).await,
+                )
             }
-            false => (
-                format!("{back_end:?}, life {seed}"),
-                run_lifecycle(Environment::start(*back_end, *seed).await, *seed).await,
-            ),
         },
     );
     assert_all_passed(outcomes);

@@ -288,9 +288,10 @@ impl Responder {
         if existing.is_none() && !is_applied {
             return not_found();
         }
-        ok_response(&match is_dry_run {
-            true => objects.patched(&key, &change, is_applied),
-            false => objects.put(key, &change, is_applied),
+        ok_response(&if is_dry_run {
+            objects.patched(&key, &change, is_applied)
+        } else {
+            objects.put(key, &change, is_applied)
         })
     }
 }

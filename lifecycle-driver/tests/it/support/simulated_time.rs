@@ -89,9 +89,12 @@ pub(crate) async fn run_until<T>(
     let deadline = clock.now() + time;
     loop {
         let mut next = pin!(operation.next());
-        let event = poll_fn(|context| match condition() || clock.now() >= deadline {
-            true => Poll::Ready(None),
-            false => next.as_mut().poll(context),
+        let event = poll_fn(|context| {
+            if condition() || clock.now() >= deadline {
+                Poll::Ready(None)
+            } else {
+                next.as_mut().poll(context)
+            }
         });
         match event.await {
             Some(event) => log += &format!("{event}\n"),

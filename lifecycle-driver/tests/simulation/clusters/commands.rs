@@ -111,9 +111,10 @@ impl Session {
             _ => (step, documents),
         };
         let is_elsewhere = matches!(step, Command::Elsewhere(_));
-        let url = match is_elsewhere {
-            true => OtherRegion::url(&lab.testbed),
-            false => lab.testbed.maas_url(),
+        let url = if is_elsewhere {
+            OtherRegion::url(&lab.testbed)
+        } else {
+            lab.testbed.maas_url()
         };
         let maas = maas_client(&lab.testbed, url, connection.clone());
         let palette = palette_client(&lab.testbed, connection.clone());

@@ -152,9 +152,10 @@ impl Session {
         checker.start_run(process, run, lab.faults.lock().unwrap().any());
         drop(checker);
 
-        let url = match is_elsewhere {
-            true => OtherRegion::url(&lab.testbed),
-            false => lab.testbed.maas_url(),
+        let url = if is_elsewhere {
+            OtherRegion::url(&lab.testbed)
+        } else {
+            lab.testbed.maas_url()
         };
         Some(Self {
             driver: new_driver(&lab, &connection, url),
@@ -451,9 +452,12 @@ fn new_driver(lab: &Arc<Lab>, connection: &Arc<Connection>, url: String) -> Pool
         let lab = lab.clone();
         move |_: ObservedNode| {
             let fails = std::mem::take(&mut lab.faults.lock().unwrap().fails_next_hook);
-            tokio::time::sleep(hook_time).map(move |()| match fails {
-                true => Err(Error::new(ErrorKind::Internal, "the hook failed")),
-                false => Ok(()),
+            tokio::time::sleep(hook_time).map(move |()| {
+                if fails {
+                    Err(Error::new(ErrorKind::Internal, "the hook failed"))
+                } else {
+                    Ok(())
+                }
             })
         }
     };

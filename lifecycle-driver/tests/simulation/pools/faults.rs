@@ -28,9 +28,10 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
         Fault::LoseBmc(index) | Fault::FailBmc(index) => {
             let is_lost = matches!(fault, Fault::LoseBmc(_));
             let host = hosts.pick(index, |it| it.is_member() || !is_lost)?;
-            match is_lost {
-                true => lab.region.lose_power_controller(host.name(), true),
-                false => lab.region.fail_power_actions(host.name(), true),
+            if is_lost {
+                lab.region.lose_power_controller(host.name(), true)
+            } else {
+                lab.region.fail_power_actions(host.name(), true)
             }
             hosts.get_mut(host.id()).has_dead_bmc = true;
             faults.has_dead_bmc = true;

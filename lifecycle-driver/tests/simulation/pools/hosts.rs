@@ -163,9 +163,10 @@ impl Hosts {
 
         let mut taken = Vec::new();
         for host in &mut self.all {
-            match host.is_serving() {
-                true => host.down_since_ms = now_ms,
-                false => host.serving_since_ms = now_ms,
+            if host.is_serving() {
+                host.down_since_ms = now_ms;
+            } else {
+                host.serving_since_ms = now_ms;
             }
             let (installation, node_name) = (host.installation, host.node_name.clone());
             let machine = machines

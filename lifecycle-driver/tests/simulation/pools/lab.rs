@@ -165,11 +165,11 @@ impl Lab {
         let write = checker.classify(&call);
         let host = write.system_id.as_ref().map(|id| checker.hosts.get(id));
         if let Some(host) = host.filter(|_| write.kind == Kind::Deploy) {
-            match self.faults.lock().unwrap().deployments.remove(host.id()) {
-                true => self
-                    .region
-                    .fail_next_deploy(host.name(), "a cable is loose"),
-                false => self.region.pass_next_deploy(host.name()),
+            if self.faults.lock().unwrap().deployments.remove(host.id()) {
+                self.region
+                    .fail_next_deploy(host.name(), "a cable is loose")
+            } else {
+                self.region.pass_next_deploy(host.name())
             }
         }
 

@@ -61,11 +61,12 @@ pub(super) async fn apply_cluster(lab: &Lab, connection: &Arc<Connection>) -> Re
 pub(super) async fn delete_cluster(lab: &Lab, connection: &Arc<Connection>) -> Result<(), Error> {
     let driver = driver(lab, connection);
     let mut clusters = lab.testbed.palette().clusters().into_iter();
-    let operation = match clusters
+    let operation = if clusters
         .any(|it| it.name == CLUSTER && ["Pending", "Provisioning"].contains(&it.state))
     {
-        true => driver.abort(CLUSTER),
-        false => driver.delete(CLUSTER),
+        driver.abort(CLUSTER)
+    } else {
+        driver.delete(CLUSTER)
     };
     finish(&lab.trace, connection.process, operation).await
 }

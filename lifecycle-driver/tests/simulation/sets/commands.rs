@@ -120,9 +120,10 @@ impl Session {
         let (driver, options) = (&self.driver, self.options()?);
         let is_deletion = matches!(self.command, Command::Delete | Command::SaveDeletionPlan)
             || self.plan.as_ref().is_some_and(|it| it.is_deletion);
-        let preview = match is_deletion {
-            true => driver.preview_delete_set(documents).await?,
-            false => driver.preview_set(documents, &options).await?,
+        let preview = if is_deletion {
+            driver.preview_delete_set(documents).await?
+        } else {
+            driver.preview_set(documents, &options).await?
         };
         self.lab.trace.log(format_args!(
             "#{} plans\n{preview}",

@@ -171,9 +171,10 @@ impl Network {
                 .first()
                 .and_then(|parent| vlans.get(*parent).copied().flatten());
             let is = vlans.get(name).copied().flatten();
-            let vlan = match self.replaces_all_members(interface) {
-                true => interface.vlan.or(of_parent).or(is),
-                false => interface.vlan.or(is).or(of_parent),
+            let vlan = if self.replaces_all_members(interface) {
+                interface.vlan.or(of_parent).or(is)
+            } else {
+                interface.vlan.or(is).or(of_parent)
             };
             if interface.vlan.is_some() {
                 chosen.insert(name);

@@ -59,9 +59,10 @@ fn release_title(number: &str) -> String {
     let year = number
         .strip_suffix(".04")
         .and_then(|year| year.parse().ok());
-    match year.is_some_and(|year: u32| year.is_multiple_of(2)) {
-        true => format!("{number} LTS"),
-        false => number.to_owned(),
+    if year.is_some_and(|year: u32| year.is_multiple_of(2)) {
+        format!("{number} LTS")
+    } else {
+        number.to_owned()
     }
 }
 

@@ -370,9 +370,12 @@ fn implicit_records(state: &State, call: &Call) -> Vec<Value> {
     let mut machines: Vec<_> = machines.collect();
     let mut names = Vec::new();
     for is_first in [true, false] {
-        machines.sort_by_cached_key(|machine| match is_first {
-            true => state.fqdn(machine),
-            false => machine.hostname().to_owned(),
+        machines.sort_by_cached_key(|machine| {
+            if is_first {
+                state.fqdn(machine)
+            } else {
+                machine.hostname().to_owned()
+            }
         });
         for machine in &machines {
             for (place, interface) in machine.network.interfaces.iter().enumerate() {

@@ -257,9 +257,12 @@ impl Field {
             FieldType::Object(kind, key) => state
                 .find_index_by(kind, key, text)
                 .map(|at| super::render_embedded(state, kind, &state.objects_of(kind)[at]))
-                .ok_or_else(|| match key.is_empty() {
-                    true => not_found_message(text),
-                    false => INVALID_CHOICE.to_owned(),
+                .ok_or_else(|| {
+                    if key.is_empty() {
+                        not_found_message(text)
+                    } else {
+                        INVALID_CHOICE.to_owned()
+                    }
                 }),
             FieldType::Text | FieldType::Flag | FieldType::NullableFlag | FieldType::List => {
                 let length = text.chars().count();

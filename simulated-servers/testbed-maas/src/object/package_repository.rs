@@ -31,9 +31,12 @@ pub(crate) static PACKAGE_REPOSITORY: Kind = Kind {
         Field::flag("enabled", true),
     ],
     check: validate_repository,
-    delete: |_, repository| match is_default(repository) {
-        true => Err(Reply::error(400, "Cannot delete default Ubuntu archives.")),
-        false => Ok(()),
+    delete: |_, repository| {
+        if is_default(repository) {
+            Err(Reply::error(400, "Cannot delete default Ubuntu archives."))
+        } else {
+            Ok(())
+        }
     },
     ..Kind::new(
         "package-repositories/",

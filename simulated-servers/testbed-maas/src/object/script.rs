@@ -45,9 +45,12 @@ pub(crate) static SCRIPT: Kind = Kind {
     ],
     prepare: merge_embedded_metadata,
     check: validate_script,
-    delete: |_, script| match script["default"] == true {
-        true => Err(Reply::error(400, "Unable to delete default script")),
-        false => Ok(()),
+    delete: |_, script| {
+        if script["default"] == true {
+            Err(Reply::error(400, "Unable to delete default script"))
+        } else {
+            Ok(())
+        }
     },
     ..Kind::new("scripts/", &["scripts/{name}"], "Script", "Script")
 };

@@ -269,9 +269,12 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
         numbers.min_by(f64::total_cmp)
     };
     let architectures = form.get_all("arch").into_iter();
-    let architecture = architectures.min().map(|text| match text.contains('/') {
-        true => text.to_owned(),
-        false => format!("{text}/generic"),
+    let architecture = architectures.min().map(|text| {
+        if text.contains('/') {
+            text.to_owned()
+        } else {
+            format!("{text}/generic")
+        }
     });
 
     // Other constraints, such as `name`, are not passed to the host.

@@ -132,9 +132,10 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
 
     // The submitted tags replace all existing tags, except the console tag.
     let submitted_value = draft.submitted_value("tags").is_some();
-    let mut tags = match submitted_value {
-        true => array_items(&draft.object["tags"]).to_vec(),
-        false => Vec::new(),
+    let mut tags = if submitted_value {
+        array_items(&draft.object["tags"]).to_vec()
+    } else {
+        Vec::new()
     };
     if !tags.iter().any(|tag| tag == CONSOLE_TAG) {
         tags.push(CONSOLE_TAG.into());
@@ -278,9 +279,10 @@ fn render(state: &State, host: &mut Value, _render_context: RenderContext) {
 
     if state.timings.has_racks {
         let storage = |part: &str| host[part]["local_storage"].clone();
-        let (kind, path) = match is_lxd {
-            true => ("zfs", "/var/snap/lxd/common/lxd/storage-pools/default"),
-            false => ("dir", "/var/lib/libvirt/images"),
+        let (kind, path) = if is_lxd {
+            ("zfs", "/var/snap/lxd/common/lxd/storage-pools/default")
+        } else {
+            ("dir", "/var/lib/libvirt/images")
         };
         host["storage_pools"] = json!([{
             "id": STORAGE_POOL, "name": STORAGE_POOL, "type": kind, "path": path, "default": true,

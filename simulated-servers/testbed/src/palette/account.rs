@@ -95,9 +95,10 @@ impl Account {
             self.modified_ms,
         );
         state.add_labels_and_annotations(&mut metadata, &self.metadata);
-        let key = match state.rules.shows_keys {
-            true => &self.api_key,
-            false => SECRET_MASK,
+        let key = if state.rules.shows_keys {
+            &self.api_key
+        } else {
+            SECRET_MASK
         };
         json!({
             "apiVersion": "cluster.spectrocloud.com/v1alpha1", "kind": "maas", "metadata": metadata,
@@ -221,9 +222,10 @@ pub(crate) fn find_account_in_scope<'s>(
     uid: &str,
 ) -> Result<&'s Account, ApiError> {
     let account = state.account(uid)?;
-    match account.is_visible(state, call) {
-        true => Ok(account),
-        false => Err(ApiError::not_found("cloudaccount", uid)),
+    if account.is_visible(state, call) {
+        Ok(account)
+    } else {
+        Err(ApiError::not_found("cloudaccount", uid))
     }
 }
 

@@ -402,9 +402,10 @@ impl Cluster {
                     None if has_failed => "Failed",
                     None => "Pending",
                 };
-                let message = match has_failed {
-                    true => "the pack's pods are not ready: CrashLoopBackOff",
-                    false => "",
+                let message = if has_failed {
+                    "the pack's pods are not ready: CrashLoopBackOff"
+                } else {
+                    ""
                 };
 
                 let mut json = json!({

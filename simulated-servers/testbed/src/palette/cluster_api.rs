@@ -278,9 +278,12 @@ impl<'s> Controllers<'s> {
                 .iter()
                 .filter(|node| outdated == 0 || pool.is_outdated(node));
             // Cluster API treats only the requested zones as failure domains.
-            let in_zone = |node: &Node| match pool.spec.azs.is_empty() {
-                true => 0,
-                false => pool.count_nodes(|other| other.zone == node.zone),
+            let in_zone = |node: &Node| {
+                if pool.spec.azs.is_empty() {
+                    0
+                } else {
+                    pool.count_nodes(|other| other.zone == node.zone)
+                }
             };
             let order = |node: &&&Node| (Reverse(in_zone(node)), node.created_ms, node.uid.clone());
             if let Some(oldest) = candidates.min_by_key(order) {

@@ -347,13 +347,14 @@ impl State {
 /// Handles `GET /v1/spectroclusters/{uid}/profileUpdates`.
 pub(crate) fn list_profile_updates(state: &State, call: &Call) -> HandlerResult {
     let cluster = state.cluster(call.path_param("uid"))?;
-    let updates = match state.rules.lists_profiles_without_updates {
-        true => cluster
+    let updates = if state.rules.lists_profiles_without_updates {
+        cluster
             .profiles
             .iter()
             .filter_map(|copy| state.profile(&copy.uid).ok())
-            .collect(),
-        false => state.republished_profiles(cluster),
+            .collect()
+    } else {
+        state.republished_profiles(cluster)
     };
     let profiles: Vec<Value> = updates.into_iter().map(Profile::template_json).collect();
     call.shaped_reply(state, &json!({"profiles": profiles}))

@@ -22,9 +22,10 @@ pub(crate) fn patch_cluster_config(state: &mut State, call: &Call) -> HandlerRes
         cluster.cluster_config = json!({});
     }
     let is_patching = !call.body["osPatchConfig"].is_null();
-    let within = match is_patching {
-        true => &mut cluster.cluster_config["machineManagementConfig"],
-        false => &mut cluster.cluster_config,
+    let within = if is_patching {
+        &mut cluster.cluster_config["machineManagementConfig"]
+    } else {
+        &mut cluster.cluster_config
     };
     merge_objects(within, &call.body);
     cluster.modified_ms = now_ms;

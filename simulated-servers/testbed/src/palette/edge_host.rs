@@ -181,10 +181,12 @@ pub(crate) fn host_status_json(state: &State, host: &Object) -> Value {
     let users = users.map(|(cluster, _)| json!({"name": cluster.name, "uid": cluster.uid}));
     let users: Vec<Value> = users.collect();
     let pairs_ms = host.created_ms + PAIRING_MS;
-    let (word, health) = match state.now_ms < pairs_ms {
-        true => ("unpaired", json!({})),
-        false if users.is_empty() => ("ready", json!({"state": "healthy"})),
-        false => ("in-use", json!({"state": "healthy"})),
+    let (word, health) = if state.now_ms < pairs_ms {
+        ("unpaired", json!({}))
+    } else if users.is_empty() {
+        ("ready", json!({"state": "healthy"}))
+    } else {
+        ("in-use", json!({"state": "healthy"}))
     };
     json!({"state": word, "health": health, "inUseClusters": users, "inUseClustersRef": users})
 }

@@ -506,9 +506,10 @@ pub(crate) fn set_account(state: &mut State, region: &Region, call: &Call) -> Ha
         account.is_shared = is_shared;
     }
 
-    Ok(match is_new {
-        true => Reply::created(&account_uid),
-        false => Reply::no_content(),
+    Ok(if is_new {
+        Reply::created(&account_uid)
+    } else {
+        Reply::no_content()
     })
 }
 

@@ -316,16 +316,19 @@ pub(crate) static KINDS: &[Kind] = &[
     },
     Kind {
         is_tenant_scoped: true,
-        check: |_, _, role| match role.is_builtin {
-            true => Err(ApiError::new(
-                500,
-                "OperationForbidden",
-                format!(
-                    "role '{}' belongs to the system and cannot be changed",
-                    role.name()
-                ),
-            )),
-            false => Ok(()),
+        check: |_, _, role| {
+            if role.is_builtin {
+                Err(ApiError::new(
+                    500,
+                    "OperationForbidden",
+                    format!(
+                        "role '{}' belongs to the system and cannot be changed",
+                        role.name()
+                    ),
+                ))
+            } else {
+                Ok(())
+            }
         },
         status: |_, _| json!({"isEnabled": true}),
         ..Kind::new("role", &["/v1/roles"], &["/v1/roles/{uid}"])

@@ -46,17 +46,19 @@ impl NodeRevision {
         let made_from = |values: &Value| digest(&format!("{pack}:{values}"));
         Self {
             control_plane: made_from(&values),
-            workers: match is_kubernetes {
-                true => made_from(&without_control_plane(values)),
-                false => made_from(&values),
+            workers: if is_kubernetes {
+                made_from(&without_control_plane(values))
+            } else {
+                made_from(&values)
             },
         }
     }
 
     pub(crate) fn digest_for_role(&self, is_control_plane: bool) -> &str {
-        match is_control_plane {
-            true => &self.control_plane,
-            false => &self.workers,
+        if is_control_plane {
+            &self.control_plane
+        } else {
+            &self.workers
         }
     }
 }

@@ -672,9 +672,10 @@ pub(crate) fn sync_status(state: &State, registry: &Object) -> Value {
     let since_ms = registry.modified_ms;
     let is_supported = supports_sync(registry);
     let is_done = task_state_name(since_ms, 60_000, state.now_ms) == "Completed";
-    let (status, message) = match is_done {
-        true => ("Success", "the registry is synchronised"),
-        false => ("InProgress", "the registry is being synchronised"),
+    let (status, message) = if is_done {
+        ("Success", "the registry is synchronised")
+    } else {
+        ("InProgress", "the registry is being synchronised")
     };
     let mut json = json!({
         "isSyncSupported": is_supported, "status": status, "message": message, "lastRunTime": format_time(since_ms),

@@ -306,10 +306,11 @@ impl Pool {
 
         let mut spec = PoolSpec::new(&self.name, role, self.size)
             .revision(revision(&profile))
-            .strategy(match cluster.is_on_edge {
+            .strategy(if cluster.is_on_edge {
                 // An edge pool has no spare hosts to expand into.
-                true => Strategy::ContractFirst,
-                false => self.strategy().unwrap_or_default(),
+                Strategy::ContractFirst
+            } else {
+                self.strategy().unwrap_or_default()
             })
             .resource_pool(self.resource_pool(cluster))
             .azs(Self::string_list(&self.cloud["azs"]))

@@ -341,9 +341,10 @@ pub(crate) fn variables_with_values(state: &State, profile: &Profile) -> Vec<Val
         let given = value(&definition["name"]).map(|variable| variable["value"].clone());
         let is_set = given.as_ref().is_some_and(|value| value != "")
             || variable["defaultValue"] == super::object::SECRET_MASK;
-        variable["value"] = match definition["isSensitive"] == true && is_set {
-            true => super::object::SECRET_MASK.into(),
-            false => given.unwrap_or_else(|| "".into()),
+        variable["value"] = if definition["isSensitive"] == true && is_set {
+            super::object::SECRET_MASK.into()
+        } else {
+            given.unwrap_or_else(|| "".into())
         };
         variable
     });

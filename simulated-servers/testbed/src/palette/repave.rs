@@ -82,9 +82,10 @@ fn changes_to_reasons_json(changes: &[PackChange]) -> Vec<Value> {
         .iter()
         .map(|change| {
             let PackChange { from, to, .. } = change;
-            let replaced = match change.is_for_workers {
-                true => "all nodes",
-                false => "the nodes of the control plane",
+            let replaced = if change.is_for_workers {
+                "all nodes"
+            } else {
+                "the nodes of the control plane"
             };
             let name = from
                 .as_ref()

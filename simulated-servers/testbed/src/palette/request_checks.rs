@@ -99,9 +99,10 @@ fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Ca
     let is_open = ["/v1/health/", "/v1/auth/"]
         .iter()
         .any(|open| path.starts_with(open));
-    let user = match is_open {
-        true => String::new(),
-        false => state.authenticate_user(&parts.headers)?,
+    let user = if is_open {
+        String::new()
+    } else {
+        state.authenticate_user(&parts.headers)?
     };
 
     let query: Vec<(String, String)> =

@@ -215,14 +215,16 @@ pub(crate) fn add_builtins(state: &mut State) {
             .push(Object::builtin("role", role.clone(), name, spec));
 
         let is_admin = scope == "tenant";
-        let uid = match is_admin {
-            true => state.tenant.user_uid.clone(),
-            false => state.uids.next(),
+        let uid = if is_admin {
+            state.tenant.user_uid.clone()
+        } else {
+            state.uids.next()
         };
         let word = name.to_lowercase().replace(' ', "-");
-        let key = match is_admin {
-            true => state.tenant.api_key.clone(),
-            false => state.uids.random_string(44),
+        let key = if is_admin {
+            state.tenant.api_key.clone()
+        } else {
+            state.uids.random_string(44)
         };
         let spec = json!({
             "emailId": format!("{word}@testbed.example"), "firstName": name, "lastName": "", "password": format!("{word}-password"),

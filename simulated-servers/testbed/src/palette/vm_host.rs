@@ -21,9 +21,10 @@ impl State {
     /// Returns the region's VM hosts, if any pool uses VMs.
     pub(super) fn vm_hosts(&self, region: &Region) -> Vec<VmHostSummary> {
         let mut pools = self.clusters.iter().flat_map(|cluster| &cluster.pools);
-        match pools.any(super::pool::Pool::uses_vms) {
-            true => region.vm_hosts(),
-            false => Vec::new(),
+        if pools.any(super::pool::Pool::uses_vms) {
+            region.vm_hosts()
+        } else {
+            Vec::new()
         }
     }
 

@@ -48,9 +48,10 @@ impl State {
 /// Handles `POST /v1/workspaces/{uid}/clusterRbacs`, `PUT` and `DELETE …/{clusterRbacUid}`.
 pub(crate) fn set_rbac(state: &mut State, call: &Call) -> HandlerResult {
     let is_new = call.operation.method == "POST";
-    let uid = match is_new {
-        true => state.uids.next(),
-        false => call.path_param("clusterRbacUid").to_owned(),
+    let uid = if is_new {
+        state.uids.next()
+    } else {
+        call.path_param("clusterRbacUid").to_owned()
     };
     let workspace = state.workspace_mut(call.path_param("uid"))?;
     let mut all = array_items(&workspace.spec["clusterRbacs"]).to_vec();
@@ -65,9 +66,10 @@ pub(crate) fn set_rbac(state: &mut State, call: &Call) -> HandlerResult {
         all.push(rbac);
     }
     workspace.spec["clusterRbacs"] = all.into();
-    Ok(match is_new {
-        true => Reply::created(&uid),
-        false => Reply::no_content(),
+    Ok(if is_new {
+        Reply::created(&uid)
+    } else {
+        Reply::no_content()
     })
 }
 
@@ -101,8 +103,9 @@ pub(crate) fn set_backup(state: &mut State, call: &Call) -> HandlerResult {
         return Err(no_backup_error(workspace.name()));
     }
     workspace.spec["policies"]["backupPolicy"] = call.body.clone();
-    Ok(match is_new {
-        true => Reply::created(&workspace.uid),
-        false => Reply::no_content(),
+    Ok(if is_new {
+        Reply::created(&workspace.uid)
+    } else {
+        Reply::no_content()
     })
 }

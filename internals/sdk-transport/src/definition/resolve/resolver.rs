@@ -258,9 +258,12 @@ impl NameResolver {
     /// cannot be listed, the error says so instead of "not found".
     pub async fn explained<A: Api>(&self, client: &A, error: Error) -> Error {
         let fields = error.fields();
-        let matches_error = |unknown: &&Unknown| match is_invalid_choice(&error) {
-            true => fields.contains_key(unknown.field.wire),
-            false => error.kind() == ErrorKind::NotFound,
+        let matches_error = |unknown: &&Unknown| {
+            if is_invalid_choice(&error) {
+                fields.contains_key(unknown.field.wire)
+            } else {
+                error.kind() == ErrorKind::NotFound
+            }
         };
         let Some(unknown) = self.unknown.iter().find(matches_error) else {
             return error;

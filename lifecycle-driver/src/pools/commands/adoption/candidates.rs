@@ -159,12 +159,13 @@ async fn read_claims(ctx: &Context, machines: &[Member]) -> Result<Claims, Error
         None => claims.clusters.append(&mut listed.clusters),
     }
     // A worker is recognized by its control plane, which need not be selected.
-    let all = &match machines
+    let all = &if machines
         .iter()
         .any(|machine| has_provider_swap_size(machine))
     {
-        true => list_held_machines(&ctx.maas).await?,
-        false => machines.iter().cloned().map(Member::into_machine).collect(),
+        list_held_machines(&ctx.maas).await?
+    } else {
+        machines.iter().cloned().map(Member::into_machine).collect()
     };
     claims.match_nodes(all);
     add_provider_claims(&ctx.maas, all, &mut claims).await?;

@@ -126,13 +126,14 @@ pub(crate) fn plan_adoption<'a>(
             .await?
             .preview;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
-                match options.allow_replacement || new_members.is_empty() {
-                    true => preview.warnings.push(problem.into_warning()),
-                    false => preview.blockers.push(problem.hint(message![
+                if options.allow_replacement || new_members.is_empty() {
+                    preview.warnings.push(problem.into_warning())
+                } else {
+                    preview.blockers.push(problem.hint(message![
                         fix,
                         ", or accept this with ",
                         Suggestion::Option("allow_replacement")
-                    ])),
+                    ]))
                 }
             }
 
@@ -368,9 +369,10 @@ impl<'a> TargetPool<'a> {
                 }
             }
 
-            let fate = match protection.stays {
-                true => Fate::Redeployed,
-                false => Fate::Released,
+            let fate = if protection.stays {
+                Fate::Redeployed
+            } else {
+                Fate::Released
             };
             problems.extend(data_warnings(machine, &protection, fate));
 

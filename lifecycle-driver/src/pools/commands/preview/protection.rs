@@ -40,17 +40,19 @@ pub(crate) fn protection_problems(
                 held.find(|problem| problem.args.read(arg::MACHINE) == Some(&*machine.hostname))
             {
                 let effect = "the run makes all other changes, and then fails";
-                found.push(match has_other_work {
-                    true => problem
+                found.push(if has_other_work {
+                    problem
                         .clone()
                         .into_warning()
-                        .with_evidence("effect", effect),
-                    false => problem.clone(),
+                        .with_evidence("effect", effect)
+                } else {
+                    problem.clone()
                 });
             } else if released.contains(&*machine.system_id) {
-                let fate = match holds.will_be_redeployed(machine) {
-                    true => Fate::Redeployed,
-                    false => Fate::Released,
+                let fate = if holds.will_be_redeployed(machine) {
+                    Fate::Redeployed
+                } else {
+                    Fate::Released
                 };
                 found.extend(data_warnings(machine, &protection, fate));
             } else if let Some(obstacle) =
@@ -62,9 +64,10 @@ pub(crate) fn protection_problems(
 
         problems.extend(found.into_iter().map(|problem| {
             let is_about_field = ![DATA_NOT_KEPT, NOT_RELEASABLE].contains(&&*problem.code);
-            let field = match is_about_field && !pool.keep_disks.is_empty() {
-                true => "/keep_disks",
-                false => "",
+            let field = if is_about_field && !pool.keep_disks.is_empty() {
+                "/keep_disks"
+            } else {
+                ""
             };
             let path = format!("/pools/{index}{field}");
             problem.with_path(path).with_position(&file.positions)

@@ -62,9 +62,10 @@ impl Reconciler for RepairReconciler<'_> {
         if self.desired.purpose.is_continuous() || self.repairs.latest.is_pending() {
             return Ok(Next::Wait);
         }
-        match is_paused(&self.desired, &snapshot) {
-            true => Err(paused_error(&snapshot)),
-            false => Ok(Next::Done),
+        if is_paused(&self.desired, &snapshot) {
+            Err(paused_error(&snapshot))
+        } else {
+            Ok(Next::Done)
         }
     }
 

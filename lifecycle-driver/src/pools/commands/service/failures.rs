@@ -106,9 +106,10 @@ pub(crate) fn with_resume_hint(error: Error, hostname: &str) -> Error {
 /// The error for a machine that left its pool during its step. It includes the cluster's remediation limit.
 pub(crate) fn replaced_error(snapshot: &Snapshot, hostname: &str, is_managed: bool) -> Error {
     let name = &snapshot.name;
-    let message = match is_managed {
-        true => format!("cluster \"{name}\" replaced {hostname} while it was out of service"),
-        false => format!("{hostname} left \"{name}\" while it was out of service"),
+    let message = if is_managed {
+        format!("cluster \"{name}\" replaced {hostname} while it was out of service")
+    } else {
+        format!("{hostname} left \"{name}\" while it was out of service")
     };
     let error = Error::refused(NOT_SERVICED, message).with_hint(message![
         "repeat ",

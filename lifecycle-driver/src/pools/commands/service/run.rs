@@ -290,9 +290,10 @@ impl<'a> ServiceRun<'a> {
                 format!("waiting for another process's lease to expire, within {lease}")
             }
             (_, Some(blocker)) if decision.closes_request => {
-                return Some(match job.has_step {
-                    true => Exit::Failed(step_error(hostname, &blocker.to_string())),
-                    false => Exit::Skipped(blocker.to_string()),
+                return Some(if job.has_step {
+                    Exit::Failed(step_error(hostname, &blocker.to_string()))
+                } else {
+                    Exit::Skipped(blocker.to_string())
                 });
             }
             (_, Some(blocker)) => {
@@ -441,9 +442,10 @@ impl Reconciler for ServiceRun<'_> {
     }
 
     fn plan(&mut self, _: Box<Snapshot>) -> Result<Next<Infallible>, Error> {
-        Ok(match self.is_finished() {
-            true => Next::Done,
-            false => Next::Wait,
+        Ok(if self.is_finished() {
+            Next::Done
+        } else {
+            Next::Wait
         })
     }
 

@@ -29,12 +29,10 @@ pub(crate) async fn advance_restart_drain(
     let is_overdue = observed.now_ms.saturating_sub(since_ms) >= observed.deadline_ms;
     if !observed.has_pods_to_evict() {
         // A volume that stays attached does not cancel the restart.
-        let volumes = match is_overdue {
-            true => 0,
-            false => {
-                drain::count_volumes_to_detach(&workers.api, &worker.node, &observed.staying)
-                    .await?
-            }
+        let volumes = if is_overdue {
+            0
+        } else {
+            drain::count_volumes_to_detach(&workers.api, &worker.node, &observed.staying).await?
         };
         return Ok((volumes > 0).then(|| DrainWait {
             reason: drain::describe_attached_volumes(volumes),

@@ -30,9 +30,10 @@ pub(crate) async fn store_incident(
     let reason: String = plan.reason().chars().take(MAX_REASON_CHARS).collect();
     let (ctx, is_managed) = (tick.ctx, tick.desired.manager.is_some());
     // The workers of a cluster have no owner annotation, so their ownership is not checked.
-    let current = match is_managed {
-        true => none_if_not_found(read_member(ctx, &machine.system_id).await)?,
-        false => reload_if_owned(ctx, &tick.snapshot.name, machine).await?,
+    let current = if is_managed {
+        none_if_not_found(read_member(ctx, &machine.system_id).await)?
+    } else {
+        reload_if_owned(ctx, &tick.snapshot.name, machine).await?
     };
 
     if current.is_none_or(|current| current.locked || !current.has_same_incident(machine)) {

@@ -121,11 +121,12 @@ impl Repairs {
         let now_ms = clock.now().as_millisecond();
         let plans = self.latest.machines.iter();
         let due_ms = plans.filter_map(|plan| plan.decision.check_at_ms).min();
-        let wait_ms = match self.actions.take_action_finished_flag() {
-            true => Some(0),
-            false => due_ms
+        let wait_ms = if self.actions.take_action_finished_flag() {
+            Some(0)
+        } else {
+            due_ms
                 .map(|at_ms| at_ms - now_ms)
-                .or(self.latest.is_pending().then_some(MAX_POLL_INTERVAL_MS)),
+                .or(self.latest.is_pending().then_some(MAX_POLL_INTERVAL_MS))
         };
         let limit = wait_ms.map(|ms| {
             ms.clamp(MIN_POLL_INTERVAL_MS, MAX_POLL_INTERVAL_MS)

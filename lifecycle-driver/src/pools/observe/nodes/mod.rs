@@ -107,9 +107,10 @@ pub(crate) async fn read_worker_nodes(
         .map(|(machine, owner, node)| async move {
             let since = machine.drain_started_ms();
             let is_leaving = since.is_some() && !is_released(machine);
-            let pods = match is_leaving {
-                true => api.list_pods_on_node(&node).await?,
-                false => Vec::new(),
+            let pods = if is_leaving {
+                api.list_pods_on_node(&node).await?
+            } else {
+                Vec::new()
             };
 
             // An unreachable kubelet never confirms that a pod has terminated.

@@ -88,9 +88,10 @@ impl RepairObserver {
         let mut observer = MemberObserver::new(ctx, desired, snapshot);
         for (scope, input) in &mut inputs {
             for machine in &mut input.machines {
-                let pods = match self.holds_step(&machine.incident) {
-                    true => initial_pods.get(&machine.system_id).cloned(),
-                    false => None,
+                let pods = if self.holds_step(&machine.incident) {
+                    initial_pods.get(&machine.system_id).cloned()
+                } else {
+                    None
                 };
                 observer.add_details(machine, &input.policy, pods).await?;
             }
@@ -197,9 +198,10 @@ impl RepairObserver {
 
             let mut observed = observer.to_input(machine, &input.policy);
             let request = self.requests.get(&machine.hostname);
-            observed.requested_ms = match self.service_requests.contains(&machine.system_id) {
-                true => Some(snapshot.at_ms),
-                false => request.and_then(|request| Some(request.as_ref()?.0)),
+            observed.requested_ms = if self.service_requests.contains(&machine.system_id) {
+                Some(snapshot.at_ms)
+            } else {
+                request.and_then(|request| Some(request.as_ref()?.0))
             };
             observed.is_out_of_scope = !self.is_in_scope(desired, &observed, owner);
 

@@ -43,9 +43,10 @@ impl Retirements {
         is_managed: bool,
     ) -> Result<(), Error> {
         if snapshot.at_ms >= self.next_search_ms {
-            let mut found = match is_managed {
-                true => list_quarantined_machines(ctx, &snapshot.name).await?,
-                false => list_machines_to_mark_broken(ctx, EventFilter::new().limit(1000)).await?,
+            let mut found = if is_managed {
+                list_quarantined_machines(ctx, &snapshot.name).await?
+            } else {
+                list_machines_to_mark_broken(ctx, EventFilter::new().limit(1000)).await?
             };
             found.retain(|_, intent| intent.document == snapshot.name);
             found.append(&mut self.tracked);

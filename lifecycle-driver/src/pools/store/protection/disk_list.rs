@@ -215,9 +215,10 @@ pub(crate) async fn write_description(
 }
 
 fn to_patch(text: String) -> Patch<String> {
-    match text.is_empty() {
-        true => Patch::Clear,
-        false => Patch::Set(text),
+    if text.is_empty() {
+        Patch::Clear
+    } else {
+        Patch::Set(text)
     }
 }
 

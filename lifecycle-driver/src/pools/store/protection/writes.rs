@@ -156,8 +156,9 @@ pub(crate) async fn forget_disowned_machine(
         return Ok(());
     };
     let mut disks = list.keeps.values().chain(list.former.values());
-    match disks.all(|id| matches!(find_block_device(id, machine), Ok(Some(_)))) {
-        true => delete_list(ctx, tag, &machine.system_id).await,
-        false => Ok(()),
+    if disks.all(|id| matches!(find_block_device(id, machine), Ok(Some(_)))) {
+        delete_list(ctx, tag, &machine.system_id).await
+    } else {
+        Ok(())
     }
 }

@@ -239,9 +239,10 @@ async fn ready_check_without_a_result_disrupts_no_machine() {
         let lab = WorkersFixture::start(3, policy).await;
         let (name, boots) = (lab.names[0].clone(), lab.boots());
         let driver = lab.driver().is_ready(move |machine| {
-            std::future::ready(match machine.name == name {
-                true => Err(Error::new(ErrorKind::Unavailable, "monitoring is down")),
-                false => Ok(true),
+            std::future::ready(if machine.name == name {
+                Err(Error::new(ErrorKind::Unavailable, "monitoring is down"))
+            } else {
+                Ok(true)
             })
         });
 

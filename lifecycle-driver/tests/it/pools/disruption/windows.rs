@@ -122,17 +122,16 @@ async fn drain_that_outlasts_the_window_is_cancelled_and_never_forced() {
         lab.add_pods(true);
         let (pods, boots) = (lab.kubernetes.state().pods.clone(), lab.boots());
         advance_to_opening(&lab).await;
-        let error = match is_restart {
-            true => lab
-                .driver()
+        let error = if is_restart {
+            lab.driver()
                 .service(&lab.file, &ServiceOptions::new())
                 .await
-                .unwrap_err(),
-            false => lab
-                .driver()
+                .unwrap_err()
+        } else {
+            lab.driver()
                 .apply(&lab.edited(1, "jammy"))
                 .await
-                .unwrap_err(),
+                .unwrap_err()
         };
         assert_eq!(error.code(), "E_OUTSIDE_WINDOW", "{error}");
         assert!(lab.testbed.clock().now() >= opening() + HOUR / 4);

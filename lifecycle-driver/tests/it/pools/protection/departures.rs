@@ -133,35 +133,33 @@ async fn kept_disks_are_hidden_after_an_interruption_at_any_write() {
             let empty = document(0, "jammy", KEEP);
             pool.testbed.history().clear();
             let is_stopped = || write_requests(&pool.testbed).len() >= writes;
-            match deletes {
-                true => {
-                    run_until(
-                        &pool.testbed,
-                        &mut pool.admin.delete("lab"),
-                        HOUR,
-                        is_stopped,
-                    )
-                    .await
-                }
-                false => {
-                    run_until(
-                        &pool.testbed,
-                        &mut pool.admin.apply(&empty),
-                        HOUR,
-                        is_stopped,
-                    )
-                    .await
-                }
+            if deletes {
+                run_until(
+                    &pool.testbed,
+                    &mut pool.admin.delete("lab"),
+                    HOUR,
+                    is_stopped,
+                )
+                .await
+            } else {
+                run_until(
+                    &pool.testbed,
+                    &mut pool.admin.apply(&empty),
+                    HOUR,
+                    is_stopped,
+                )
+                .await
             };
             if !is_stopped() {
                 assert!(writes > 4);
                 break;
             }
             pool.testbed.clock().advance(HOUR).await;
-            match deletes {
+            if deletes {
                 // The first run may have finished with its last write.
-                true => drop(pool.new_driver().delete("lab").await),
-                false => drop(pool.new_driver().apply(&empty).await.unwrap()),
+                drop(pool.new_driver().delete("lab").await)
+            } else {
+                drop(pool.new_driver().apply(&empty).await.unwrap())
             }
             pool.assert_data_survives_next_deployment(&pool.hosts[0])
                 .await;

@@ -156,14 +156,15 @@ async fn server_with_unreported_hardware_can_be_replaced_or_deleted() {
             .adopt(&document(1, "jammy", fields), &named("legacy"))
             .await
             .unwrap();
-        match fields == same_machine {
-            true => drop(pool.admin.delete("lab").await.unwrap()),
-            false => drop(
+        if fields == same_machine {
+            drop(pool.admin.delete("lab").await.unwrap())
+        } else {
+            drop(
                 pool.admin
                     .apply(&document(1, "noble", fields))
                     .await
                     .unwrap(),
-            ),
+            )
         }
         assert_eq!(pool.machine("legacy").await.status_name, "New");
     }

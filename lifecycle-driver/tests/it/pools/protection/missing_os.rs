@@ -64,14 +64,15 @@ async fn fixed_machine_is_powered_on_restarted_and_updated_in_place() {
         let pool = DataPool::start(2, &fields).await;
         let (host, file) = (&pool.hosts[0], document(2, "jammy", &fields));
         mark_broken_and_fixed(&pool, host).await;
-        match repairs {
-            true => drop(
+        if repairs {
+            drop(
                 pool.admin
                     .repair(&file, &RepairOptions::new())
                     .await
                     .unwrap(),
-            ),
-            false => drop(pool.admin.apply(&file).await.unwrap()),
+            )
+        } else {
+            drop(pool.admin.apply(&file).await.unwrap())
         }
         assert_powered_on_and_kept(&pool, host).await;
 
@@ -100,14 +101,15 @@ async fn enlisted_server_that_is_off_is_powered_on() {
         pool.admin.adopt(&file, &named("legacy")).await.unwrap();
         pool.testbed.region().shut_down("legacy").unwrap();
         pool.testbed.clock().advance(HOUR).await;
-        match fields == REPAIR {
-            true => drop(
+        if fields == REPAIR {
+            drop(
                 pool.admin
                     .repair(&file, &RepairOptions::new())
                     .await
                     .unwrap(),
-            ),
-            false => drop(pool.admin.apply(&file).await.unwrap()),
+            )
+        } else {
+            drop(pool.admin.apply(&file).await.unwrap())
         }
         assert_powered_on_and_kept(&pool, "legacy").await;
     }

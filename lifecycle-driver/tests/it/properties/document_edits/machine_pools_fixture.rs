@@ -233,9 +233,10 @@ impl EditFixture {
         let row = POOLS_FIELDS.iter().find(|(field, _)| *field == edit.field);
         let replaces = row.unwrap().1 != Replaces::Nothing && edit.expected == Expected::ByTable;
         let is_new = edit.variant == "new pool";
-        let is_right = match replaces && !is_new {
-            true => !preview.releases.is_empty(),
-            false => preview.releases.len() as u64 == surplus,
+        let is_right = if replaces && !is_new {
+            !preview.releases.is_empty()
+        } else {
+            preview.releases.len() as u64 == surplus
         };
         is_right
             .then_some(())

@@ -135,9 +135,10 @@ pub(crate) fn check_equal<T: PartialEq + Debug + ?Sized>(
     now: &T,
     expected: &T,
 ) -> Result<(), String> {
-    match now == expected {
-        true => Ok(()),
-        false => Err(format!("{what}: {now:?}, not {expected:?}")),
+    if now == expected {
+        Ok(())
+    } else {
+        Err(format!("{what}: {now:?}, not {expected:?}"))
     }
 }
 

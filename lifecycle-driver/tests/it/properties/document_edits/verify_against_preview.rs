@@ -90,9 +90,10 @@ pub(crate) async fn verify_edit<B: BackEnd>(
     if wanted.name == B::CLUSTER {
         check_replaced_nodes(&preview, &before, &applied)?;
     }
-    match preview.changes.is_empty() && !preview.is_new {
-        true => check_equal("requests for nothing", &back_end.write_count(), &0),
-        false => check_converged(back_end, edit, wanted).await,
+    if preview.changes.is_empty() && !preview.is_new {
+        check_equal("requests for nothing", &back_end.write_count(), &0)
+    } else {
+        check_converged(back_end, edit, wanted).await
     }
 }
 
@@ -143,9 +144,10 @@ fn check_describe_has_field(
         Field::of_cluster(&place).unwrap().edit,
         lifecycle_driver::Edit::CarriedOut
     ) && !NOT_IN_DESCRIBE.iter().any(|it| edit.name().starts_with(it));
-    match is_held && has(wanted, &place) && !has(described, &described_place) {
-        true => Err(format!("the description lacks {place}: see `outline`")),
-        false => Ok(()),
+    if is_held && has(wanted, &place) && !has(described, &described_place) {
+        Err(format!("the description lacks {place}: see `outline`"))
+    } else {
+        Ok(())
     }
 }
 
@@ -198,9 +200,10 @@ fn check_preview_against_table<B: BackEnd>(
         }
         _ => preview.feasible && !preview.replaces.is_empty(),
     };
-    match is_right {
-        true => Ok(()),
-        false => Err(format!("the preview should announce {expected}: {preview}")),
+    if is_right {
+        Ok(())
+    } else {
+        Err(format!("the preview should announce {expected}: {preview}"))
     }
 }
 

@@ -323,19 +323,20 @@ impl Checker {
             .clusters()
             .iter()
             .any(|it| it.name == run.subject().name() && self.neighbours.contains(&it.uid));
-        let checks = match run.only_reads() {
-            true => vec![
+        let checks = if run.only_reads() {
+            vec![
                 (Check::OtherRegion, run.is_elsewhere),
                 (Check::ReadOnly, !run.is_elsewhere),
-            ],
-            false => vec![
+            ]
+        } else {
+            vec![
                 (Check::OtherMachines, has_twin),
                 (
                     Check::Locked,
                     run.restarts_machines() && machines.iter().any(|it| it.locked),
                 ),
                 (Check::Maintenance, machines.iter().any(is_in_maintenance)),
-            ],
+            ]
         };
         checks
             .into_iter()

@@ -49,9 +49,10 @@ impl Checker {
             host.is_reserved() && !host.machine.tags.contains(&pool_tag(pool.name()));
         let may_erase =
             !pool.0["erase"].is_null() || pool.has_destructive_test() || self.erases_on_release;
-        let has_unusable_disks = match pool.kept_disks().is_empty() {
-            true => may_erase && self.has_hidden_disks(host),
-            false => self.is_disk_hidden_from(host, pool.name()),
+        let has_unusable_disks = if pool.kept_disks().is_empty() {
+            may_erase && self.has_hidden_disks(host)
+        } else {
+            self.is_disk_hidden_from(host, pool.name())
         };
         host.has_status(&["Ready"])
             && !host.is_in_maintenance()

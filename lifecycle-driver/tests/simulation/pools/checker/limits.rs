@@ -199,9 +199,12 @@ impl Checker {
             _ => (Vec::from_iter(self.peers(host)), attempt.max_parallel()),
         };
         // The repair of an unhealthy machine waits only for the machines that we have stopped.
-        let counts = |it: &&Host| match attempt.is_healthy() {
-            true => attempt.is_down(it),
-            false => self.shutdowns.is_ours(it) && it.is_being_stopped(),
+        let counts = |it: &&Host| {
+            if attempt.is_healthy() {
+                attempt.is_down(it)
+            } else {
+                self.shutdowns.is_ours(it) && it.is_being_stopped()
+            }
         };
         let in_use = others
             .into_iter()

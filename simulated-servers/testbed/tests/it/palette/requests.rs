@@ -340,10 +340,7 @@ async fn every_published_operation_is_served() {
     for (template, item) in specification["paths"].as_object().expect("paths") {
         let pieces = template
             .split('/')
-            .map(|piece| match piece.starts_with('{') {
-                true => "a",
-                false => piece,
-            });
+            .map(|piece| if piece.starts_with('{') { "a" } else { piece });
         let path = pieces.collect::<Vec<_>>().join("/");
         for method in ["GET", "POST", "PUT", "PATCH", "DELETE"] {
             if item.get(method.to_lowercase()).is_none() {
