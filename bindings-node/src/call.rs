@@ -94,7 +94,8 @@ impl CallHandle {
     #[napi]
     pub fn take_elements(&self) -> Option<String> {
         let mut elements = self.elements.lock();
-        let (mut start, mut size) = (elements.len(), 1);
+        let mut start = elements.len();
+        let mut size = 1;
         while start > 0 && size < CHUNK_BYTES {
             start -= 1;
             size += elements[start].len() + 1;
@@ -237,7 +238,8 @@ where
     F: FnOnce(CallContext) -> R + Send + 'static,
     R: Future<Output = JsonResult> + Send + 'static,
 {
-    let (token, environment) = (handle.token.clone(), shutdown_token(env)?);
+    let token = handle.token.clone();
+    let environment = shutdown_token(env)?;
     let sender = MessageSender {
         messages: handle.messages.clone(),
         listener,

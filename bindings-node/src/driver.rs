@@ -155,7 +155,8 @@ impl NativeDriver {
     ) -> napi::Result<PromiseRaw<'env, String>> {
         let driver = self.require_driver();
         let ask = move |context: CallContext| async move {
-            let (driver, arguments) = (driver?, context.parse_arguments()?);
+            let driver = driver?;
+            let arguments = context.parse_arguments()?;
             let environment = call::parse_environment(&environment)?;
             environment.during(driver.ask(&name, arguments)).await
         };
@@ -210,10 +211,8 @@ impl NativeOperation {
         let begin = || {
             let mut driver = driver.require_driver()?;
             driver = driver.limited(&parse_json::<Limits>(&limits)?)?;
-            let (arguments, environment) = (
-                parse_json(&arguments)?,
-                call::parse_environment(&environment)?,
-            );
+            let arguments = parse_json(&arguments)?;
+            let environment = call::parse_environment(&environment)?;
             let start = || driver.start(&name, arguments, &hooks);
             Ok((environment.clone().within(start)?, environment))
         };

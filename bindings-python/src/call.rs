@@ -42,7 +42,8 @@ impl ProgressChannel {
         callback: &Arc<Py<PyAny>>,
         report: &sdk_transport::WaitProgress,
     ) {
-        let (callback, report) = (Arc::clone(callback), report.clone());
+        let callback = Arc::clone(callback);
+        let report = report.clone();
         self.post_job(Box::new(move |py| {
             let answer = callback.call1(py, (WaitProgress::from(report),))?;
             let is_awaitable = answer.bind(py).hasattr("__await__")?;
@@ -166,7 +167,8 @@ impl PreparedCall {
         changes: ChangeLog,
         interrupted: impl Fn(&ChangeLog) -> Option<Error> + Send + Sync + 'static,
     ) -> Self {
-        let (log, future) = (changes.clone(), self.future);
+        let log = changes.clone();
+        let future = self.future;
         Self {
             future: Box::pin(async move {
                 let ended = future.await;
@@ -209,7 +211,8 @@ impl PreparedCall {
         let post = move |job| drop(to_caller.send(CallerMessage::Job(job)));
         self.progress.set_job_sender(Arc::new(post));
 
-        let (future, interrupt) = (self.future, self.interrupt);
+        let future = self.future;
+        let interrupt = self.interrupt;
         let run = |job: CallerJob| match job(py)? {
             None => Ok(()),
             Some(awaitable) => Err(awaitable_callback_error(py, &awaitable)),

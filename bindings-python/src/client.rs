@@ -142,7 +142,8 @@ impl Client {
             ApiClient::Palette(_) => "palette_maas.palette",
         };
         let call = self.cancel_on_close(name, call(changes.clone()), {
-            let (interrupted, changes) = (interrupted.clone(), changes.clone());
+            let interrupted = interrupted.clone();
+            let changes = changes.clone();
             move || interrupted(&changes)
         });
         let call = PreparedCall::with_logging(py, logger, progress, call)?
@@ -383,7 +384,8 @@ impl Client {
                 )));
             }
 
-            let (progress, callback) = (progress.clone(), Arc::new(callback.unbind()));
+            let progress = progress.clone();
+            let callback = Arc::new(callback.unbind());
             given.progress = Some(Arc::new(move |update| {
                 progress.report_wait_progress(&callback, update);
             }));
@@ -392,7 +394,8 @@ impl Client {
         let server = self.api_client_with_timeout(timeout)?;
         let kind = with_client!(&server, client => response_type(client, &name))
             .map_err(|error| to_py_err(&error))?;
-        let (called, caller) = (name.clone(), server.clone());
+        let called = name.clone();
+        let caller = server.clone();
         self.run_call(py, &called, &server, progress, |changes| async move {
             let answer = with_client!(caller, client => invoke(client.with_change_log(changes), &name, given).await)?;
             Ok(TypedResponse(kind, answer))
@@ -457,7 +460,9 @@ impl Client {
 
         let pager_server = server.clone();
         let pager = move |page| {
-            let (server, name, mut given) = (pager_server.clone(), name.clone(), given.clone());
+            let server = pager_server.clone();
+            let name = name.clone();
+            let mut given = given.clone();
             given.page = page;
             async move {
                 match with_client!(server, client => invoke(client, &name, given).await)? {
@@ -498,10 +503,8 @@ impl Client {
         content: &Bound<'_, PyAny>,
         timeout: Option<&Bound<'_, PyAny>>,
     ) -> PyResult<Py<PyAny>> {
-        let (method, path) = (
-            extract_string("method", method)?,
-            extract_string("path", path)?,
-        );
+        let method = extract_string("method", method)?;
+        let path = extract_string("path", path)?;
 
         let Value::Object(mut content) = python_to_json(content, "")? else {
             return Err(to_py_err(&Error::invalid_input(

@@ -174,7 +174,8 @@ impl Driver {
 
     /// Calls a driver method that returns a single result, such as `check` or `preview`, by name.
     fn ask(&self, py: Python<'_>, name: String, given: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
-        let (driver, given) = (self.require_driver()?, python_to_json(given, "")?);
+        let driver = self.require_driver()?;
+        let given = python_to_json(given, "")?;
         run_call(py, self.awaited, async move {
             driver.ask(&name, given).await.map(JsonText)
         })

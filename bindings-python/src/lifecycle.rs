@@ -87,7 +87,8 @@ fn run_interruptible<T: Send>(
 ) -> PyResult<T> {
     const SIGNAL_CHECK_INTERVAL: Duration = Duration::from_millis(50);
     py.detach(|| {
-        let (checked, exception) = (Cell::new(Instant::now()), OnceCell::new());
+        let checked = Cell::new(Instant::now());
+        let exception = OnceCell::new();
         let result = compute(&|| {
             if exception.get().is_none() && checked.get().elapsed() >= SIGNAL_CHECK_INTERVAL {
                 if let Some(error) = Python::try_attach(|py| py.check_signals().err()).flatten() {

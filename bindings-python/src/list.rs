@@ -12,7 +12,8 @@ pub(crate) fn new_list<'py>(
     items: Vec<Box<str>>,
     unreadable: &[Error],
 ) -> PyResult<Bound<'py, PyAny>> {
-    let (models, errors) = (PyList::empty(py), PyList::empty(py));
+    let models = PyList::empty(py);
+    let errors = PyList::empty(py);
     for item in items {
         models.append(JsonSlice::from(item).to_python_object(py, &kind)?)?;
     }

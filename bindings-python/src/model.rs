@@ -258,8 +258,10 @@ impl Model {
         if !this.get_type().is(other.get_type()) {
             return Ok(false);
         }
-        let (this, other) = (this.get(), other.get());
-        let (own, theirs) = (&this.part, &other.part);
+        let this = this.get();
+        let other = other.get();
+        let own = &this.part;
+        let theirs = &other.part;
         Ok(own.text() == theirs.text()
             || this.key_json()? == other.key_json()?
                 && own.parse_value()? == theirs.parse_value()?)
@@ -453,7 +455,8 @@ impl Model {
         operator: CompareOp,
     ) -> PyResult<Bound<'py, PyAny>> {
         let py = slf.py();
-        let (model, text) = (other.cast::<Self>(), other.cast::<PyString>());
+        let model = other.cast::<Self>();
+        let text = other.cast::<PyString>();
         if let (CompareOp::Eq | CompareOp::Ne, Ok(model)) = (operator, &model) {
             let order = if Self::equals(slf, model)? {
                 Ordering::Equal
@@ -506,7 +509,8 @@ impl Model {
 
 /// Returns the field definitions of a generated model class.
 fn record_of_class(class: &Bound<'_, PyType>) -> PyResult<Option<RecordFn>> {
-    let (module, name) = (class.module()?.to_string(), class.name()?.to_string());
+    let module = class.module()?.to_string();
+    let name = class.name()?.to_string();
     Ok(if module.starts_with("palette_maas.maas.") {
         find_record::<maas_client::Client>(&name)
     } else {

@@ -61,7 +61,8 @@ impl IntoPython for Option<ItemBatch> {
         let Some(ItemBatch(kind, found)) = self else {
             return Ok(py.None().into_bound(py));
         };
-        let (mut items, mut unreadable) = (Vec::new(), Vec::new());
+        let mut items = Vec::new();
+        let mut unreadable = Vec::new();
         for item in found {
             match item {
                 Ok(item) => items.push(item),

@@ -392,10 +392,8 @@ impl Testbed {
 
     /// Sets the machine's serial number. Each of its disks gets one too: `serial`, a dash and the disk's name.
     fn set_serial(&self, hostname: &Bound<'_, PyAny>, serial: &Bound<'_, PyAny>) -> PyResult<()> {
-        let (hostname, serial) = (
-            extract_string("hostname", hostname)?,
-            extract_string("serial", serial)?,
-        );
+        let hostname = extract_string("hostname", hostname)?;
+        let serial = extract_string("serial", serial)?;
         let disks = self.with_running(|running| running.region().set_serial(&hostname, &serial))?;
         disks.map(drop).map_err(region_error)
     }
@@ -457,7 +455,8 @@ pub(crate) struct TestbedClock(SimClock);
 impl TestbedClock {
     /// Returns the simulated clock in the form that clients use for waiting.
     pub(crate) fn client_clock(&self) -> Clock {
-        let (now, sleep) = (self.0.clone(), self.0.clone());
+        let now = self.0.clone();
+        let sleep = self.0.clone();
         let clock = Clock::new(move || now.now(), move |duration| sleep.sleep(duration));
 
         let held = self.0.clone();
@@ -478,7 +477,8 @@ impl TestbedClock {
 
     /// Advances the clock by `duration` (seconds or a timedelta), and runs all events that become due.
     fn advance(&self, py: Python<'_>, duration: &Bound<'_, PyAny>) -> PyResult<()> {
-        let (clock, duration) = (self.0.clone(), extract_duration("duration", duration)?);
+        let clock = self.0.clone();
+        let duration = extract_duration("duration", duration)?;
         let advance = PreparedCall::new::<(), _>(ProgressChannel::default(), async move {
             clock.advance(duration).await;
             Ok(())

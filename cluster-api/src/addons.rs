@@ -26,7 +26,9 @@ pub(crate) fn build_addon_objects(
     document: &ClusterDocument,
     options: &Options,
 ) -> (Vec<Value>, Vec<Finding>) {
-    let (mut objects, mut references, mut findings) = (Vec::new(), Vec::new(), Vec::new());
+    let mut objects = Vec::new();
+    let mut references = Vec::new();
+    let mut findings = Vec::new();
     if document.addons.is_empty() {
         let message =
             "no CNI plugin is configured, so nodes will stay NotReady until you install one";
@@ -157,12 +159,14 @@ fn split_into_parts(text: &str) -> Vec<&str> {
     }
     cuts.push(text.len());
     let mut parts = Vec::new();
-    let (mut start, mut length) = (0, 0);
+    let mut start = 0;
+    let mut length = 0;
     for ends in cuts.windows(2) {
         let next = json_length(&text[ends[0]..ends[1]]);
         if length > 0 && length + next > MAX_CLIENT_SIDE_BYTES {
             parts.push(&text[start..ends[0]]);
-            (start, length) = (ends[0], 0);
+            start = ends[0];
+            length = 0;
         }
         length += next;
     }
@@ -183,7 +187,8 @@ pub(crate) fn find_addon_objects<'v>(objects: &[&'v Value], cluster: &Value) -> 
     sets.flat_map(|set| {
         let resources = set.pointer("/spec/resources").and_then(Value::as_array);
         let resources = resources.into_iter().flatten().filter_map(|resource| {
-            let (kind, name) = (string_at(resource, "/kind")?, string_at(resource, "/name")?);
+            let kind = string_at(resource, "/kind")?;
+            let name = string_at(resource, "/name")?;
             find_object(objects, kind, name)
         });
         core::iter::once(*set).chain(resources).collect::<Vec<_>>()

@@ -130,7 +130,8 @@ fn earlier_shared_fields(
     });
     let mut earlier = recorded.next().unwrap_or_default();
 
-    let (old, new) = (json!(imported), json!(desired));
+    let old = json!(imported);
+    let new = json!(desired);
     for field in SHARED_FIELDS
         .into_iter()
         .filter(|field| old[field] != new[field])
@@ -244,7 +245,8 @@ fn three_way_merge(base: &Value, current: &Value, desired: &Value) -> Value {
         (Value::Object(others), Value::Object(fields)) => {
             let names: BTreeSet<&String> = others.keys().chain(fields.keys()).collect();
             let merged = names.into_iter().filter_map(|name| {
-                let (base, other) = (base.get(name), others.get(name));
+                let base = base.get(name);
+                let other = others.get(name);
                 let value = match (other, fields.get(name)) {
                     // Do not add an unchanged field that the existing object omits.
                     (None, Some(value)) => (base != Some(value)).then(|| value.clone()),
@@ -274,7 +276,8 @@ fn merge_lists_by_name(base: &Value, others: &[Value], items: &[Value]) -> Optio
             .map(|item| Some((name(item)?, item.clone())))
             .collect()
     };
-    let (mut merged, items) = (by_name(others)?, by_name(items)?);
+    let mut merged = by_name(others)?;
+    let items = by_name(items)?;
     let base = by_name(base.as_array().map_or(&[], Vec::as_slice))?;
     let is_in =
         |list: &[(String, Value)], name: &String| list.iter().any(|(listed, _)| listed == name);

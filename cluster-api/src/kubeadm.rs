@@ -73,7 +73,8 @@ pub(crate) fn worker_config(document: &ClusterDocument, pool: &WorkerPoolDocumen
 }
 
 fn common_config(document: &ClusterDocument) -> Value {
-    let (ntp, keys) = (&document.ntp_servers, &document.ssh_keys);
+    let ntp = &document.ntp_servers;
+    let keys = &document.ssh_keys;
     object_without_empty_fields([
         (
             "ntp",

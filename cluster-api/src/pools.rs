@@ -274,7 +274,8 @@ fn build_machine_template(
 
 fn reference_to(object: &Value, api_version: &str) -> Value {
     let text = |pointer: &str| object.pointer(pointer).and_then(Value::as_str);
-    let (kind, name) = (text("/kind"), text("/metadata/name"));
+    let kind = text("/kind");
+    let name = text("/metadata/name");
     build_object_reference(
         api_version,
         kind.unwrap_or_default(),

@@ -714,7 +714,8 @@ fn required_max_parallel(surge: &Value, unavailable: &Value, size: u32) -> u32 {
         Some(count) => Some(Pct::Count(u32::try_from(count).unwrap_or(u32::MAX))),
         None => value.as_str().and_then(|text| text.parse::<Pct>().ok()),
     };
-    let (surge, unavailable) = (share(surge), share(unavailable));
+    let surge = share(surge);
+    let unavailable = share(unavailable);
     let surge = surge.map_or(1, |surge| surge.up(size));
     let unavailable = unavailable.map_or(1, |unavailable| unavailable.down(size));
     surge.max(unavailable).max(1)
@@ -730,7 +731,8 @@ fn read_rollout_settings(fields: &mut Value, strategy: Option<&Value>) {
         let number = strategy.pointer(&format!("/rollingUpdate/{name}"));
         number.cloned().unwrap_or(json!(default))
     };
-    let (surge, unavailable) = (number("maxSurge", 1), number("maxUnavailable", 0));
+    let surge = number("maxSurge", 1);
+    let unavailable = number("maxUnavailable", 0);
     let (rule, parallel) = match (parse_count(&surge), parse_count(&unavailable)) {
         (Some(parallel @ 1..), Some(0)) => (json!("expand_first"), parallel),
         (Some(0), Some(parallel @ 1..)) => (json!("contract_first"), parallel),

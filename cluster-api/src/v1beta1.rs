@@ -150,7 +150,8 @@ fn move_duration(object: &mut Value, from: &str, to: &str) {
 
 /// Parses a duration such as `1h30m` into seconds.
 fn parse_duration_seconds(length: &str) -> Option<u64> {
-    let (mut seconds, mut number) = (0, String::new());
+    let mut seconds = 0;
+    let mut number = String::new();
     for letter in length.chars() {
         let unit = match letter {
             '0'..='9' => {

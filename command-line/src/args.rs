@@ -79,7 +79,8 @@ fn parse_request_timeout(text: &str) -> Result<std::time::Duration, String> {
 impl GlobalArgs {
     /// Applies the global options that were given after an API command. They take precedence.
     pub(crate) fn override_with_subcommand_args(&mut self, call: &Self) {
-        let (output_args, overrides) = (&mut self.output_args, call.output_args.clone());
+        let output_args = &mut self.output_args;
+        let overrides = call.output_args.clone();
         output_args.output = overrides.output.or(output_args.output.take());
         output_args.sort_by = overrides.sort_by.or(output_args.sort_by.take());
         output_args.no_headers |= overrides.no_headers;

@@ -140,7 +140,8 @@ impl Problem {
 
     /// Adds the line `label: value`, unless the value is empty.
     pub(crate) fn with_evidence(mut self, label: &str, value: impl Into<Message>) -> Self {
-        let (label, value) = (label.to_owned(), self.store_suggestions(value.into()));
+        let label = label.to_owned();
+        let value = self.store_suggestions(value.into());
         if !value.is_empty() {
             self.evidence.push(Evidence { label, value });
         }

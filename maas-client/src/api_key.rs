@@ -91,11 +91,9 @@ impl fmt::Debug for ApiKey {
 /// Formats a token response as `consumer:token:secret`. Returns `None` if a part is missing.
 pub(crate) fn format_api_key(token: &BTreeMap<String, String>) -> Option<Secret> {
     let part = |name: &str| token.get(name).map(String::as_str);
-    let (consumer, key, secret) = (
-        part("consumer_key")?,
-        part("token_key")?,
-        part("token_secret")?,
-    );
+    let consumer = part("consumer_key")?;
+    let key = part("token_key")?;
+    let secret = part("token_secret")?;
     Some(Secret::new(format!("{consumer}:{key}:{secret}")))
 }
 

@@ -130,7 +130,8 @@ impl DhcpSnippets {
         #[of(DhcpSnippet)] dhcp_snippet: i64,
         options: &UpdateDhcpSnippet,
     ) -> Result<DhcpSnippet, Error> {
-        let (mut options, present) = (options.clone(), self.get(dhcp_snippet).await?);
+        let mut options = options.clone();
+        let present = self.get(dhcp_snippet).await?;
         // If `value` is omitted, MAAS's `DHCPSnippetForm` stores the ID of the current text as the new text. It also
         // cannot clear the node or subnet.
         options.value.get_or_insert(present.value);

@@ -61,7 +61,9 @@ impl DnsRecords {
         if let Some(fqdn) = &filter.fqdn
             && let Some((name, domain)) = self.client.split_srv_or_wildcard_fqdn(fqdn).await?
         {
-            (filter.fqdn, filter.name, filter.domain) = (None, Some(name), Some(domain));
+            filter.fqdn = None;
+            filter.name = Some(name);
+            filter.domain = Some(domain);
         }
         self.read_all(&filter).await
     }
@@ -86,7 +88,8 @@ impl DnsRecords {
         ttl: Option<u32>,
     ) -> Result<DnsRecord, Error> {
         let (name, domain) = self.client.split_srv_or_wildcard_fqdn(fqdn).await?.unzip();
-        let (name, domain) = (name.as_deref(), domain.as_deref());
+        let name = name.as_deref();
+        let domain = domain.as_deref();
         self.add(fqdn, name, domain, rrtype, rrdata, ttl).await
     }
 

@@ -98,7 +98,9 @@ impl DnsResources {
         if let Some(fqdn) = &filter.fqdn
             && let Some((name, domain)) = self.client.split_srv_or_wildcard_fqdn(fqdn).await?
         {
-            (filter.fqdn, filter.name, filter.domain) = (None, Some(name), Some(domain));
+            filter.fqdn = None;
+            filter.name = Some(name);
+            filter.domain = Some(domain);
         }
         self.read_all(&filter).await
     }

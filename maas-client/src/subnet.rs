@@ -291,7 +291,8 @@ impl Subnets {
         let mut options = options.clone();
 
         // MAAS reads `fabric` and `vid` only for a new subnet (`forms/subnet.py`).
-        let (fabric, vid) = (options.fabric.take(), options.vid.take());
+        let fabric = options.fabric.take();
+        let vid = options.vid.take();
         if fabric.is_some() || vid.is_some() {
             match options.vlan {
                 Some(vlan) => self

@@ -116,10 +116,8 @@ impl Tags {
         options: &UpdateTagNodes,
     ) -> Result<TagUpdate, Error> {
         let mut update = self.change_nodes(tag, options).await?;
-        let (add, remove) = (
-            unique_system_ids(&options.add),
-            unique_system_ids(&options.remove),
-        );
+        let add = unique_system_ids(&options.add);
+        let remove = unique_system_ids(&options.remove);
 
         let mut missing = MissingNodes::default();
         // MAAS counts only existing nodes, so a lower count means that some may be missing.

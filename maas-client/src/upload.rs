@@ -91,8 +91,9 @@ fn read_chunk(content: &mut impl Read, part: &mut Vec<u8>) -> Result<(), Error> 
 
 /// The SHA-256 in hexadecimal digits, and the size in bytes.
 fn sha256_and_size(content: &mut impl Read) -> Result<(String, u64), Error> {
-    let (mut hash, mut size, mut part) =
-        (Context::new(&SHA256), 0, Vec::with_capacity(CHUNK_BYTES));
+    let mut hash = Context::new(&SHA256);
+    let mut size = 0;
+    let mut part = Vec::with_capacity(CHUNK_BYTES);
     loop {
         read_chunk(content, &mut part)?;
         if part.is_empty() {
@@ -144,7 +145,8 @@ impl ProgressFormat {
         reason = "a fraction with 53 bits tells the byte of files up to a petabyte"
     )]
     fn received_bytes(self, file: &BootResourceFile) -> u64 {
-        let (progress, size) = (file.progress.unwrap_or_default(), file.size as f64);
+        let progress = file.progress.unwrap_or_default();
+        let size = file.size as f64;
         let bytes = match self {
             _ if progress <= 0.0 => 0.0,
             Self::Inverse => size / progress,
@@ -230,7 +232,9 @@ impl BootResources {
         let progress = self.detect_progress_format().await?;
         let mut part = Vec::with_capacity(CHUNK_BYTES);
         let mut image = image;
-        let (mut max_offset, mut stalled_attempts, mut refused) = (0, 0, None::<Error>);
+        let mut max_offset = 0;
+        let mut stalled_attempts = 0;
+        let mut refused = None::<Error>;
 
         while let Some(file) = incomplete_file(&image, &sha256) {
             let start = progress.received_bytes(file);

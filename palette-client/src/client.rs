@@ -570,7 +570,8 @@ impl Client {
     ) -> Pager<T> {
         let client = self.clone();
         Pager::new(move |token| {
-            let (client, args) = (client.clone(), args.clone());
+            let client = client.clone();
+            let args = args.clone();
             async move {
                 client
                     .fetch_and_decode_page(definition, args, token, decode_item, size_of_val)

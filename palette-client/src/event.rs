@@ -189,7 +189,8 @@ impl ClusterHandle {
     /// Fetches the events that have not been reported yet, newest first.
     async fn events_since(&self, cursor: &EventCursor) -> Result<Vec<Event>, Error> {
         let mut new_events: Vec<Event> = Vec::new();
-        let (mut size, limits) = (ListSize::default(), self.client.limits());
+        let mut size = ListSize::default();
+        let limits = self.client.limits();
         loop {
             let offset = u32::try_from(new_events.len()).unwrap_or(u32::MAX);
             let page = self.newest(NEWEST_FIRST, PAGE_SIZE, offset).await?;

@@ -32,7 +32,8 @@ impl Client {
 
         let mut filter = PackVersionFilter::new();
         filter.cloud = Some(cloud.to_owned()).filter(|cloud| !matches!(&**cloud, "" | "all"));
-        let (mut found, mut known_tags) = (Vec::<(&str, Pack)>::new(), Vec::new());
+        let mut found = Vec::<(&str, Pack)>::new();
+        let mut known_tags = Vec::new();
         for family in families
             .iter()
             .filter(|family| family.spec.name == registry_name)

@@ -89,7 +89,8 @@ pub(crate) fn expand_top_level_aliases(mut words: Vec<OsString>) -> Vec<OsString
             .and_then(|word| word.to_str())
             .unwrap_or_default()
     };
-    let (first, second) = (text(index).to_owned(), text(index + 1).to_owned());
+    let first = text(index).to_owned();
+    let second = text(index + 1).to_owned();
     if first == "kubeconfig" {
         return rewrite_kubeconfig_output_flag(words);
     }
@@ -226,7 +227,8 @@ pub(crate) fn positional_indices(words: &[OsString], command: &Command) -> Vec<u
         let option = command.get_arguments().find(is_named);
         option.is_some_and(|option| option.get_action().takes_values())
     };
-    let (mut indices, mut index) = (Vec::new(), 1);
+    let mut indices = Vec::new();
+    let mut index = 1;
     while let Some(word) = words.get(index) {
         if !starts_with_dash(word) {
             indices.push(index);
@@ -292,7 +294,8 @@ pub(crate) fn expand_api_aliases(mut words: Vec<OsString>, known: &ApiCommands) 
             .and_then(|word| word.to_str())
             .unwrap_or_default()
     };
-    let (resource, call) = (text(0).to_owned(), text(1).to_owned());
+    let resource = text(0).to_owned();
+    let call = text(1).to_owned();
     if resource.is_empty() {
         return words;
     }

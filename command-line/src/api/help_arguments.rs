@@ -161,7 +161,9 @@ const EXAMPLE_OBJECTS: &[(&str, &str)] = &[
 
 /// Returns the help text and example value of an argument. The most specific entry wins.
 fn find_entry(known: &ApiCommand, field: &Field) -> Option<(&'static str, &'static str)> {
-    let (class, function, name) = (known.class, known.call.function, field.name);
+    let class = known.class;
+    let function = known.call.function;
+    let name = field.name;
     let mut keys = vec![
         format!("{class}.{function}.{name}"),
         format!("{class}.{name}"),

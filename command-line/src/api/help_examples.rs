@@ -100,7 +100,8 @@ fn command_line(client: &str, resource: &str, known: &ApiCommand) -> String {
         if is_positional {
             words.push(example_value(known, field));
         } else if is_required {
-            let (name, value) = (field.name.replace('_', "-"), example_value(known, field));
+            let name = field.name.replace('_', "-");
+            let value = example_value(known, field);
             words.push(format!("--{name}={value}"));
         }
     }

@@ -300,10 +300,8 @@ async fn execute_api_call<A: Api>(
 impl CallRequest<'_> {
     /// Fails with `error`. If a not-found error does not name the missing resource, the name is added.
     fn report_error(&self, error: Error) -> Result<(), ExitReason> {
-        let (name, text) = (
-            self.resource_name_for_not_found_error(&error),
-            error.to_string(),
-        );
+        let name = self.resource_name_for_not_found_error(&error);
+        let text = error.to_string();
         if error.kind() == ErrorKind::NotFound && !text.contains(&name) {
             Err(error.with_evidence("requested", name).into())
         } else {

@@ -148,7 +148,8 @@ pub(crate) fn canonicalize_subcommand_names(
 ) -> (Vec<OsString>, Option<(&ApiCommand, usize)>) {
     let mut texts = words.iter().map_while(|word| word.to_str());
     let mut next = || texts.next().unwrap_or_default().replace('-', "_");
-    let (first, second) = (next(), next());
+    let first = next();
+    let second = next();
     let third = next();
 
     let mut named = CallName::from_user_spelling(known, &first, &second);
@@ -165,7 +166,8 @@ pub(crate) fn canonicalize_subcommand_names(
         named.call = second;
     }
 
-    let (resource, call) = (named.resource, named.call);
+    let resource = named.resource;
+    let call = named.call;
     let found = known.get(&*resource).and_then(|calls| calls.get(&*call));
     let Some(found) = found else {
         for (word, text) in words.iter_mut().zip([&resource, &call]) {
@@ -316,7 +318,8 @@ fn convert_options_to_positionals(
         .collect();
 
     let mut named: BTreeMap<usize, Vec<OsString>> = BTreeMap::new();
-    let (mut options, mut others) = (Vec::new(), Vec::new());
+    let mut options = Vec::new();
+    let mut others = Vec::new();
     let mut rest = words.iter().cloned();
     while let Some(word) = rest.next() {
         let text = word.to_string_lossy();

@@ -134,10 +134,8 @@ impl CallRequest<'_> {
         });
         let all: Vec<&Field> = fields.collect();
         let is_in_path = |field: &&&Field| {
-            let (plain, long) = (
-                format!("{{{}}}", field.name),
-                format!("{{+{}}}", field.name),
-            );
+            let plain = format!("{{{}}}", field.name);
+            let long = format!("{{+{}}}", field.name);
             path.contains(&plain) || path.contains(&long)
         };
         let is_reference = |field: &&&Field| {

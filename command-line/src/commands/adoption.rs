@@ -36,7 +36,8 @@ impl DeployedMachineArgs {
         let mut options = AdoptOptions::new()
             .tags(self.tag)
             .ignore_agent_name(self.ignore_agent_name);
-        (options.zone, options.resource_pool) = (self.zone, self.resource_pool);
+        options.zone = self.zone;
+        options.resource_pool = self.resource_pool;
         options
     }
 }
@@ -106,10 +107,8 @@ pub(crate) async fn adopt(
     let driver = adoption_driver(&*invocation.resolve_api_config()?)?;
     if arguments.dry_run {
         let preview = driver.preview_adopt(&document, &options).await?;
-        let (mut view, code) = (
-            preview.view(shows_all(invocation)),
-            u8::from(!preview.feasible),
-        );
+        let mut view = preview.view(shows_all(invocation));
+        let code = u8::from(!preview.feasible);
         view.problems_mut()
             .iter_mut()
             .for_each(|problem| problem.set_file(&file));
@@ -131,10 +130,8 @@ pub(crate) async fn disown(
     };
     if arguments.dry_run {
         let preview = driver.preview_disown(&name, arguments.machines).await?;
-        let (view, code) = (
-            preview.view(shows_all(invocation)),
-            u8::from(!preview.feasible),
-        );
+        let view = preview.view(shows_all(invocation));
+        let code = u8::from(!preview.feasible);
         return print_plan(invocation, preview, view, code);
     }
     invocation

@@ -61,10 +61,8 @@ pub(crate) async fn run(
     }
 
     if let Some((server, proxy)) = lifecycle_driver::doctor::kubernetes_route() {
-        let (server, route) = (
-            format_url_without_credentials(&server),
-            describe_route(proxy.as_ref()),
-        );
+        let server = format_url_without_credentials(&server);
+        let route = describe_route(proxy.as_ref());
         log!("The current Kubernetes context is at {server} ({route}); no request is sent to it");
     }
 
@@ -145,7 +143,8 @@ fn describe_route(proxy: Option<&ProxyServer>) -> String {
 }
 
 fn untested_version_warning((major, minor): (u32, u32)) -> String {
-    let ((first, second), (third, fourth)) = (OLDEST_MAAS, NEWEST_MAAS);
+    let (first, second) = OLDEST_MAAS;
+    let (third, fourth) = NEWEST_MAAS;
     format!(
         "MAAS {major}.{minor} is untested: palette-maas supports MAAS {first}.{second} to {third}.{fourth}"
     )

@@ -249,7 +249,8 @@ async fn verify_url_or_api_key(variable: &str, stored: &Variables) -> Result<Str
         }
         "PALETTE_API_KEY" => {
             let user = servers.palette_client()?.whoami().await?;
-            let (url, organization) = (url("PALETTE_URL"), user.org_name);
+            let url = url("PALETTE_URL");
+            let organization = user.org_name;
             format!("Logged in to Palette at {url}, organization \"{organization}\"")
         }
         _ => {

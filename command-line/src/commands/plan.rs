@@ -109,7 +109,8 @@ pub(crate) async fn run_preflight_checks(
     let checks = invocation
         .run_preflights(backend, &arguments.bootstrap, &documents)
         .await;
-    let (mut is_ok, mut found) = (true, Vec::new());
+    let mut is_ok = true;
+    let mut found = Vec::new();
     for (document, checked) in documents.iter().zip(checks) {
         let shown: Vec<_> = if is_human_readable_format(invocation) {
             checked
@@ -164,7 +165,9 @@ pub(crate) async fn run(
     let plans = plan_members(&members).await;
     let estimate = plans.estimate(arguments.schedule.to_options()).await;
 
-    let (mut planned, mut sections, mut views) = (Vec::new(), Vec::new(), Vec::new());
+    let mut planned = Vec::new();
+    let mut sections = Vec::new();
+    let mut views = Vec::new();
     for (SetMember { document, driver }, preview) in members.iter().zip(plans.into_previews()) {
         let mut shown = Vec::new();
         if let Ok(preview) = &preview {
@@ -234,7 +237,8 @@ async fn plan_offline(
         log_document_warnings(&it.document, &[]);
     }
 
-    let (spare_machines, max_lost) = (arguments.spare_machines, arguments.max_lost);
+    let spare_machines = arguments.spare_machines;
+    let max_lost = arguments.max_lost;
     let (versions, previews) = run_cancellable(move |is_cancelled| {
         let previews = preview_versions(&versions, spare_machines, max_lost, is_cancelled);
         (versions, previews)
@@ -247,8 +251,10 @@ async fn plan_offline(
         arguments.schedule.to_options(),
     );
 
-    let (mut planned, mut views) = (Vec::new(), Vec::new());
-    let (mut is_feasible, mut has_work) = (true, false);
+    let mut planned = Vec::new();
+    let mut views = Vec::new();
+    let mut is_feasible = true;
+    let mut has_work = false;
     for (Versions { document, .. }, preview) in versions.iter().zip(previews) {
         is_feasible &= preview.as_ref().is_ok_and(|preview| preview.feasible);
         if let Ok(preview) = &preview {

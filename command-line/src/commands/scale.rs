@@ -89,7 +89,8 @@ pub(crate) async fn run(
 ) -> Result<(), ExitReason> {
     let name = arguments.name;
     let (pool, size) = arguments.size.parse(&["scale", &name])?;
-    let (backend, pool) = (arguments.backend, pool.as_deref());
+    let backend = arguments.backend;
+    let pool = pool.as_deref();
 
     let preview = async |driver: &AnyDriver| match driver {
         AnyDriver::Pools(_) => Err(Error::invalid_input(format!(

@@ -161,7 +161,8 @@ pub(crate) async fn run(
     let is_dry_run = arguments.dry_run || file.is_some();
 
     let (name, document) = parse_name_or_document_file_argument(&arguments.name)?;
-    let (backend, options) = (&arguments.backend, arguments.to_service_options());
+    let backend = &arguments.backend;
+    let options = arguments.to_service_options();
     let document = document.as_ref();
 
     let preview = async |driver: &AnyDriver| {
@@ -219,10 +220,8 @@ pub(crate) async fn run(
         if let Some(file) = file.filter(|_| preview.feasible()) {
             file.save(&[&preview])?;
         }
-        let (view, code) = (
-            on_targets(preview.view(shows_all)),
-            u8::from(!preview.feasible()),
-        );
+        let view = on_targets(preview.view(shows_all));
+        let code = u8::from(!preview.feasible());
         return print_plan(invocation, preview, view, code);
     }
 
@@ -235,7 +234,8 @@ pub(crate) async fn run(
         return invocation.output.print_value(&serviced.name, &serviced);
     }
 
-    let (mut preview, mut attempt) = (preview, Attempt::First);
+    let mut preview = preview;
+    let mut attempt = Attempt::First;
     loop {
         invocation.remember_printed_plan_warnings(&preview.warnings);
         log_plan(&on_targets(preview.view(shows_all)));

@@ -202,7 +202,8 @@ async fn list_clusters(
 
 impl ClusterRow {
     fn from_palette_cluster_summary(cluster: &ClusterSummary) -> Self {
-        let (spec, status) = (&cluster.spec, &cluster.status);
+        let spec = &cluster.spec;
+        let status = &cluster.status;
         let pools = spec
             .cloud_config
             .iter()

@@ -271,7 +271,8 @@ impl Invocation {
         bootstrap: &BootstrapArgs,
         documents: &[AnyDocument],
     ) -> Vec<Result<Preflight, Error>> {
-        let (mut members, mut without_driver) = (Vec::new(), Vec::new());
+        let mut members = Vec::new();
+        let mut without_driver = Vec::new();
         for (index, document) in documents.iter().enumerate() {
             match self.create_driver_for_apply(backend, document).await {
                 Ok(driver) => members.push(SetMember {

@@ -94,7 +94,8 @@ fn format_missing_options<'a>(
     options: impl IntoIterator<Item = (&'a str, Option<&'a String>)>,
 ) -> String {
     let options = options.into_iter().filter_map(|(name, value)| {
-        let (flag, value) = (format!("--{name}"), value?);
+        let flag = format!("--{name}");
+        let value = value?;
         // After a space, a value with a leading dash would be read as an option.
         let separator = if value.starts_with('-') { '=' } else { ' ' };
         (!arguments.contains(&&*flag))

@@ -232,7 +232,8 @@ fn help_flag() -> Arg {
 /// Returns a template that lists the commands by group, because clap has only one heading for subcommands.
 fn top_level_template(root: &Command) -> StyledStr {
     let styles = root.get_styles();
-    let (header, literal) = (styles.get_header(), styles.get_literal());
+    let header = styles.get_header();
+    let literal = styles.get_literal();
     let names = root.get_subcommands().map(Command::get_name);
     let width = names.map(str::len).max().unwrap_or_default();
     let mut page = StyledStr::from("{about}\n\n{usage-heading} {usage}\n");

@@ -70,7 +70,8 @@ fn find_command(mut words: &[OsString]) -> Command {
     while let Some(&index) = positional_indices(words, found).first()
         && let Some(inner) = found.find_subcommand(&words[index])
     {
-        (found, words) = (inner, &words[index..]);
+        found = inner;
+        words = &words[index..];
     }
     found.clone()
 }

@@ -148,7 +148,8 @@ pub(crate) fn read_requested_deletions(
     operands: &[String],
     files: &FilenameArgs,
 ) -> Result<Vec<RequestedDeletion>, Error> {
-    let (mut requested, mut paths) = (Vec::<RequestedDeletion>::new(), Vec::new());
+    let mut requested = Vec::<RequestedDeletion>::new();
+    let mut paths = Vec::new();
     for operand in operands {
         let (kind, name) = match split_kind_and_name(operand) {
             Some((kind, name)) => (Some(kind), name),

@@ -496,7 +496,9 @@ pub(crate) fn split_title_and_path(text: &str) -> (String, &str) {
 
 /// Splits at the commas that are outside brackets and quotes.
 pub(crate) fn split_column_specs(text: &str) -> Vec<&str> {
-    let (mut parts, mut begin, mut depth) = (Vec::new(), 0, 0);
+    let mut parts = Vec::new();
+    let mut begin = 0;
+    let mut depth = 0;
     for (at, character) in chars_outside_quotes(text) {
         match character {
             '[' | '{' => depth += 1,

@@ -59,7 +59,9 @@ impl<T: Serialize> Serialize for DocumentResult<T> {
         let mut value = match &self.result {
             Ok(outcome) => serde_json::to_value(outcome).map_err(serde::ser::Error::custom)?,
             Err(error) => {
-                let (code, message, hint) = (error.code(), error.message(), error.hint());
+                let code = error.code();
+                let message = error.message();
+                let hint = error.hint();
                 json!({"error": {"code": code, "message": message, "hint": hint}})
             }
         };

@@ -237,7 +237,8 @@ impl Timeline {
             LEFT + WIDTH + 30.0
         );
         for at in axis_ticks(end) {
-            let (x, bottom) = (x(at), height - 18.0);
+            let x = x(at);
+            let bottom = height - 18.0;
             let _ = write!(
                 svg,
                 "<line class=\"grid\" x1=\"{x:.1}\" x2=\"{x:.1}\" y1=\"10\" y2=\"{bottom:.0}\"/>\
@@ -283,7 +284,9 @@ impl Timeline {
                 let next = node.phases.get(index + 1);
                 let until = next.map_or(end, |(next, _)| *next);
                 let class = phase.css_class();
-                let (phase, from, to) = (phase.name(), x(*since), x(until));
+                let phase = phase.name();
+                let from = x(*since);
+                let to = x(until);
                 let _ = write!(
                     svg,
                     "<rect class=\"{class}\" x=\"{from:.1}\" y=\"{y:.0}\" width=\"{:.1}\" height=\"15\" rx=\"2\">\
@@ -301,7 +304,8 @@ impl Timeline {
 
 impl Section {
     fn to_html(&self) -> String {
-        let (title, summary) = (escape_html(&self.title), escape_html(&self.summary));
+        let title = escape_html(&self.title);
+        let summary = escape_html(&self.summary);
         let start = Timestamp::from_millisecond(self.timeline.start_ms).unwrap_or_default();
         let start = start.to_zoned(TimeZone::system());
         let steps = self.timeline.steps.iter();
@@ -314,7 +318,8 @@ impl Section {
         });
         let steps: Vec<String> = steps.collect();
         let key = Phase::ALL.map(|phase| {
-            let (class, name) = (phase.css_class(), phase.name());
+            let class = phase.css_class();
+            let name = phase.name();
             format!("<span style=\"background: var(--{class})\"></span>{name}")
         });
         if self.timeline.steps.is_empty() {

@@ -142,7 +142,8 @@ fn delimiter(text: &str, min: usize) -> String {
 }
 
 fn code_span(text: &str) -> String {
-    let (text, ticks) = (one_line(text), delimiter(text, 1));
+    let ticks = delimiter(text, 1);
+    let text = one_line(text);
     let padding = if ticks.len() > 1 { " " } else { "" };
     format!("{ticks}{padding}{text}{padding}{ticks}")
 }

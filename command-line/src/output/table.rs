@@ -303,7 +303,8 @@ fn compare_in_natural_order(a: &Value, b: &Value) -> Ordering {
     if let (Some(a), Some(b)) = (a.as_f64(), b.as_f64()) {
         return a.total_cmp(&b);
     }
-    let (a, b) = (format_json_as_cell(a), format_json_as_cell(b));
+    let a = format_json_as_cell(a);
+    let b = format_json_as_cell(b);
     split_into_natural_sort_tokens(&a)
         .cmp(split_into_natural_sort_tokens(&b))
         .then_with(|| a.cmp(&b))

@@ -209,7 +209,8 @@ async fn run(arguments: &Arguments) -> Result<Calls, Error> {
         return Ok(table);
     }
 
-    let (version, user) = (maas.version().await?, maas.whoami().await?);
+    let version = maas.version().await?;
+    let user = maas.whoami().await?;
     println!(
         "MAAS {} at {}, as {}",
         version.version,

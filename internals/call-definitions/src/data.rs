@@ -41,7 +41,8 @@ pub(crate) fn expand_data(derives: &TokenStream, item: TokenStream) -> syn::Resu
 /// The ordinary derive would fill the fields from an array in their order, so `[]` would be a valid policy.
 fn deserialize_from_object(item: &DeriveInput, fields: &Fields) -> TokenStream {
     let is_serde = |attribute: &Attribute| attribute.path().is_ident("serde");
-    let (ident, name) = (&item.ident, item.ident.to_string());
+    let ident = &item.ident;
+    let name = item.ident.to_string();
     let attributes = item.attrs.iter().filter(|attribute| is_serde(attribute));
     let mut fields = fields.clone();
     for field in &mut fields {

@@ -184,7 +184,8 @@ fn record_metadata(item: &ItemStruct, fields: &[ParsedField], more: &TokenStream
 pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let mut key = quote! { None };
     let mut key_name = None;
-    let (mut names, mut names_any) = (Vec::new(), false);
+    let mut names = Vec::new();
+    let mut names_any = false;
     let mut text = None::<LitStr>;
     let mut tag = quote! { None };
     let mut also = Vec::new();
@@ -241,13 +242,16 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
         ));
     }
 
-    let (names, text) = (record_fn_tokens(&names), option_tokens(&text));
+    let names = record_fn_tokens(&names);
+    let text = option_tokens(&text);
     let record = record_metadata(
         &item,
         &fields,
         &quote! { key: #key, names: #names, names_any: #names_any, tag: #tag, text: #text, also: &[#(#also),*], input: None, },
     );
-    let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
+    let attributes = &item.attrs;
+    let visibility = &item.vis;
+    let ident = &item.ident;
     let accessors = metadata_accessors(ident, &fields);
     let named = key_conversions(ident, key_name.as_deref(), &fields);
     let declared = fields.iter().map(|described| &described.field);
@@ -457,7 +461,9 @@ pub(crate) fn expand_options(
         },
     );
 
-    let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
+    let attributes = &item.attrs;
+    let visibility = &item.vis;
+    let ident = &item.ident;
     let declared = fields.iter().map(|described| &described.field);
     let idents: Vec<_> = fields
         .iter()
@@ -468,7 +474,9 @@ pub(crate) fn expand_options(
         .iter()
         .map(|described| generate_setter(&described.field, SetterInput::Converted));
     let puts = fields.iter().map(|described| {
-        let (name, ident, kind) = (&described.name, &described.field.ident, &described.field.ty);
+        let name = &described.name;
+        let ident = &described.field.ident;
+        let kind = &described.field.ty;
         let put = quote! { given.put_field(#name, &self.#ident); };
         if described.marks.is_omissible {
             quote! { if self.#ident != <#kind>::default() { #put } }
@@ -606,7 +614,8 @@ pub(crate) enum SetterInput {
 
 /// Generates a field's setter. The setter appends to a filter, and replaces any other value.
 pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream {
-    let (ident, kind): (&Option<Ident>, &Type) = (&field.ident, &field.ty);
+    let ident: &Option<Ident> = &field.ident;
+    let kind: &Type = &field.ty;
     let docs: Vec<&Attribute> = field
         .attrs
         .iter()

@@ -91,8 +91,11 @@ pub(crate) fn expand_open_enum(
         ));
     }
 
-    let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
-    let (name, doc) = (ident.to_string(), document::doc_comment(attributes));
+    let attributes = &item.attrs;
+    let visibility = &item.vis;
+    let ident = &item.ident;
+    let name = ident.to_string();
+    let doc = document::doc_comment(attributes);
     let variants = item.variants.iter();
     let idents: Vec<_> = values.iter().map(|value| &value.ident).collect();
     let names: Vec<_> = values.iter().map(|value| &value.name).collect();
@@ -103,7 +106,8 @@ pub(crate) fn expand_open_enum(
         .collect();
 
     let described = values.iter().zip(&docs).map(|(value, doc)| {
-        let (name, label) = (&value.name, &value.label);
+        let name = &value.name;
+let label = &value.label;
         let constant = value.ident.to_string();
         let number = match &value.number {
             Some(number) => quote! { Some(#number) },

@@ -87,10 +87,12 @@ fn generate_struct_reader(item: &DeriveInput, fields: &Fields) -> syn::Result<To
     let check = ReadAttributes::from_attributes(&item.attrs)?.check;
     let check = check.map(|check| quote! { #check(&mut fields); });
 
-    let (mut taken, mut initializers) = (Vec::new(), Vec::new());
+    let mut taken = Vec::new();
+    let mut initializers = Vec::new();
     for field in fields {
         let marks = ReadAttributes::from_attributes(&field.attrs)?;
-        let (ident, kind) = (field.ident.as_ref(), &field.ty);
+        let ident = field.ident.as_ref();
+        let kind = &field.ty;
         let name = ident.map(ToString::to_string).unwrap_or_default();
         let local = format_ident!("read_{name}");
         let name = marks.rename.unwrap_or(name);
@@ -140,10 +142,13 @@ pub(crate) fn derive_new(item: TokenStream) -> syn::Result<TokenStream> {
         return Err(Error::new_spanned(name, "expected a struct"));
     };
 
-    let (mut taken, mut initializers, mut setters) = (Vec::new(), Vec::new(), Vec::new());
+    let mut taken = Vec::new();
+    let mut initializers = Vec::new();
+    let mut setters = Vec::new();
     for field in &data.fields {
         let marks = ReadAttributes::from_attributes(&field.attrs)?;
-        let (ident, kind) = (&field.ident, &field.ty);
+        let ident = &field.ident;
+        let kind = &field.ty;
         if marks.new.is_none() {
             setters.push(generate_setter(field, SetterInput::Parsed));
         }

@@ -55,9 +55,11 @@ pub(crate) struct Place {
 impl Place {
     pub(crate) fn at_end_of(prefix: &str) -> Self {
         let mut open: Vec<Container> = Vec::new();
-        let (mut value_start, mut last) = (None, "");
+        let mut value_start = None;
+        let mut last = "";
         for range in tokens(prefix) {
-            (value_start, last) = (Some(range.start), &prefix[range.clone()]);
+            value_start = Some(range.start);
+            last = &prefix[range.clone()];
             let start = range.start;
             match (last, open.last_mut().map(|container| &mut container.entry)) {
                 ("{", _) => open.push(Container { start, entry: None }),
@@ -70,7 +72,8 @@ impl Place {
                 (",", Some(entry)) => *entry = None,
                 (_, Some(entry @ None)) => {
                     let key: String = serde_json::from_str(last).unwrap_or_default();
-                    (*entry, value_start) = (Some(Segment::Key(key)), None);
+                    *entry = Some(Segment::Key(key));
+                    value_start = None;
                 }
                 _ => {}
             }

@@ -110,7 +110,8 @@ impl Change {
     /// Returns the old and the new value for display. Each is `None` if it is not set, and hidden if it may be secret.
     #[must_use]
     pub fn displayed_values(&self) -> [Option<String>; 2] {
-        let (old, new) = (self.old.as_ref(), self.new.as_ref());
+        let old = self.old.as_ref();
+        let new = self.new.as_ref();
         [(old, new), (new, old)]
             .map(|(value, other)| Some(format_redacted(&self.path.0, value?, other)))
     }

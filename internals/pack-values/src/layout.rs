@@ -166,7 +166,9 @@ impl Locator<'_> {
 
     /// The parser's span can include what follows a scalar.
     fn scalar_end(&self, value: &str, style: ScalarStyle, span: Span) -> usize {
-        let (text, start, end) = (self.text, self.offset(span.start), self.offset(span.end));
+        let text = self.text;
+        let start = self.offset(span.start);
+        let end = self.offset(span.end);
         match style {
             ScalarStyle::Plain if value.is_empty() => skip_indicator(text, self.position),
             ScalarStyle::Plain => end,
@@ -182,7 +184,8 @@ impl Locator<'_> {
 
 /// Returns the length of the quoted scalar at the start of `text`.
 fn quoted_length(text: &str) -> usize {
-    let (bytes, mut offset) = (text.as_bytes(), 1);
+    let bytes = text.as_bytes();
+    let mut offset = 1;
     while offset < bytes.len() {
         match (bytes[0], &bytes[offset..]) {
             (b'"', [b'\\', ..]) | (b'\'', [b'\'', b'\'', ..]) => offset += 2,

@@ -184,7 +184,8 @@ impl<'a> Editor<'a> {
         edits: &[(&Entry, EntryEdit<'_>)],
         added: impl Iterator<Item = String>,
     ) {
-        let (mut end, mut is_empty) = (node.start + 1, true);
+        let mut end = node.start + 1;
+        let mut is_empty = true;
         for (entry, edit) in edits {
             // An entry is removed with the comma before it, and the first entry that stays has no comma.
             match edit {

@@ -261,7 +261,8 @@ pub fn format_duration(span: Duration) -> String {
     if seconds == 0 {
         return format!("{}ms", span.as_micros() as f64 / 1000.0);
     }
-    let (hours, minutes) = (seconds / 3600, seconds / 60 % 60);
+    let hours = seconds / 3600;
+    let minutes = seconds / 60 % 60;
     let rest = (seconds % 60 * 1000 + u64::from(span.subsec_millis())) as f64 / 1000.0;
     let parts = [
         (hours > 0).then(|| format!("{hours}h")),

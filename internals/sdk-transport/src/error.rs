@@ -196,7 +196,8 @@ impl Error {
     /// An empty value is ignored.
     #[must_use]
     pub fn with_evidence(mut self, label: impl Into<String>, value: impl Into<Message>) -> Self {
-        let (label, value) = (into_one_line(label.into()), value.into().into_one_line());
+        let label = into_one_line(label.into());
+        let value = value.into().into_one_line();
         if !value.as_str().is_empty() {
             self.0.evidence.push((label, value));
         }

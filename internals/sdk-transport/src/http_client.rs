@@ -303,7 +303,8 @@ impl HttpClient {
         };
         let unreadable = self.stream_list(call, &mut listener).await?;
         if let Some(first) = unreadable.first() {
-            let (operation, count) = (&call.operation, unreadable.len());
+            let operation = &call.operation;
+            let count = unreadable.len();
             tracing::warn!(
                 "{operation}: skipped unreadable list items ({count} in total): {first}"
             );

@@ -254,7 +254,8 @@ impl Message {
     /// Appends a string, a suggestion or another message.
     #[must_use]
     pub fn append(mut self, part: impl Into<Self>) -> Self {
-        let (part, offset) = (part.into(), self.text.len());
+        let part = part.into();
+        let offset = self.text.len();
         self.text.push_str(&part.text);
         for (span, suggestion) in part.suggestions {
             self.suggestions

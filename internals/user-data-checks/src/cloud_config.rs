@@ -263,7 +263,8 @@ impl YamlChecker {
 }
 
 fn stop_reason(error: &ScanError, read_to: usize) -> StopReason {
-    let (info, index) = (error.info(), error.marker().index());
+    let info = error.info();
+    let index = error.marker().index();
     if info == OUTDENTED_QUOTE {
         return StopReason::OutdentedQuote(index);
     }
@@ -283,7 +284,8 @@ fn is_known_tag(tag: &Tag) -> bool {
 
 /// The span of a quoted or block scalar. The parser includes the whitespace after a closing quote.
 fn scalar_span(characters: &[char], style: ScalarStyle, span: Span) -> Range<usize> {
-    let (start, end) = (span.start.index(), span.end.index().min(characters.len()));
+    let start = span.start.index();
+    let end = span.end.index().min(characters.len());
     if matches!(style, ScalarStyle::Literal | ScalarStyle::Folded) {
         return start..end;
     }
@@ -317,7 +319,8 @@ fn find_invalid_character(
     scalar_spans: &[Range<usize>],
     end: usize,
 ) -> Option<(usize, &'static str)> {
-    let (mut is_comment, mut before) = (false, '\n');
+    let mut is_comment = false;
+    let mut before = '\n';
     let mut scalar_spans = scalar_spans.iter().peekable();
     for (index, &character) in characters.iter().enumerate() {
         while scalar_spans.next_if(|text| text.end <= index).is_some() {}

@@ -17,10 +17,8 @@ impl AdmissionContext<'_> {
             return Ok(spec);
         }
         let message = format!("cluster \"{id}\" has no change awaiting approval");
-        let (hint, args) = (
-            "request the update before you approve or revert it",
-            facts! {"id": id},
-        );
+        let hint = "request the update before you approve or revert it";
+        let args = facts! {"id": id};
         refuse(Code::RepaveNotApproved, message, hint, args)
     }
 

@@ -93,7 +93,9 @@ impl fmt::Display for CapacityReport {
         let width = widest.unwrap_or(0).max(4);
         write!(f, "{:width$}  need  available  spare", "pool")?;
         for p in &self.pools {
-            let (need, available, spare) = (p.need, p.available, p.spare);
+            let need = p.need;
+            let available = p.available;
+            let spare = p.spare;
             write!(
                 f,
                 "\n{:width$}  {need:>4}  {available:>9}  {spare:>5}",
@@ -155,7 +157,8 @@ fn count_machines(fleet: &Fleet<'_>, pool: &PoolSpec) -> PoolCapacity {
         ..PoolCapacity::default()
     };
     let coming = compute_supply_forecast(fleet, fleet.index.memory, pool);
-    (found.returning, found.first_eta_ms) = (coming.returning, coming.first_ms);
+    found.returning = coming.returning;
+    found.first_eta_ms = coming.first_ms;
 
     for machine in &fleet.index.machines {
         let state = unavailability_reason(fleet, fleet.index.memory, machine);

@@ -69,7 +69,8 @@ impl<'a> AdmissionContext<'a> {
 
     /// Checks that the name is unused, or that its cluster is deleted and has no machines left other than orphans.
     pub(super) fn check_name_is_free(&self, id: &str) -> Result<(), Refusal> {
-        let (clusters, pcgs) = (&self.w.observed.clusters, &self.w.observed.pcgs);
+        let clusters = &self.w.observed.clusters;
+        let pcgs = &self.w.observed.pcgs;
         let named = self.fleet.find_cluster(id);
         let is_free = match named {
             Some(cluster) => self.state(cluster) == State::Deleted && cluster.machines.is_empty(),
@@ -151,7 +152,8 @@ impl<'a> AdmissionContext<'a> {
             let mut new_zones = pool.azs.iter().filter(|zone| is_new(zone));
             if let Some(unknown) = new_zones.find(|zone| !zones.contains(zone.as_str())) {
                 let known: Vec<&str> = zones.iter().copied().collect();
-                let (id, zone) = (pool.id.as_str(), sanitize_for_display(unknown));
+                let id = pool.id.as_str();
+                let zone = sanitize_for_display(unknown);
                 let message =
                     format!("pool \"{id}\" uses zone \"{zone}\", which has no machines in MAAS");
                 let hint = format!("use a zone that has machines: {}", known.join(", "));

@@ -220,11 +220,13 @@ impl<'a> AdmissionContext<'a> {
 
     /// Fails if the gateway is being installed, upgraded or resized.
     fn check_gateway_idle(&self, gateway: &Cluster<'_>) -> Result<(), Refusal> {
-        let (id, state) = (gateway.id, self.state(gateway));
+        let id = gateway.id;
+        let state = self.state(gateway);
         let doing = match state {
             State::Installing => {
                 let message = format!("gateway \"{id}\" is still being installed");
-                let (hint, args) = ("wait until the gateway is running", facts! {"id": id});
+                let hint = "wait until the gateway is running";
+                let args = facts! {"id": id};
                 return refuse(Code::UpdateWhileProvisioning, message, hint, args);
             }
             State::Upgrading => "upgraded",

@@ -60,10 +60,8 @@ impl AdmissionContext<'_> {
 
             let available = count_nodes(&pool.nodes, |node| goes(node) && node.avail);
             let left = pool.avail - available;
-            let (key, nodes) = (
-                pool.key.as_str(),
-                count_with_noun(pool.size, "node", "nodes"),
-            );
+            let key = pool.key.as_str();
+            let nodes = count_with_noun(pool.size, "node", "nodes");
             let message = format!(
                 "pool \"{key}\" would have {left} of {nodes} available during the maintenance"
             );

@@ -121,10 +121,8 @@ fn check_immutable_fields(
 ) -> Result<(), Refusal> {
     let fixed = |field: &str| {
         let message = format!("`{field}` cannot be changed on an existing cluster");
-        let (hint, args) = (
-            "revert the change, or create a new cluster",
-            facts! {"field": field},
-        );
+        let hint = "revert the change, or create a new cluster";
+        let args = facts! {"field": field};
         refuse(Code::Unsupported, message, hint, args)
     };
 
@@ -148,7 +146,8 @@ fn check_immutable_fields(
     match (&old.control_plane, &spec.control_plane) {
         (Some(_), None) => {
             let message = format!("cannot remove the control plane of cluster \"{}\"", old.id);
-            let (hint, args) = ("delete the cluster instead", facts! {"id": old.id.as_str()});
+            let hint = "delete the cluster instead";
+            let args = facts! {"id": old.id.as_str()};
             refuse(Code::PoolLastCp, message, hint, args)
         }
         (None, Some(_)) => fixed("control_plane"),

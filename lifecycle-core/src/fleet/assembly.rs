@@ -48,7 +48,8 @@ pub(crate) struct ClusterBuilder<'f, 'a> {
 
 impl<'a> ClusterBuilder<'_, 'a> {
     pub(crate) fn build_cluster(mut self, diagnostics: &mut Vec<Diagnostic>) -> Cluster<'a> {
-        let (snapshot, spec) = (self.index, self.spec);
+        let snapshot = self.index;
+        let spec = self.spec;
         let mut finder = NodeMachineMatcher::new(&self);
         let mut views = finder.build_node_views(&self);
         let listed = finder.listed;
@@ -142,7 +143,8 @@ impl<'a> ClusterBuilder<'_, 'a> {
 
     /// Builds the pools: the control plane first, then the workers by name.
     fn build_pools(&self, etcd: &EtcdState<'a>, views: &mut NodesByPool<'a>) -> Vec<Pool<'a>> {
-        let (index, spec) = (self.index, self.spec);
+        let index = self.index;
+        let spec = self.spec;
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
         let workers = spec.workers.iter().chain(self.extra.iter().copied());
         let mut specs: Vec<&PoolSpec> = workers.collect();
@@ -341,7 +343,8 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
         }
 
         if self.future.0 > 0 {
-            let (id, (moments, by_ms)) = (self.spec.id.as_str(), self.future);
+            let id = self.spec.id.as_str();
+            let (moments, by_ms) = self.future;
             let args = facts! {"cluster": id, "moments": moments, "by_ms": by_ms};
             let future = Diagnostic::new(DiagnosticCode::TimeInFuture, args);
             self.diagnostics.push(future);
@@ -521,7 +524,8 @@ pub(crate) fn first_spec_error(
     is_pcg: bool,
     world: &World,
 ) -> Option<Finding> {
-    let (nodes, most) = (desired_node_count(spec), world.policy.limits.nodes);
+    let nodes = desired_node_count(spec);
+    let most = world.policy.limits.nodes;
     validate::check_schema_version(&world.desired)
         .or_else(|| validate::check_count_limit("nodes", nodes.into(), most, ""))
         .or_else(|| validate::first_error(spec, is_pcg))

@@ -135,7 +135,9 @@ pub(crate) fn compute_supply_forecast(
     pool: &PoolSpec,
 ) -> SupplyForecast {
     let index = &fleet.index;
-    let (mut returning, mut in_quarantine, mut excluded) = (0, 0, 0);
+    let mut returning = 0;
+    let mut in_quarantine = 0;
+    let mut excluded = 0;
     let mut first_ms: Option<Millis> = None;
     let mut due = |t: Millis| first_ms = Some(first_ms.map_or(t, |first| first.min(t)));
 

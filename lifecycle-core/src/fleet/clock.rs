@@ -61,8 +61,10 @@ pub(crate) fn termination_start_ms(
 ) -> Millis {
     let remembered = world.memory.clusters.get(cluster.id);
     let remembered = remembered.and_then(|m| m.terminating_since_ms);
-    let (record, spec) = (cluster.record, cluster.spec);
-    let (aborted, deleted) = (record.abort_started_ms, record.deletion_started_ms);
+    let record = cluster.record;
+    let spec = cluster.spec;
+    let aborted = record.abort_started_ms;
+    let deleted = record.deletion_started_ms;
     let (observed, requested) = if has_valid_abort_request(cluster) {
         (aborted.or(deleted), spec.abort_requested_ms)
     } else {

@@ -71,7 +71,8 @@ impl<'a> EtcdState<'a> {
 
         let count =
             |p: &dyn Fn(&EtcdMember) -> bool| to_u32(members.iter().filter(|m| p(m)).count());
-        let (voters, learners) = (count(&|m| !m.learner), count(&|m| m.learner));
+        let voters = count(&|m| !m.learner);
+        let learners = count(&|m| m.learner);
         let healthy = count(&EtcdMember::is_healthy_voter);
 
         let is_known = |m: &EtcdMember| member_node_name(m).is_some_and(&is_node);

@@ -38,7 +38,8 @@ pub(crate) fn derive_phase_and_health(
         view.phase = Phase::Planned;
         return;
     };
-    let (now, is_ready) = (snapshot.now, node.ready.is_true());
+    let now = snapshot.now;
+    let is_ready = node.ready.is_true();
     let is_member = c.is_cp && c.etcd == Etcd::Stacked;
     let member_well = !is_member || (c.view.is_fresh() && view.is_healthy_voter());
     let settle_ms = ms_of(snapshot.policy.settle_s);
@@ -153,7 +154,8 @@ pub(crate) fn find_node_override<'a>(
     cluster: &ClusterSpec,
     view: &NodeView<'a>,
 ) -> Option<NodeOverride<'a>> {
-    let (node, machine) = (view.observed?, view.machine);
+    let node = view.observed?;
+    let machine = view.machine;
     if node.maintenance == Maintenance::Locked || machine.is_some_and(|m| m.locked) {
         return Some(NodeOverride::in_service("locked", "unlock the machine"));
     }

@@ -113,7 +113,8 @@ impl<'a> Pool<'a> {
     fn compute_node_counts(&mut self, stray_returning: u32) {
         let mut returning = stray_returning;
         for view in &self.nodes {
-            let (phase, joined) = (view.phase, view.is_joined());
+            let phase = view.phase;
+            let joined = view.is_joined();
             let one = |counts: bool| u32::from(counts) * view.represented_node_count();
             self.live += one(phase.is_live());
             self.staying += one(phase.is_live_and_not_draining());
@@ -397,7 +398,8 @@ pub(crate) fn set_revision_flags(
     pool: &PoolSpec,
     target: Option<TargetRevision<'_>>,
 ) {
-    let (revision, must_go) = (node.revision(), node.replacement_reason().is_some());
+    let revision = node.revision();
+    let must_go = node.replacement_reason().is_some();
     node.at_target = !must_go && target.is_some_and(|t| revision == Some(t.revision));
     let is_made_right = node.at_target || target.is_none() || revision.is_none();
     node.up_to_date = !must_go && is_made_right && node.is_in_zones(&pool.azs);

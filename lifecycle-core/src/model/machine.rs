@@ -306,7 +306,8 @@ impl Constraint {
                     none if none.is_empty() => "no tags".to_owned(),
                     tags => format!("tags {tags}"),
                 };
-                let (tags, needs) = (machine.tags.clone(), pool.tags.join(", "));
+                let tags = machine.tags.clone();
+                let needs = pool.tags.join(", ");
                 (has, tags.into(), needs, pool.tags.clone().into())
             }
             _ => {

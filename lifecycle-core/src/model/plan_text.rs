@@ -256,7 +256,8 @@ impl Plan {
         let mut index = 0;
         while index < shapes.len() {
             let (length, repeats) = find_repeating_steps(&shapes[index..]).unwrap_or((1, 0));
-            let (first, last) = (index + 1, index + length);
+            let first = index + 1;
+            let last = index + length;
             for (step, number) in self.steps[index..last].iter().zip(first..) {
                 let actions = join_shortened(
                     step.actions

@@ -62,7 +62,8 @@ impl Policy {
         let mut timings = Timings::default();
         timings.settle = instant(timings.settle);
         if !has_kubernetes {
-            (timings.join, timings.drain) = (instant(timings.join), instant(timings.drain));
+            timings.join = instant(timings.join);
+            timings.drain = instant(timings.drain);
         }
         Self {
             settle_s: 0,

@@ -56,10 +56,12 @@ pub fn duration_text(seconds: u32) -> String {
 pub fn moment_text(at: Millis) -> String {
     const DAYS_PER_ERA: i64 = 146_097;
     let seconds = at.div_euclid(1000);
-    let (days, of_day) = (seconds.div_euclid(86_400), seconds.rem_euclid(86_400));
+    let days = seconds.div_euclid(86_400);
+    let of_day = seconds.rem_euclid(86_400);
     // The Gregorian calendar repeats every 400 years; counted from 1 March of year 0 a leap day is the last of its year.
     let days = days + 719_468;
-    let (era, of_era) = (days.div_euclid(DAYS_PER_ERA), days.rem_euclid(DAYS_PER_ERA));
+    let era = days.div_euclid(DAYS_PER_ERA);
+    let of_era = days.rem_euclid(DAYS_PER_ERA);
     let year_of_era = (of_era - of_era / 1460 + of_era / 36_524 - of_era / 146_096) / 365;
     let of_year = of_era - (365 * year_of_era + year_of_era / 4 - year_of_era / 100);
     let from_march = (5 * of_year + 2) / 153;
@@ -70,6 +72,8 @@ pub fn moment_text(at: Millis) -> String {
         from_march - 9
     };
     let year = era * 400 + year_of_era + i64::from(month <= 2);
-    let (hour, minute, second) = (of_day / 3600, of_day % 3600 / 60, of_day % 60);
+    let hour = of_day / 3600;
+    let minute = of_day % 3600 / 60;
+    let second = of_day % 60;
     format!("{year:04}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02} UTC")
 }

@@ -7,7 +7,8 @@ use crate::{ManagedBy, PoolRole, PoolSpec};
 #[must_use]
 pub fn zone_sizes(size: u32, zones: &[String]) -> Vec<u32> {
     let count = u32::try_from(zones.len()).unwrap_or(u32::MAX).max(1);
-    let (each, over) = (size / count, size % count);
+    let each = size / count;
+    let over = size % count;
     let share = |zone: &String| {
         let before = zones.iter().filter(|other| *other < zone).count();
         each + u32::from(u32::try_from(before).is_ok_and(|before| before < over))

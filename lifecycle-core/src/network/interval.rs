@@ -34,7 +34,8 @@ impl From<IpNet> for Interval {
 
 impl Interval {
     pub(super) fn intersection(self, other: Self) -> Option<Self> {
-        let (first, last) = (self.first.max(other.first), self.last.min(other.last));
+        let first = self.first.max(other.first);
+        let last = self.last.min(other.last);
         (self.v6 == other.v6 && first <= last).then_some(Self {
             v6: self.v6,
             first,

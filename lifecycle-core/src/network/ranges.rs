@@ -56,7 +56,8 @@ impl AddressConsumer<'_> {
     fn configured_cidrs(
         &self,
     ) -> impl Iterator<Item = (&'static str, &'static str, IpNet)> + use<'_> {
-        let (pods, services) = (self.network.pod_cidr, self.network.service_cidr);
+        let pods = self.network.pod_cidr;
+        let services = self.network.service_cidr;
         let pods = pods.map(|net| ("pod_cidr", "pod CIDR", net));
         let services = services.map(|net| ("service_cidr", "service CIDR", net));
         pods.into_iter().chain(services)
@@ -89,7 +90,8 @@ impl AddressConsumer<'_> {
             .configured_cidrs()
             .filter(|(.., net)| *net != net.trunc())
         {
-            let (message, right) = (format!("{what} {net} has host bits set"), net.trunc());
+            let message = format!("{what} {net} has host bits set");
+            let right = net.trunc();
             let args = facts! {"cidr": net.to_string(), "canonical": right.to_string()};
             let hint = format!("use {right}");
             findings.add(
@@ -222,10 +224,8 @@ impl AddressConsumer<'_> {
                     "pod CIDR {pods} overlaps MAAS subnet {cidr}, so pods cannot reach that subnet"
                 ),
             };
-            let (path, args) = (
-                self.network_field_path("pod_cidr"),
-                facts! {"subnet": subnet.id.as_str()},
-            );
+            let path = self.network_field_path("pod_cidr");
+            let args = facts! {"subnet": subnet.id.as_str()};
             let hint = "set `network.pod_cidr` to an unused range, such as 10.244.0.0/16";
             findings.add(Code::MaasDefaultSubnet, path, message, hint, args);
         }
@@ -274,7 +274,8 @@ impl AddressConsumer<'_> {
             let host_bits = services.max_prefix_len() - services.prefix_len();
             if !(4..=20).contains(&host_bits) {
                 let longest = services.max_prefix_len();
-                let (least, most) = (longest - 4, longest - 20);
+                let least = longest - 4;
+                let most = longest - 20;
                 let message = format!(
                     "service CIDR {services} must have a prefix length between /{most} and /{least}"
                 );
@@ -305,10 +306,8 @@ impl AddressConsumer<'_> {
         if mask > pods.max_prefix_len() {
             let message =
                 format!("`node_mask` {mask} is not a valid prefix length for pod CIDR {pods}");
-            let (path, hint) = (
-                self.network_field_path("node_mask"),
-                "set `node_mask` to 24 for IPv4, or 64 for IPv6",
-            );
+            let path = self.network_field_path("node_mask");
+            let hint = "set `node_mask` to 24 for IPv4, or 64 for IPv6";
             return findings.add(Code::Invalid, path, message, hint, facts! {});
         }
 
@@ -412,7 +411,8 @@ fn report_pod_cidr_overlaps(owners: &[AddressConsumer<'_>], findings: &mut Vec<F
     sorted.sort();
 
     // The range with the highest end so far, among all ranges and among routable ranges.
-    let (mut any, mut routable): (Option<PodCidrEntry>, Option<PodCidrEntry>) = (None, None);
+    let mut any: Option<PodCidrEntry> = None;
+    let mut routable: Option<PodCidrEntry> = None;
     let mut found: Vec<(usize, Finding)> = Vec::new();
     for (interval, at, net) in sorted {
         let owner = &owners[at];

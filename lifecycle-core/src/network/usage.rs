@@ -162,8 +162,11 @@ fn address_shortage_finding(
     need: NetworkOwner,
     (left, before, left_at_peak): (Option<i64>, Option<i64>, Option<i64>),
 ) -> Option<Finding> {
-    let (left, before, left_at_peak) = (left?, before?, left_at_peak?);
-    let (id, had) = (owner.id, before.max(0));
+    let left = left?;
+    let before = before?;
+    let left_at_peak = left_at_peak?;
+    let id = owner.id;
+    let had = before.max(0);
     let name = subnet_name(place);
     let mut args = facts! {"subnet": place, "owner": id, "steady": need.steady, "peak": need.peak, AVAILABLE: had};
 

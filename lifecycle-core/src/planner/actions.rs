@@ -18,7 +18,8 @@ pub(crate) fn unguarded_node_action(
     node: &NodeView<'_>,
     verb: impl FnOnce(String) -> Verb,
 ) -> Action {
-    let (cluster, pool) = (at.cluster.id, &at.pool.spec.id);
+    let cluster = at.cluster.id;
+    let pool = &at.pool.spec.id;
     Action::new(cluster, pool, node.id, verb(node.id.to_owned()))
 }
 

@@ -122,7 +122,8 @@ fn explain_creation(
     machine: &Machine,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (pool, rule) = (at.pool, at.rule);
+    let pool = at.pool;
+    let rule = at.rule;
     // Failed nodes are replaced even before they can be removed. In that case, report the available nodes.
     let live = Some(pool.live).filter(|n| *n < pool.size || rule != Rule::CreateMissingWorkers);
     let facts = facts! {
@@ -264,7 +265,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
     /// Returns the free machines that match this pool, in the order of `free`.
     fn matching_machines(&mut self, pool: &Pool<'a>) -> &mut MatchingMachinesByDomain<'a> {
-        let (free, places) = (&self.free, &mut self.places);
+        let free = &self.free;
+        let places = &mut self.places;
         self.fitting[pool.kind].get_or_insert_with(|| {
             let spread_by = pool.spec.spread_by.as_deref();
             let places = places.entry(spread_by).or_insert_with(|| {
@@ -327,7 +329,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         cluster_at: usize,
         pool: &Pool<'_>,
     ) -> &[(FailureDomain<'a>, usize)] {
-        let (free, reserves) = (&self.free, &self.reserves);
+        let free = &self.free;
+        let reserves = &self.reserves;
         self.own.entry((cluster_at, pool.kind)).or_insert_with(|| {
             let fits = |i: &&usize| free[**i].fits(pool.spec);
             let places = reserves.get(&cluster_at).into_iter().flatten();
@@ -364,7 +367,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         out: &DecisionDraft<'_>,
     ) -> Option<Millis> {
         let at = RuleContext::for_demand(self.fleet, d);
-        let (index, pool) = (&at.fleet.index, at.pool);
+        let index = &at.fleet.index;
+        let pool = at.pool;
         let creation_ms = ms_of(index.policy.timings.creation_p50_s());
         let by = index.now.saturating_add(creation_ms);
         if self.zone_has_full_share(&at, d, machine, out) {
@@ -406,11 +410,13 @@ impl<'f, 'a> Allocator<'f, 'a> {
             return false;
         }
 
-        let (pool, spec) = (at.pool, at.pool.spec);
+        let pool = at.pool;
+        let spec = at.pool.spec;
         let is_given = self.given.contains_key(&d.cluster_and_pool_index());
         let load = self.domain_counts_mut(d.cluster_and_pool_index());
         let zones = load.keys().filter(|(_, finer)| finer.is_none()).count();
-        let (size, zones) = (pool.size as usize, zones.max(spec.azs.len()).max(1));
+        let size = pool.size as usize;
+        let zones = zones.max(spec.azs.len()).max(1);
         let share = size.div_ceil(zones);
         let new = |zone: &str| load.get(&(zone, None)).map_or(0, |(new, _)| *new);
 
@@ -469,7 +475,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         out: &mut DecisionDraft<'_>,
     ) -> Result<(), ShortageReason> {
         let at = RuleContext::for_demand(self.fleet, d);
-        let (index, pool) = (&at.fleet.index, at.pool);
+        let index = &at.fleet.index;
+        let pool = at.pool;
         let respects = d.class >= class::GROWTH;
         let own = self.best_reserved_per_domain(d.cluster_at, pool).to_vec();
         let found = least_loaded_domain(self.domain_counts_mut(d.cluster_and_pool_index()), &own)
@@ -538,7 +545,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         d: &Demand,
         out: &mut DecisionDraft<'_>,
     ) {
-        let (pool, azs) = (at.pool, &at.pool.spec.azs);
+        let pool = at.pool;
+        let azs = &at.pool.spec.azs;
         if azs.len() < 2 {
             return;
         }
@@ -590,7 +598,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         };
         let before: Vec<Vec<[usize; 3]>> = pools.map(passed).collect();
 
-        let (mut machines, mut subnets) = (Vec::new(), Vec::new());
+        let mut machines = Vec::new();
+        let mut subnets = Vec::new();
         let mut lack: Option<ReservationShortage> = None;
         let mut lacks = |short: ShortageReason, pool: usize, left: usize| {
             let left = to_u32(left);

@@ -154,7 +154,8 @@ fn drain_before_release(
     node: &NodeView<'_>,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (about, facts) = (at.node_subject_and_rule(node.id), facts! {NODE: node.id});
+    let about = at.node_subject_and_rule(node.id);
+    let facts = facts! {NODE: node.id};
     if node.engine_drain().is_some() {
         return out.explain_waiting(
             about,

@@ -73,7 +73,8 @@ pub(crate) fn allocate_in_request_order(
 }
 
 fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
-    let (cluster, pool) = (at.cluster, at.pool);
+    let cluster = at.cluster;
+    let pool = at.pool;
     if cluster.etcd.view == QuorumState::Uninitialised {
         if pool.live == 0 && !cluster.spec.paused {
             let at = at.with_rule(Rule::KcpFoundControlPlane);
@@ -110,7 +111,8 @@ fn plan_control_plane(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
         .iter()
         .find(|node| node.phase.is_joined_and_unhealthy())
     {
-        let (text, facts) = ("{node} is unhealthy", facts! {NODE: node.id});
+        let text = "{node} is unhealthy";
+        let facts = facts! {NODE: node.id};
         out.explain_waiting(about, text, facts, UnblockKind::Node);
         return out.schedule_poll_after(15_000);
     }
@@ -175,7 +177,9 @@ fn surge_and_unavailable(pool: &Pool<'_>) -> (u32, u32) {
 }
 
 fn plan_machine_deployment(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) {
-    let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
+    let fleet = at.fleet;
+    let cluster = at.cluster;
+    let pool = at.pool;
     for node in pool.nodes_in_phase(Phase::Drained) {
         at.with_rule(Rule::MsFinishDeletion)
             .advance_removal(node, out);

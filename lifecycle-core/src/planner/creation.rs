@@ -57,12 +57,14 @@ pub(crate) fn version_skew_reason(
     cluster: &Cluster<'_>,
     version: Option<Version>,
 ) -> Option<String> {
-    let (cp, version) = (cluster.control_plane_pool()?, version?);
+    let cp = cluster.control_plane_pool()?;
+    let version = version?;
     let minor = |v: Version| (v.major, v.minor);
     // Include nodes that are about to join.
     let live = cp.nodes.iter().filter(|node| node.phase.is_live());
     let versions = live.filter_map(|node| node.observed?.k8s_version);
-    let (lowest, highest) = (versions.clone().min()?, versions.max()?);
+    let lowest = versions.clone().min()?;
+    let highest = versions.max()?;
     if minor(version) > minor(lowest) {
         return Some(format!(
             "workers cannot run {version} while a control-plane node runs {lowest}"
@@ -90,7 +92,9 @@ impl<'r, 'a> RuleContext<'r, 'a> {
         &self,
         out: &DecisionDraft<'_>,
     ) -> Result<&'r str, CreationBlocker> {
-        let (fleet, cluster, pool) = (self.fleet, self.cluster, self.pool);
+        let fleet = self.fleet;
+        let cluster = self.cluster;
+        let pool = self.pool;
         let Some(target) = pool.target else {
             return Err(CreationBlocker::Unapproved);
         };
@@ -195,7 +199,8 @@ impl<'r, 'a> RuleContext<'r, 'a> {
         &'s self,
         out: &'s DecisionDraft<'_>,
     ) -> impl Fn(&NodeView<'a>) -> u32 + use<'s, 'r, 'a> {
-        let (index, pool) = (&self.fleet.index, self.pool);
+        let index = &self.fleet.index;
+        let pool = self.pool;
         let mut new = BTreeMap::new();
         for node in pool
             .nodes

@@ -96,7 +96,8 @@ pub(crate) fn decide_at_level(
 fn check_fleet_limits(world: &World) -> Option<Diagnostic> {
     let limits = &world.policy.limits;
     // One cluster above the limit is invalid by itself and does not stop the others.
-    let (clusters, pcgs) = (&world.desired.clusters, &world.desired.pcgs);
+    let clusters = &world.desired.clusters;
+    let pcgs = &world.desired.pcgs;
     let of_clusters = clusters
         .iter()
         .map(crate::fleet::assembly::desired_node_count);
@@ -201,7 +202,8 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
     }
 
     fn plan_cluster_or_gateway(&mut self, cluster_at: usize, c: &Cluster<'a>) {
-        let (fleet, out) = (self.fleet, &mut self.out);
+        let fleet = self.fleet;
+        let out = &mut self.out;
         out.begin_cluster();
         let state = self.states.state_of(c);
         if c.is_palette {
@@ -285,7 +287,8 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
 
     /// Plans a cluster that is deleting, aborting or deleted.
     fn handle_terminating_cluster(&mut self, c: &Cluster<'a>, state: State) {
-        let (fleet, out) = (self.fleet, &mut self.out);
+        let fleet = self.fleet;
+        let out = &mut self.out;
         let is_stale = guards::is_observation_stale(fleet);
         if is_stale {
             out.permit = PermittedActions::CancelledDrains;
@@ -335,10 +338,8 @@ fn report_orphans(cluster: &Cluster<'_>, out: &mut DecisionDraft<'_>) {
     let facts = facts! {"machines": machines, "n": cluster.left.len()};
     out.add_condition(cluster.id, ConditionCode::LeftBehind, facts.clone());
     let text = "ignoring {n:machine|machines} that a deleted cluster with the same name left allocated: {machines}";
-    let (about, todo) = (
-        (cluster.id, Rule::FollowLifeCycle),
-        "release these machines in MAAS",
-    );
+    let about = (cluster.id, Rule::FollowLifeCycle);
+    let todo = "release these machines in MAAS";
     out.add_explanation(build_explanation(
         out.names,
         Verdict::Refused,

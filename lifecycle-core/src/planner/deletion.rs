@@ -266,7 +266,8 @@ fn start_or_monitor_release(
     nodes: &BTreeMap<&str, &str>,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (index, id) = (&fleet.index, cluster.id);
+    let index = &fleet.index;
+    let id = cluster.id;
     let pool = m.owner.as_ref().and_then(|o| o.pool.as_deref());
     let erase = fleet.erase_mode_of(m);
     let node = nodes.get(m.system_id.as_str()).copied();

@@ -50,7 +50,8 @@ struct GuardContext<'s> {
 impl<'s> GuardContext<'s> {
     fn new(world: &'s World, action: &'s Action) -> Self {
         let o = &world.observed;
-        let (cluster, name) = (action.cluster().unwrap_or(""), action.node().unwrap_or(""));
+        let cluster = action.cluster().unwrap_or("");
+        let name = action.node().unwrap_or("");
         let node = action
             .node()
             .and_then(|id| o.nodes.get(o.node_index(cluster, id)?));

@@ -44,8 +44,10 @@ fn run_node_housekeeping(
     let tidies = at.with_rule(Rule::TidyUp);
     match view.phase {
         Phase::Joining if view.settled => {
-            let (field, now) = (RecordField::JoinedMs, at.fleet.index.now);
-            let (id, node) = (&at.pool.spec.id, Some(view.id));
+            let field = RecordField::JoinedMs;
+            let now = at.fleet.index.now;
+            let id = &at.pool.spec.id;
+            let node = Some(view.id);
             out.add_action(actions::record_timestamp(cluster.id, id, node, field, now));
         }
         Phase::Leaving => release_unless_locked(at, view, out),
@@ -105,7 +107,8 @@ fn delete_stale_node_object(
     node: &NodeView<'_>,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (index, subject) = (&at.fleet.index, at.node_path(node.id));
+    let index = &at.fleet.index;
+    let subject = at.node_path(node.id);
     if node.observed.is_some_and(|n| n.object) {
         if is_certainly_off(at, node) {
             out.add_action(actions::delete_node_object(at, node));
@@ -135,7 +138,8 @@ fn delete_stale_node_object(
     if node.phase == Phase::Returning
         && let Some(m) = node.machine
     {
-        let (erase, id) = (at.pool.spec.erase, at.pool.spec.id.as_str());
+        let erase = at.pool.spec.erase;
+        let id = at.pool.spec.id.as_str();
         let again = || actions::release(at.cluster.id, id, node.id, m, erase);
         monitor_release(index, at.cluster.id, m, erase, subject, again, out);
     }
@@ -226,7 +230,8 @@ pub(crate) fn report_locked_machine(
         }
         Some(at) => (at, mem.tries),
     };
-    (mem.tried_ms, mem.tries) = (Some(tried), tries);
+    mem.tried_ms = Some(tried);
+    mem.tries = tries;
 
     let at = returning::retry_time_ms(tried, tries);
     let facts = facts! {MACHINE: machine.system_id.as_str(), "next_try_ms": at};
@@ -302,7 +307,8 @@ fn deploy_allocated_node(
     node: &NodeView<'_>,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (cluster, pool) = (at.cluster, at.pool);
+    let cluster = at.cluster;
+    let pool = at.pool;
     let Some(machine) = node.machine else { return };
     let mode = match (pool.is_cp, cluster.etcd.view) {
         (false, _) => DeployMode::JoinWorker,
@@ -340,7 +346,9 @@ fn deploy_allocated_node(
 }
 
 fn run_due_repair_step(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
-    let (fleet, cluster, pool) = (at.fleet, at.cluster, at.pool);
+    let fleet = at.fleet;
+    let cluster = at.cluster;
+    let pool = at.pool;
     let cp = cluster
         .control_plane_pool()
         .map(|p| p.nodes.as_slice())
@@ -387,7 +395,8 @@ fn run_due_repair_step(at: &RuleContext<'_, '_>, node: &NodeView<'_>, out: &mut 
 
 /// Returns whether this is the last control-plane node of a cluster with external etcd, which is never power-cycled.
 fn is_last_control_plane_node(at: &RuleContext<'_, '_>, node: &NodeView<'_>) -> bool {
-    let (index, pool) = (&at.fleet.index, at.pool);
+    let index = &at.fleet.index;
+    let pool = at.pool;
     let is_ours = node.left_alone.is_none() && node.not_ready_reason().is_none();
     let is_due = is_ours && power_cycle_due_ms(index, node).is_some_and(|t| index.now >= t);
     let is_on = node.machine.is_some_and(|m| m.power == Power::On);

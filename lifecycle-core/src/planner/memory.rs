@@ -13,7 +13,8 @@ use crate::planner::{DecisionDraft, RuleContext};
 
 /// Builds the next memory: drops obsolete entries, adds new ones, and counts each failure once.
 pub(crate) fn build_next_memory(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
-    let (index, old) = (&fleet.index, fleet.index.memory);
+    let index = &fleet.index;
+    let old = fleet.index.memory;
     for c in fleet.clusters.iter().filter(|c| !c.is_palette) {
         if let Some(mut mem) = old.clusters.get(c.id).cloned() {
             // A cluster that reuses a name starts without the earlier cluster's timers.
@@ -221,7 +222,8 @@ fn highest_node_number(cluster: &Cluster<'_>, pool: &Pool<'_>) -> u32 {
     let members = cluster.etcd.members.iter();
     let members = members.flat_map(|m| [Some(m.name.as_str()), m.node.as_deref()]);
     let name = pool.spec.id.as_str();
-    let (mut most, mut digits) = (0_u32, 0);
+    let mut most = 0_u32;
+    let mut digits = 0;
     for id in nodes.chain(named).chain(members.flatten()) {
         // Skip numbers with fewer digits, which cannot be larger.
         let number = id

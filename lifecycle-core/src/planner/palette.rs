@@ -36,7 +36,8 @@ pub(crate) fn report_palette_state(
     };
     let reported = gateway.map_or(&cluster.record.state, |gateway| &gateway.state);
     let word = reported.as_deref().unwrap_or("").to_ascii_lowercase();
-    let (about, at) = ((cluster.id, Rule::FollowLifeCycle), index.next_poll_ms());
+    let about = (cluster.id, Rule::FollowLifeCycle);
+    let at = index.next_poll_ms();
 
     match word.as_str() {
         "error" | "failed" => {

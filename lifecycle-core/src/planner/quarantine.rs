@@ -23,7 +23,8 @@ pub(super) fn record_failure_and_quarantine(
         return false;
     };
 
-    let (now, policy) = (fleet.index.now, &fleet.index.policy);
+    let now = fleet.index.now;
+    let policy = &fleet.index.policy;
     let mem = machine_memory_mut(&fleet.index, &machine.system_id, out);
     if mem.failures.iter().any(|t| *t >= since) {
         return false;
@@ -136,7 +137,8 @@ fn suggest_marking_broken(
     let failures = out.memory.machines.get(id).map_or(0, |m| m.failures.len());
     if is_new && to_u32(failures) >= fleet.index.policy.suggest_broken_after {
         let args = facts! {"system_id": id, "failures": failures};
-        let (pool, code) = (&pool.spec.id, "SuggestMarkBroken");
+        let pool = &pool.spec.id;
+        let code = "SuggestMarkBroken";
         out.add_action(actions::notify(cluster.id, pool, id, code, args));
     }
 }

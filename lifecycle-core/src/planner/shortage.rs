@@ -138,7 +138,8 @@ pub(crate) fn explain_shortage(
     kept: bool,
     out: &mut DecisionDraft<'_>,
 ) {
-    let (fleet, pool) = (at.fleet, at.pool);
+    let fleet = at.fleet;
+    let pool = at.pool;
     out.waiting.insert(pool.number);
 
     if short == ShortageReason::Slot {

@@ -60,7 +60,9 @@ pub(super) fn remember_rollout(
             ..RolloutMemory::default()
         });
 
-    let (mut last_joined, mut last_success, mut gone) = (None, None, false);
+    let mut last_joined = None;
+    let mut last_success = None;
+    let mut gone = false;
     for node in &pool.nodes {
         gone |= node.phase == Phase::Gone;
         if node.phase == Phase::Active {
@@ -120,14 +122,17 @@ pub(super) fn remember_rollout(
 
 /// Clears the rollout's failures and its suspension.
 fn clear_failures(r: &mut RolloutMemory) {
-    (r.failures, r.failed_ms, r.frozen_ms) = (0, None, None);
+    r.failures = 0;
+    r.failed_ms = None;
+    r.frozen_ms = None;
     r.failed_machines.clear();
 }
 
 /// Suspends rollouts that have made no progress for three times the 90th-percentile replacement time. The timer
 /// restarts while a pool is idle or waits for an external cause.
 pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
-    let (now, timings) = (fleet.index.now, &fleet.index.policy.timings);
+    let now = fleet.index.now;
+    let timings = &fleet.index.policy.timings;
     for cluster in &fleet.clusters {
         for pool in &cluster.pools {
             // During provisioning, only the back-off delays a cluster: the rollout is never suspended for lack of

@@ -13,7 +13,8 @@ impl RuleContext<'_, '_> {
     /// Explains that Contract First would lose capacity, because neither a free machine nor the node's own machine
     /// matches.
     pub(crate) fn explain_capacity_loss(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
-        let (index, pool) = (&self.fleet.index, self.pool);
+        let index = &self.fleet.index;
+        let pool = self.pool;
         let coming = cached_supply_forecast(self.fleet, &out.memory, pool);
         let fitting = node.machine.filter(|m| m.fits(pool.spec));
         let quarantine = fitting.and_then(|m| unavailable_until(&out.memory, m, index.now));
@@ -136,7 +137,8 @@ impl RuleContext<'_, '_> {
 
     /// Explains that the pool is at its machine limit until a release finishes.
     pub(crate) fn explain_wait_for_release(&self, out: &mut DecisionDraft<'_>) {
-        let (index, pool) = (&self.fleet.index, self.pool);
+        let index = &self.fleet.index;
+        let pool = self.pool;
         let back = pool.nodes_in_phase(Phase::Returning);
         let back = back.filter_map(|node| node.machine);
         let due = back.map(|m| {
@@ -204,7 +206,8 @@ pub(crate) fn explain_unapproved(
     out: &mut DecisionDraft<'_>,
 ) {
     for at in RuleContext::for_all_pools(fleet, cluster) {
-        let (pool, spec) = (at.pool, at.pool.spec);
+        let pool = at.pool;
+        let spec = at.pool.spec;
         let is_in_use = pool.size > 0 || !pool.nodes.is_empty();
         if is_in_use && cluster.awaits_approval(pool) {
             let facts = facts! {POOL: spec.id.as_str(), REVISION: spec.revision.as_str()};

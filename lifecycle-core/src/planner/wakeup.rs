@@ -96,14 +96,17 @@ pub(crate) fn report_overdue_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<
         }
 
         out.schedule_poll();
-        let (action, id) = (&p.action, p.action.id.as_str());
+        let action = &p.action;
+        let id = p.action.id.as_str();
         let cluster = action.cluster().unwrap_or("");
         if !cluster.is_empty() {
             out.add_condition(cluster, ConditionCode::PendingStuck, facts! {"id": id});
         }
 
-        let (pool, node) = (action.pool().unwrap_or(""), action.node().unwrap_or(""));
-        let (code, args) = ("PendingStuck", facts! {"id": id, "issued_ms": p.issued_ms});
+        let pool = action.pool().unwrap_or("");
+        let node = action.node().unwrap_or("");
+        let code = "PendingStuck";
+        let args = facts! {"id": id, "issued_ms": p.issued_ms};
         out.add_action(actions::notify(cluster, pool, node, code, args));
     }
 }

@@ -32,7 +32,8 @@ pub(super) fn simulate_alternatives(
     };
 
     let mut out = Vec::new();
-    let (mut other, mut requested) = (w.clone(), request.cloned());
+    let mut other = w.clone();
+    let mut requested = request.cloned();
     if flip_strategies(&mut other.desired, requested.as_mut()) {
         out.push(judged(Change::OtherStrategy, &other, requested.as_ref()));
     }

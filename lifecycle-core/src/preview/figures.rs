@@ -196,7 +196,8 @@ impl PreviewStatistics {
     /// Samples the state that a decision was based on. `parked` is the number of nodes in pools that it did not see.
     pub(crate) fn sample_decision(&mut self, w: &World, d: &Decision, parked: u32) {
         let now = w.now_ms;
-        let (mut held, mut available) = (parked, parked);
+        let mut held = parked;
+        let mut available = parked;
         for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
             // A low node count is expected during provisioning and deletion, so it is not a risk.
             let serving = status.state.is_serving();
@@ -327,7 +328,8 @@ impl PreviewStatistics {
         let after = count_nodes_by_zone(w);
         let lost = |(id, pool): (&String, &PoolSpec)| {
             let key = cluster_pool_key(id, &pool.id);
-            let (before, after) = (self.spread.get(&key)?, after.get(&key)?);
+            let before = self.spread.get(&key)?;
+            let after = after.get(&key)?;
             let may_use = |zone: &&String| pool.azs.is_empty() || pool.azs.contains(zone);
             let had = before.keys().filter(may_use).count();
             if after.len() >= had.min(to_usize(pool.size)) {
@@ -361,7 +363,8 @@ impl PreviewStatistics {
         let key = cluster_pool_key(id, &pool.id);
         let size = pool.size.max(*self.initial_machines.get(&key)?);
         let extra = self.peak_machines.get(&key)?.saturating_sub(size);
-        let (name, machines) = (&pool.id, count_with_noun(extra, "spare machine", "spare machines"));
+        let name = &pool.id;
+let machines = count_with_noun(extra, "spare machine", "spare machines");
         (extra > 0).then(|| format!(
             "Contract First uses {machines} in pool \"{name}\", so that a new node need not wait for MAAS to release the old machine."
         ))
@@ -434,7 +437,8 @@ impl PreviewStatistics {
             for (code, thin, hint) in both {
                 plan.risks
                     .extend(thin.duration_description(halted).map(|lasted| {
-                        let (least, of) = (thin.least, thin.of);
+                        let least = thin.least;
+let of = thin.of;
                         let args =
                             facts! {SECONDS: thin.total_seconds(), AVAILABLE: least, SIZE: of};
                         let of = count_with_noun(of, "node", "nodes");

@@ -205,7 +205,9 @@ fn too_many_steps_finding(max_steps: u32) -> Finding {
 /// Ends the claims and hooks on a node, because a preview assumes that nothing fails.
 fn end_callers_work(node: &mut Node) {
     let facts = &mut node.facts;
-    (facts.changing, facts.hook_running, facts.hook_due) = (false, false, false);
+    facts.changing = false;
+    facts.hook_running = false;
+    facts.hook_due = false;
     if core::mem::take(&mut facts.claimed) {
         node.out_of_service = None;
     }
@@ -215,7 +217,8 @@ impl PreviewInputs {
     fn new(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Self {
         let mut world = w.clone();
         let before = world.desired.clusters.clone();
-        let (mut refused, mut warned) = (Vec::new(), Vec::new());
+        let mut refused = Vec::new();
+        let mut warned = Vec::new();
 
         let judged = request.map(|r| (r, admit(r, w)));
         let subject = request.map(|r| r.subject().to_owned());
@@ -352,7 +355,8 @@ impl PreviewInputs {
 
         let mut last_move = start;
         let mut halted = false;
-        let (mut idle_polls, mut steps) = (0, 0);
+        let mut idle_polls = 0;
+        let mut steps = 0;
         let mut working_set = WorkingSet::new(&sim.world, self.planner);
         while !is_cancelled() {
             let explain_level = if idle_polls < MAX_IDLE_POLLS {
@@ -375,7 +379,8 @@ impl PreviewInputs {
                 for action in &decision.actions {
                     sim.execute(action);
                 }
-                (last_move, idle_polls) = (sim.world.now_ms, 0);
+                last_move = sim.world.now_ms;
+                idle_polls = 0;
                 figures.record_actions_taken(&decision);
                 working_set.prepare_next_decision(&mut sim.world, &decision.actions);
 
@@ -401,7 +406,8 @@ impl PreviewInputs {
 
             let effect = sim.next_effect_ms();
             if effect.is_some() || decision.awaited_window_ms().is_some() {
-                (last_move, idle_polls) = (sim.world.now_ms, 0);
+                last_move = sim.world.now_ms;
+                idle_polls = 0;
             }
             idle_polls += 1;
             let next = [effect, decision.next_wakeup_ms].into_iter().flatten();

@@ -431,7 +431,9 @@ fn group_if_idle(
     view: &NodeView<'_>,
     groups: &GroupIndex,
 ) -> Option<NodeGroup> {
-    let (node, machine, spec) = (view.observed?, view.machine?, pool.spec);
+    let node = view.observed?;
+    let machine = view.machine?;
+    let spec = pool.spec;
     let is_idle = view.avail
         && view.left_alone.is_none()
         && !view.pending

@@ -101,7 +101,8 @@ impl AttemptRunner<'_, '_> {
             let is_final = matches!(ending, Some(Ending::Recovered | Ending::Failed(_)));
             self.decision.closes_request = is_final;
         } else if ending == Some(Ending::Recovered) {
-            (incident.recovered_ms, incident.label_restart) = (Some(self.pool.now_ms), None);
+            incident.recovered_ms = Some(self.pool.now_ms);
+            incident.label_restart = None;
         }
         if !incident.is_open() {
             incident.reason.clear();
@@ -109,7 +110,8 @@ impl AttemptRunner<'_, '_> {
         self.decision.ended =
             ending.map(|ending| (self.attempt.step, self.attempt.trigger, ending));
         // The next decision selects the step that follows.
-        (self.decision.is_pending, self.decision.check_at_ms) = (true, Some(self.pool.now_ms));
+        self.decision.is_pending = true;
+        self.decision.check_at_ms = Some(self.pool.now_ms);
     }
 
     fn halt_until_resumed(self, phase: Phase, reason: String) {
@@ -126,13 +128,15 @@ impl AttemptRunner<'_, '_> {
 
     /// Takes or renews the lease. Returns whether an observation has confirmed it since it was taken.
     fn renew_lease(&mut self) -> bool {
-        let (pool, attempt) = (self.pool, &mut self.attempt);
+        let pool = self.pool;
+        let attempt = &mut self.attempt;
         if attempt.phase == Phase::Leaving {
             return true;
         }
 
         if attempt.holder != pool.controller {
-            (attempt.holder, attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
+            attempt.holder = pool.controller.clone();
+            attempt.claimed_ms = pool.now_ms;
             attempt.is_reclaimed = false;
             if attempt.trigger == Trigger::Service
                 && let Some(phase) =
@@ -144,7 +148,8 @@ impl AttemptRunner<'_, '_> {
         } else if !attempt.has_valid_lease(pool.now_ms) && !attempt.is_reclaimed {
             // Another controller may be taking over at this moment, so the lease is confirmed again. This does not
             // happen twice in a row, because a controller with slow polls would never act otherwise.
-            (attempt.claimed_ms, attempt.is_reclaimed) = (pool.now_ms, true);
+            attempt.claimed_ms = pool.now_ms;
+            attempt.is_reclaimed = true;
         }
 
         attempt.renewed_ms = pool.now_ms;
@@ -200,7 +205,8 @@ impl AttemptRunner<'_, '_> {
     }
 
     fn drain(&mut self) -> Transition {
-        let (machine, drain) = (self.machine, self.machine.is_serving());
+        let machine = self.machine;
+        let drain = self.machine.is_serving();
         if let Some(reason) = self.reason_not_to_power_off() {
             return cancel_transition(&reason);
         }
@@ -305,7 +311,8 @@ impl AttemptRunner<'_, '_> {
 
     /// Taints the node of a machine that is off, and keeps the machine off until its pods and volumes have left.
     fn fence(&mut self) -> Transition {
-        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let machine = self.machine;
+        let now_ms = self.pool.now_ms;
         let next_check_ms = now_ms.saturating_add(FENCE_POLL_MS);
         if let Fence::Own { since_ms, .. } = machine.fence {
             let must_stay_off = !machine.fenced_workloads.is_empty()
@@ -395,7 +402,8 @@ impl AttemptRunner<'_, '_> {
     }
 
     fn wait_for_tests(&mut self) -> Transition {
-        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let machine = self.machine;
+        let now_ms = self.pool.now_ms;
         // The controller must learn of the failure before MAAS finds the machine off, and releases its addresses.
         if self.is_rolling_service_step() && service::has_failed_tests(machine) {
             self.decision.incident.shutdown = None;
@@ -413,7 +421,8 @@ impl AttemptRunner<'_, '_> {
             Tests::Idle => Enter(Phase::PoweringOn),
             Tests::Failed => {
                 let incident = &mut self.decision.incident;
-                (incident.has_failed_tests, incident.shutdown) = (true, None);
+                incident.has_failed_tests = true;
+                incident.shutdown = None;
                 incident.reason =
                     shorten_reason(machine.health_failure.as_deref().unwrap_or_default());
                 let reason = incident.reason.clone();
@@ -423,7 +432,8 @@ impl AttemptRunner<'_, '_> {
     }
 
     fn power_on(&mut self) -> Transition {
-        let (machine, outcome) = (self.machine, self.action_outcome(Action::PowerOn));
+        let machine = self.machine;
+        let outcome = self.action_outcome(Action::PowerOn);
         if machine.power == Power::On || outcome == Some(Outcome::Done) {
             return self.begin_boot();
         }
@@ -496,7 +506,8 @@ impl AttemptRunner<'_, '_> {
 
     /// A late shutdown, such as that of the test system, can follow the power-on.
     fn power_on_after_late_shutdown(&mut self) -> Transition {
-        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let machine = self.machine;
+        let now_ms = self.pool.now_ms;
         let is_allowed = machine
             .reason_not_to_repair(self.attempt.trigger.initiator())
             .is_none();
@@ -514,19 +525,21 @@ impl AttemptRunner<'_, '_> {
     }
 
     fn advance_leaving_phase(&mut self) -> Transition {
-        let (pool, machine) = (self.pool, self.machine);
+        let pool = self.pool;
+        let machine = self.machine;
         if machine.membership == Membership::ReleaseFailed {
             if self.attempt.step != Step::Redeploy
                 || !self.has_phase_lasted(REDEPLOY_RELEASE_TIMEOUT_MS)
             {
                 return Stay(None);
             }
-            (self.attempt.step, self.decision.incident.redeployed_ms) =
-                (Step::Replace, Some(pool.now_ms));
+            self.attempt.step = Step::Replace;
+            self.decision.incident.redeployed_ms = Some(pool.now_ms);
             return Enter(Phase::Leaving);
         }
         if let Some(reason) = self.reason_not_to_release() {
-            (self.attempt.holder, self.attempt.claimed_ms) = (pool.controller.clone(), pool.now_ms);
+            self.attempt.holder = pool.controller.clone();
+            self.attempt.claimed_ms = pool.now_ms;
             return cancel_transition(&reason);
         }
         let is_removed = self.action_outcome(Action::RemoveFromPool) == Some(Outcome::Done);
@@ -535,7 +548,8 @@ impl AttemptRunner<'_, '_> {
 
     /// Returns the reason why a leaving machine must not be released.
     fn reason_not_to_release(&self) -> Option<String> {
-        let (machine, trigger) = (self.machine, self.attempt.trigger);
+        let machine = self.machine;
+        let trigger = self.attempt.trigger;
         let reason = match trigger {
             _ if self.pool.policy.is_managed => return None,
             Trigger::Policy if machine.is_healthy() => Some(REASON_HEALTHY_AGAIN),
@@ -582,8 +596,9 @@ impl AttemptRunner<'_, '_> {
 
     /// Returns the reason why the step must not proceed to its next destructive action.
     fn cancel_reason(&self) -> Option<String> {
-        let (policy, machine, incident) =
-            (&self.pool.policy, self.machine, &self.decision.incident);
+        let policy = &self.pool.policy;
+        let machine = self.machine;
+        let incident = &self.decision.incident;
         let Attempt { step, trigger, .. } = self.attempt;
         let label = if step == Step::Replace {
             Label::Replace
@@ -681,8 +696,9 @@ impl AttemptRunner<'_, '_> {
     }
 
     fn record_step_tried(&mut self) {
-        let (attempt, incident, now_ms) =
-            (&self.attempt, &mut self.decision.incident, self.pool.now_ms);
+        let attempt = &self.attempt;
+        let incident = &mut self.decision.incident;
+        let now_ms = self.pool.now_ms;
         incident.record_tried(attempt.step, attempt.trigger, now_ms);
         if attempt.trigger == Trigger::Label {
             let boot_id = attempt.boot_id.as_ref().or(self.machine.boot_id.as_ref());

@@ -307,13 +307,20 @@ impl Incident {
     }
 
     pub(super) fn open(&mut self, reason: &str, now_ms: Millis) {
-        (self.since_ms, self.reason) = (Some(now_ms), shorten_reason(reason));
-        (self.counted_ms, self.checked_ms, self.is_paused) = (0, None, false);
+        self.since_ms = Some(now_ms);
+        self.reason = shorten_reason(reason);
+        self.counted_ms = 0;
+        self.checked_ms = None;
+        self.is_paused = false;
     }
 
     pub(super) fn close(&mut self) {
-        (self.since_ms, self.checked_ms, self.is_paused) = (None, None, false);
-        (self.counted_ms, self.boot_wait_ms, self.has_failed_tests) = (0, 0, false);
+        self.since_ms = None;
+        self.checked_ms = None;
+        self.is_paused = false;
+        self.counted_ms = 0;
+        self.boot_wait_ms = 0;
+        self.has_failed_tests = false;
         if self.attempt.is_none() {
             self.reason.clear();
         }
@@ -341,7 +348,8 @@ impl Incident {
             None if is_paused_at_zero => {}
             None => self.open(reason, now_ms),
         }
-        (self.checked_ms, self.is_paused) = (Some(now_ms), is_paused);
+        self.checked_ms = Some(now_ms);
+        self.is_paused = is_paused;
     }
 
     /// Stops the count of unhealthy time until the next health check, because a check has been missed.
@@ -352,7 +360,8 @@ impl Incident {
     /// Whether the two differ only in times that advance with every check.
     pub(super) fn differs_only_in_time_from(&self, stored: &Self) -> bool {
         let mut same = self.clone();
-        (same.counted_ms, same.checked_ms) = (stored.counted_ms, stored.checked_ms);
+        same.counted_ms = stored.counted_ms;
+        same.checked_ms = stored.checked_ms;
         same.boot_wait_ms = self.boot_wait_ms.max(stored.boot_wait_ms);
         if let Some((attempt, stored)) = same.attempt.as_mut().zip(stored.attempt.as_ref()) {
             attempt.renewed_ms = stored.renewed_ms;

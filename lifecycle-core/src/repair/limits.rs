@@ -44,7 +44,8 @@ impl<'a> Limits<'a> {
             totals: UnavailableCounts::default(),
         };
 
-        let (mut present, mut in_transit) = (0, 0);
+        let mut present = 0;
+        let mut in_transit = 0;
         for machine in &pool.machines {
             let id = &*machine.system_id;
             let mut availability = classify_availability(pool, machine);

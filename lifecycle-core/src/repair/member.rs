@@ -124,7 +124,8 @@ impl MemberEvaluator<'_, '_> {
     }
 
     fn decide(&mut self) {
-        let (pool, machine) = (self.pool, self.machine);
+        let pool = self.pool;
+        let machine = self.machine;
         self.decision
             .incident
             .drop_expired(machine.installation, pool.now_ms);
@@ -181,7 +182,9 @@ impl MemberEvaluator<'_, '_> {
 
     /// Handles a machine that is being deployed or released. It is replaced if a redeployment did not repair it.
     fn decide_joining_or_releasing(&mut self) {
-        let (pool, machine, policy) = (self.pool, self.machine, &self.pool.policy);
+        let pool = self.pool;
+        let machine = self.machine;
+        let policy = &self.pool.policy;
         let incident = &mut self.decision.incident;
         let must_replace = machine.membership == Membership::FailedToJoin
             && incident.redeployed_ms.is_some()
@@ -197,7 +200,8 @@ impl MemberEvaluator<'_, '_> {
                 machine.health_failure.as_deref().unwrap_or_default(),
                 pool.now_ms,
             );
-            (incident.checked_ms, incident.is_paused) = (Some(pool.now_ms), true);
+            incident.checked_ms = Some(pool.now_ms);
+            incident.is_paused = true;
             incident.attempt = Some(Attempt {
                 phase: Phase::Leaving,
                 ..Attempt::new(
@@ -260,7 +264,8 @@ impl MemberEvaluator<'_, '_> {
 
     /// Closes the incident of a healthy machine. Opens that of an unhealthy machine, or advances its clock.
     fn record_health(&mut self) {
-        let (pool, machine) = (self.pool, self.machine);
+        let pool = self.pool;
+        let machine = self.machine;
         if pool.are_nodes_unknown {
             return self.decision.incident.pause_clock();
         }
@@ -286,7 +291,8 @@ impl MemberEvaluator<'_, '_> {
 
     /// Returns the reason why no automatic step could be tried now.
     fn pause_reason(&self) -> Option<Blocker> {
-        let (machine, limits) = (self.machine, &*self.limits);
+        let machine = self.machine;
+        let limits = &*self.limits;
         let attempt = self.decision.incident.attempt.as_ref();
         let has_slot = attempt.is_some_and(|attempt| attempt.phase != Phase::Claimed);
         let tripped = limits
@@ -318,11 +324,13 @@ impl MemberEvaluator<'_, '_> {
 
     /// Tracks a power-off whose step ended before the power-on. Returns its trigger if the machine may be powered on.
     fn track_shutdown(&mut self) -> Option<Trigger> {
-        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let machine = self.machine;
+        let now_ms = self.pool.now_ms;
         let mut shutdown = self.decision.incident.shutdown.take()?;
         if machine.outcome_since(Action::PowerOn, shutdown.at_ms) == Some(&Outcome::Done) {
             // A concurrent write by another controller may have erased the record of this power-on.
-            (shutdown.is_complete, shutdown.has_tried_power_on) = (true, true);
+            shutdown.is_complete = true;
+            shutdown.has_tried_power_on = true;
         }
 
         let is_back = shutdown.is_complete && machine.power == Power::On
@@ -429,7 +437,8 @@ impl MemberEvaluator<'_, '_> {
 
     /// A labelled machine gets no automatic steps, because the tool that set the label decides what follows.
     fn start_label_restart(&mut self) {
-        let (machine, now_ms) = (self.machine, self.pool.now_ms);
+        let machine = self.machine;
+        let now_ms = self.pool.now_ms;
         match self.decision.incident.label_restart.clone() {
             // The restart worked after its step had ended, so only the label is left to remove.
             Some((_, boot_id))
@@ -449,7 +458,8 @@ impl MemberEvaluator<'_, '_> {
     }
 
     fn start_request(&mut self, step: Step, trigger: Trigger) {
-        let (machine, incident) = (self.machine, &self.decision.incident);
+        let machine = self.machine;
+        let incident = &self.decision.incident;
         let impossible =
             impossible_step_reason(&self.pool.policy, machine, incident, (step, trigger));
         if let Some(blocker) = self.unavailable_reason(Initiator::Request).or(impossible) {
@@ -474,7 +484,8 @@ impl MemberEvaluator<'_, '_> {
     }
 
     fn start_automatic_step(&mut self) {
-        let (pool, machine) = (self.pool, self.machine);
+        let pool = self.pool;
+        let machine = self.machine;
         if pool.policy.repair.is_none() {
             return self.report_blocker(Blocker::NoPolicy);
         }
@@ -499,7 +510,8 @@ impl MemberEvaluator<'_, '_> {
     }
 
     fn claim_step(&mut self, step: Step, trigger: Trigger, phase: Phase) {
-        let (pool, incident) = (self.pool, &mut self.decision.incident);
+        let pool = self.pool;
+        let incident = &mut self.decision.incident;
         let attempt = Attempt::new(step, trigger, &pool.controller, pool.now_ms);
         incident.attempt = Some(Attempt { phase, ..attempt });
         let is_off_by_repair = incident.shutdown.is_some() && self.machine.power == Power::Off;

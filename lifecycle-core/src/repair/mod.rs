@@ -88,8 +88,11 @@ pub fn decide(pool: &Pool) -> Decision {
 
         if machine.is_out_of_scope {
             let decision = &mut machines[index];
-            (decision.incident, decision.action) = (machine.incident.clone(), None);
-            (decision.is_pending, decision.next, decision.ended) = (false, None, None);
+            decision.incident = machine.incident.clone();
+            decision.action = None;
+            decision.is_pending = false;
+            decision.next = None;
+            decision.ended = None;
         }
     }
 

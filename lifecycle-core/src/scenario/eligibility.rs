@@ -75,7 +75,8 @@ impl Eligibility {
 
 impl fmt::Display for Eligibility {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (reason, hint) = (OneLine(&self.reason), OneLine(&self.hint));
+        let reason = OneLine(&self.reason);
+        let hint = OneLine(&self.hint);
         match self.code {
             None => write!(f, "allowed: {reason}"),
             Some(code) => write!(f, "not allowed: {reason} [{code}]\n  hint: {hint}"),

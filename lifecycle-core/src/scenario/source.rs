@@ -75,7 +75,8 @@ pub(super) fn specs_before_and_after(
     before: &WorldSource,
     after: &WorldSource,
 ) -> Result<(ClusterSpec, ClusterSpec, Vec<String>), Refusal> {
-    let (mut old, mut new) = (before.to_spec(), after.to_spec());
+    let mut old = before.to_spec();
+    let mut new = after.to_spec();
     let hint = "pass two versions of the same document";
     let mut notes = Vec::new();
 

@@ -208,9 +208,11 @@ fn needed_machines(
     target: &ClusterSpec,
     hardware: &MachineFactory<'_>,
 ) -> Vec<Machine> {
-    let (mut kept, mut surge) = (Vec::new(), Vec::<Machine>::new());
+    let mut kept = Vec::new();
+    let mut surge = Vec::<Machine>::new();
     for pool in target.pools() {
-        let (mut usable, mut is_rolled) = (0, false);
+        let mut usable = 0;
+        let mut is_rolled = false;
         if let Some(old) = current.pool(&pool.id) {
             for machine in (0..to_usize(old.size)).map(|index| hardware.build_machine(old, index)) {
                 let leaves_zone = !pool.azs.is_empty() && !pool.azs.contains(&machine.zone);
@@ -240,7 +242,8 @@ fn needed_machines(
 }
 
 fn add_nodes(world: &mut World, spec: &ClusterSpec, hardware: &MachineFactory<'_>) {
-    let (observed, mut members) = (&mut world.observed, Vec::new());
+    let observed = &mut world.observed;
+    let mut members = Vec::new();
     for (pool, index) in spec
         .pools()
         .flat_map(|pool| (0..pool.size).map(move |index| (pool, index)))

@@ -345,12 +345,14 @@ impl PoolsDocument {
     #[must_use]
     pub fn fingerprint(&self, user_data: &BTreeMap<String, String>) -> String {
         let mut wanted = self.clone();
-        (wanted.kubernetes, wanted.max_lost) = (None, None);
+        wanted.kubernetes = None;
+        wanted.max_lost = None;
         wanted.maintenance_windows = None;
         wanted.pools.stable_sort_by(|a, b| a.name.cmp(&b.name));
 
         for pool in &mut wanted.pools {
-            (pool.user_data, pool.repair) = (None, None);
+            pool.user_data = None;
+            pool.repair = None;
             // Scaling a pool within its bounds does not count as a change to the document.
             if let Some((least, _)) = pool.bounds() {
                 pool.size = least;

@@ -137,7 +137,8 @@ pub(crate) fn subnet_name(id: &str) -> String {
 #[must_use]
 pub fn document_path(pointer: &str) -> String {
     let mut tokens = pointer.split('/').skip(1);
-    let (kind, index) = (tokens.next(), tokens.next());
+    let kind = tokens.next();
+    let index = tokens.next();
     if !matches!(kind, Some("clusters" | "pcgs")) || index.is_none() {
         return pointer.to_owned();
     }

@@ -96,7 +96,8 @@ impl Reader {
             _ => String::new(),
         };
 
-        let (name, kind) = (field_name_from_path(path), node.value.kind());
+        let name = field_name_from_path(path);
+        let kind = node.value.kind();
         let message = format!("{name} must be {expected}, found {kind}");
         self.report(node.position, Code::Type, path, message, hint);
         None
@@ -228,7 +229,8 @@ impl<'n> Fields<'n, '_> {
     pub(crate) fn reject_field(&mut self, name: &'static str, message: &str, hint: &str) {
         self.refused.push(name);
         if let Some(entry) = self.entries.iter().find(|e| e.key == name) {
-            let (path, message) = (self.path_of(name), message.to_owned());
+            let path = self.path_of(name);
+            let message = message.to_owned();
             let position = entry.key_position;
             self.reader
                 .report(position, Code::UnknownField, &path, message, hint);
@@ -302,8 +304,8 @@ impl<'n> Fields<'n, '_> {
                     (empty.key_position, message, hint)
                 }
                 None => {
-                    let (message, hint) =
-                        (format!("`{name}` is required"), format!("add `{name}:`"));
+                    let message = format!("`{name}` is required");
+                    let hint = format!("add `{name}:`");
                     (self.node.position, message, hint)
                 }
             };

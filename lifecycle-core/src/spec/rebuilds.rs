@@ -50,9 +50,11 @@ pub struct Rebuild {
 #[must_use]
 pub fn rebuilds(before: &ClusterDocument, after: &ClusterDocument) -> Vec<Rebuild> {
     let by = after.managed_by;
-    let (old_pools, new_pools) = (locate_pools(before), locate_pools(after));
+    let old_pools = locate_pools(before);
+    let new_pools = locate_pools(after);
     let json = |document| serde_json::to_value(document).unwrap_or_default();
-    let (before, after) = (json(before), json(after));
+    let before = json(before);
+    let after = json(after);
 
     let rebuild = |pool: LocatedPool<'_>| {
         let mut old_pools = old_pools.iter();
@@ -159,7 +161,8 @@ fn changes_that_replace_nodes(
             normalized_value(field, value, by, new.is_control_plane)
         };
 
-        let (now, wanted) = (value(before, old), value(after, new));
+        let now = value(before, old);
+        let wanted = value(after, new);
         match field {
             // Setting `skip_update` replaces no nodes. Clearing it is reported separately.
             "/skip_update" => {}
@@ -179,7 +182,8 @@ fn changes_that_replace_nodes(
 /// list allows every zone.
 fn removes_allowed_zones(now: &Value, wanted: &Value) -> bool {
     let zones = |value: &Value| value.as_array().cloned().unwrap_or_default();
-    let (now, wanted) = (zones(now), zones(wanted));
+    let now = zones(now);
+    let wanted = zones(wanted);
     let is_gone = |zone: &Value| !wanted.contains(zone);
     !wanted.is_empty() && (now.is_empty() || now.iter().any(is_gone))
 }

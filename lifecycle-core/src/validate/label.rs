@@ -94,7 +94,8 @@ pub(super) fn validate_taints(
             let effect: String = taint.effect.chars().take(80).collect();
             let message = format!("unknown taint effect {effect:?}");
             let hint = format!("use one of {}", TAINT_EFFECTS.join(", "));
-            let (path, args) = (format!("{path}/effect"), facts! {"effect": effect});
+            let path = format!("{path}/effect");
+            let args = facts! {"effect": effect};
             findings.add(Code::TaintEffect, path, message, hint, args);
         }
 
@@ -117,7 +118,8 @@ pub(super) fn validate_taints(
         }
 
         if !seen.insert((&taint.key, &taint.effect)) {
-            let (key, effect) = (&taint.key, &taint.effect);
+            let key = &taint.key;
+            let effect = &taint.effect;
             let message = format!("taint \"{key}\" with effect {effect} is listed twice");
             let path = path.to_string();
             findings.add(

@@ -113,10 +113,8 @@ fn validate_unique_name<'a>(
             "the name \"{}\" is already in use",
             sanitize_for_display(id)
         );
-        let (path, args) = (
-            format!("{path}/id"),
-            facts! {"name": sanitize_for_display(id)},
-        );
+        let path = format!("{path}/id");
+        let args = facts! {"name": sanitize_for_display(id)};
         let hint = "choose a name that no other cluster or gateway has";
         findings.add(Code::NameTaken, path, message, hint, args);
     }
@@ -125,10 +123,8 @@ fn validate_unique_name<'a>(
 fn validate_name_syntax(id: &str, path: LazyJsonPointer<'_>, findings: &mut Vec<Finding>) {
     if !is_id(id) {
         let message = format!("{:?} is not a valid name", sanitize_for_display(id));
-        let (path, args) = (
-            format!("{path}/id"),
-            facts! {"name": sanitize_for_display(id)},
-        );
+        let path = format!("{path}/id");
+        let args = facts! {"name": sanitize_for_display(id)};
         let hint = "use 1 to 63 lowercase letters, digits and dashes";
         findings.add(Code::Invalid, path, message, hint, args);
     }
@@ -182,7 +178,8 @@ fn validate_cluster(spec: &ClusterSpec, path: LazyJsonPointer<'_>, findings: &mu
     let priority = spec.priority;
     if priority > 9 {
         let message = format!("`priority` must be between 0 and 9, found {priority}");
-        let (path, args) = (format!("{path}/priority"), facts! {"priority": priority});
+        let path = format!("{path}/priority");
+        let args = facts! {"priority": priority};
         findings.add(
             Code::Invalid,
             path,
@@ -233,12 +230,11 @@ fn validate_pool_name<'a>(
 ) {
     validate_name_syntax(&pool.id, path, findings);
     if !names.insert(&pool.id) {
-        let (cluster, name) = (
-            sanitize_for_display(&spec.id),
-            sanitize_for_display(&pool.id),
-        );
+        let cluster = sanitize_for_display(&spec.id);
+        let name = sanitize_for_display(&pool.id);
         let message = format!("\"{cluster}\" has two pools named \"{name}\"");
-        let (path, args) = (format!("{path}/id"), facts! {POOL: name});
+        let path = format!("{path}/id");
+        let args = facts! {POOL: name};
         let hint = "give each pool a unique name";
         findings.add(Code::PoolDuplicate, path, message, hint, args);
     }
@@ -256,7 +252,8 @@ fn validate_pool_role(
             PoolRole::Worker => ("a worker pool", "worker"),
         };
         let message = format!("the `role` of {what} must be `{role}`");
-        let (path, hint) = (format!("{path}/role"), format!("set `role` to `{role}`"));
+        let path = format!("{path}/role");
+        let hint = format!("set `role` to `{role}`");
         findings.add(Code::Invalid, path, message, hint, facts! {});
     }
 }

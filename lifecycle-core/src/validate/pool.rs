@@ -37,7 +37,8 @@ pub(super) fn validate_control_plane_size(
         7 => "Palette supports at most 5 control-plane nodes, found 7".to_owned(),
         _ => format!("the control plane must have 1, 3, 5 or 7 nodes, found {n}"),
     };
-    let (path, args) = (format!("{path}/size"), facts! {SIZE: n});
+    let path = format!("{path}/size");
+    let args = facts! {SIZE: n};
     findings.add(code, path, message, hint, args);
 }
 
@@ -48,7 +49,8 @@ pub(super) fn validate_control_plane(
     path: LazyJsonPointer<'_>,
     findings: &mut Vec<Finding>,
 ) {
-    let (size, max_parallel) = (pool.size, pool.max_parallel);
+    let size = pool.size;
+    let max_parallel = pool.max_parallel;
     let strategy = || format!("{path}/strategy");
     match pool.strategy {
         Strategy::Custom { .. } => {
@@ -157,18 +159,21 @@ fn validate_custom_strategy(
             "`max_surge` {max_surge} and `max_unavailable` {max_unavailable} of {nodes} both round to 0, so `max_unavailable` 1 is used"
         );
         let hint = "use a count, or a larger percentage";
-        let (path, args) = (path.to_string(), facts! {SIZE: pool.size});
+        let path = path.to_string();
+        let args = facts! {SIZE: pool.size};
         findings.add(Code::CustomRoundedToZero, path, message, hint, args);
     }
 
-    let (parallel, (surge, unavailable)) = (pool.max_parallel, pool.surge_and_unavailable());
+    let parallel = pool.max_parallel;
+    let (surge, unavailable) = pool.surge_and_unavailable();
     for (field, nodes) in [("max_surge", surge), ("max_unavailable", unavailable)] {
         if nodes > parallel {
             let message = format!(
                 "`{field}` allows {nodes} nodes at a time, but `max_parallel` is {parallel}"
             );
             let hint = format!("set `max_parallel` to {nodes}, or lower `{field}`");
-            let (path, args) = (format!("{path}/custom/{field}"), facts! {"field": field});
+            let path = format!("{path}/custom/{field}");
+            let args = facts! {"field": field};
             findings.add(Code::Unsupported, path, message, hint, args);
         }
     }
@@ -178,7 +183,8 @@ fn validate_percentage(value: Pct, path: LazyJsonPointer<'_>, findings: &mut Vec
     if let Pct::Percent(percent @ 101..) = value {
         let message = format!("a percentage must be at most 100%, found {percent}%");
         let args = facts! {"percent": percent};
-        let (path, hint) = (path.to_string(), "use a value from 0% to 100%");
+        let path = path.to_string();
+        let hint = "use a value from 0% to 100%";
         findings.add(Code::Invalid, path, message, hint, args);
     }
 }

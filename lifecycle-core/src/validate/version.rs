@@ -16,7 +16,8 @@ pub(super) fn check_pool_version_skew(
     pool: &PoolSpec,
     path: LazyJsonPointer<'_>,
 ) -> Option<Finding> {
-    let (control_plane, worker) = (control_plane?.k8s_version?, pool.k8s_version?);
+    let control_plane = control_plane?.k8s_version?;
+    let worker = pool.k8s_version?;
     if is_skew_allowed(control_plane, worker) {
         return None;
     }

@@ -236,7 +236,8 @@ impl AnyDocument {
         let Described::Pools(document) = &self.described else {
             return Err(self.wrong_kind_error("machine pools"));
         };
-        let (document, positions) = ((**document).clone(), self.positions.clone());
+        let document = (**document).clone();
+        let positions = self.positions.clone();
         Ok(PoolsFile::new(document, positions, &self.file))
     }
 
@@ -267,7 +268,8 @@ impl AnyDocument {
     }
 
     fn wrong_kind_error(&self, wanted: &str) -> Error {
-        let (name, kind) = (self.name(), self.describe_kind());
+        let name = self.name();
+        let kind = self.describe_kind();
         Error::invalid_input(format!(
             "document \"{name}\" describes {kind}, not {wanted}"
         ))

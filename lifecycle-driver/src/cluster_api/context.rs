@@ -153,7 +153,8 @@ impl Context {
         let should_retry =
             |outcome: &Result<Object, Error>| outcome.as_ref().is_err_and(is_webhook_unavailable);
         let apply = || self.server_side_apply(object, permit);
-        let (clock, watch) = (&self.clock, &self.watch);
+        let clock = &self.clock;
+        let watch = &self.watch;
         retry_with_limit(WEBHOOK_RETRIES, clock, watch, report, should_retry, apply).await
     }
 
@@ -202,7 +203,8 @@ impl Context {
             "apiVersion": "v1", "kind": "DeleteOptions",
             "preconditions": {"uid": object.uid()}, "propagationPolicy": "Background",
         });
-        let (api, options) = (&self.api, Some(&options));
+        let api = &self.api;
+        let options = Some(&options);
         none_if_not_found(
             api.send("kubernetes.delete", Method::DELETE, &path, options)
                 .await,

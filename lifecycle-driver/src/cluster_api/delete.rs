@@ -33,7 +33,8 @@ const GITOPS_MANAGERS: [(&str, &str); 4] = [
 ];
 
 pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluster> {
-    let (ctx, name) = (ctx.clone(), name.to_owned());
+    let ctx = ctx.clone();
+    let name = name.to_owned();
     Operation::start("delete", ctx.clock.clone(), move |report| async move {
         delete_cluster(&ctx, &name, &report).await
     })
@@ -235,7 +236,8 @@ impl DeletionBackend for ClusterDeletion<'_> {
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
-            let (name, stage) = (self.cluster.name(), flatten_message(deleting.message));
+            let name = self.cluster.name();
+            let stage = flatten_message(deleting.message);
             report.report_step(format!("{name} (cluster): deleting: {stage}"));
         }
         let mut status = self.watch.last.clone();

@@ -160,7 +160,8 @@ fn machine_template_spec(templates: &Templates, reference: &str, name: &Value) -
 
 /// Returns the changed fields of a pool, and whether the change replaces its machines.
 fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, bool) {
-    let (mut fields, mut replaces) = (BTreeSet::new(), false);
+    let mut fields = BTreeSet::new();
+    let mut replaces = false;
     let Some(before) = &pair.before else {
         return (fields, replaces);
     };
@@ -266,7 +267,8 @@ pub(super) fn list_cluster_changes(
             continue;
         }
 
-        let (mut fields, mut replaces_nodes) = (BTreeSet::new(), false);
+        let mut fields = BTreeSet::new();
+        let mut replaces_nodes = false;
         for pair in pairs {
             let (more, replaces) = diff_pool(pair, templates);
             fields.extend(more);

@@ -51,7 +51,8 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         let Some(maas_machine) = observed.maas_machine(machine) else {
             continue;
         };
-        let (system_id, pool) = (maas_machine.str_at("/spec/systemID"), pool_name(machine));
+        let system_id = maas_machine.str_at("/spec/systemID");
+        let pool = pool_name(machine);
         if system_id.is_empty() || !pools.contains_key(pool) {
             continue;
         }
@@ -102,7 +103,8 @@ fn describe_active_rollout(observed: &Snapshot) -> Option<String> {
     if let Some(name) = leaving.or_else(|| outdated.into_iter().next()) {
         return Some(format!("{name} is being replaced"));
     }
-    let (actual, desired) = (observed.machines.len(), observed.desired_replicas());
+    let actual = observed.machines.len();
+    let desired = observed.desired_replicas();
     let is_allocated = |machine: &Object| observed.has_maas_machine(machine.uid());
     let is_complete = actual == desired as usize && machines.iter().all(is_allocated);
     (!is_complete).then(|| "the cluster is still scaling to its desired size".to_owned())
@@ -132,7 +134,8 @@ async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<Strin
     let mut rules: Vec<DrainRule> = match found {
         Err(error) if error.kind() == ErrorKind::NotFound => Vec::new(),
         Err(error) if error.kind() == ErrorKind::Forbidden => {
-            let (file, namespace) = (&ctx.api.file, &ctx.namespace);
+            let file = &ctx.api.file;
+            let namespace = &ctx.namespace;
             let reason = format!(
                 "drains will ignore {}s: the user in {file} cannot list them in namespace \"{namespace}\"",
                 DRAIN_RULE.name()

@@ -201,7 +201,8 @@ impl Snapshot {
         } else {
             ("/spec/template/spec/version", WORKER_TEMPLATE_REF)
         };
-        let (version, template) = (owner.str_at(version), owner.str_at(template));
+        let version = owner.str_at(version);
+        let template = owner.str_at(template);
         let matches_owner = |machine: &Object| {
             let maas_machine = self.maas_machine(machine);
             let set = self.machine_set_of(machine);

@@ -96,7 +96,8 @@ pub(super) async fn plan_changes(
     report: Option<&Reporter>,
 ) -> Result<StagedChanges, Error> {
     // A document that was loaded from a file already contains its addons.
-    let (document, positions) = (with_addons(source.document, "")?, source.positions);
+    let document = with_addons(source.document, "")?;
+    let positions = source.positions;
     let name = &document.name;
     let refused =
         |refused: Refused| problems_to_error(&locate_findings(refused.findings, positions));
@@ -347,7 +348,8 @@ fn check_object_owner(existing: &Object, cluster: &str) -> Option<Problem> {
         return None;
     }
 
-    let (kind, name) = (existing.kind(), existing.name());
+    let kind = existing.kind();
+    let name = existing.name();
     let message = format!("{kind} \"{name}\" already belongs to cluster \"{owner}\"");
     Some(
         Problem::new(Code::NameTaken, "/name", message)
@@ -411,7 +413,8 @@ async fn ignore_concurrent_write(ctx: &Context, pair: ObjectDiff) -> Result<Obje
     if !pair.before.as_ref().is_some_and(is_outdated) || !pair.has_changes() {
         return Ok(pair);
     }
-    let (kind, after) = (Kind::for_object(&pair.after)?, pair.after.clone());
+    let kind = Kind::for_object(&pair.after)?;
+    let after = pair.after.clone();
     let before = ctx.get_object(kind, after.name()).await?;
     let fresh = ObjectDiff { before, after };
     Ok(if fresh.has_changes() { pair } else { fresh })

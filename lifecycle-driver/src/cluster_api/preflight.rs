@@ -52,7 +52,8 @@ pub(super) async fn check_inventory(
             checks.push(check_machines(&document, inventory, now_ms));
         }
         Err(error) => {
-            let (server, key) = (CheckName::MaasServer, CheckName::MaasKey);
+            let server = CheckName::MaasServer;
+            let key = CheckName::MaasKey;
             checks.extend(failed_login_checks(server, key, error));
             checks.extend(maas::skipped_maas_checks());
         }
@@ -126,7 +127,8 @@ fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
                 spread_by: None,
                 ..pool.clone()
             };
-            let (path, pool) = (path.clone(), pool.id.clone());
+            let path = path.clone();
+            let pool = pool.id.clone();
             groups.push(ZoneGroup { path, pool, spec });
         }
     }
@@ -184,7 +186,8 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
     }));
 
     let summary = found.map(|(group, found)| {
-        let (need, fitting) = (found.need, found.fitting);
+        let need = found.need;
+        let fitting = found.fitting;
         format!(
             "{}{}: need {need}, found {fitting}",
             group.pool,

@@ -160,7 +160,8 @@ impl<'a> ApplyReconciler<'a> {
         leaving: &[String],
         report: &Reporter,
     ) -> Result<(), Error> {
-        let (ctx, name) = (self.ctx, self.source.name());
+        let ctx = self.ctx;
+        let name = self.source.name();
         let permit = self.permit;
         let step = format!("{name}: {}", stage.description);
         report.announce_step(step).await;
@@ -292,7 +293,8 @@ impl Reconciler for ApplyReconciler<'_> {
     }
 
     async fn execute(&mut self, step: Step, report: &Reporter) -> Result<Requeue, Error> {
-        (self.settled_polls, self.required_polls) = (0, SETTLED_POLLS);
+        self.settled_polls = 0;
+        self.required_polls = SETTLED_POLLS;
         self.is_interrupted = true;
         match step {
             Step::Apply(stage, leaving) => {
@@ -328,7 +330,8 @@ pub(super) fn start_apply(
     source: DocumentRef<'_>,
     options: ApplyOptions,
 ) -> Operation<AppliedCluster> {
-    let (ctx, (document, positions)) = (ctx.clone(), source.into_owned());
+    let ctx = ctx.clone();
+    let (document, positions) = source.into_owned();
     Operation::start("apply", ctx.clock.clone(), move |report| async move {
         let source = DocumentRef::from((&document, &positions));
         apply_document(&ctx, source, &options, &report).await
@@ -361,13 +364,15 @@ async fn apply_document(
         }
     }
 
-    let (is_new, at_ms) = (staged.observed.cluster.is_none(), staged.observed.at_ms);
+    let is_new = staged.observed.cluster.is_none();
+    let at_ms = staged.observed.at_ms;
     if ctx.ensure_namespace(permit).await? {
         report.report_step(format!("{} (namespace): created", ctx.namespace));
     }
 
     let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
-    let (changes, warnings) = (staged.changes.clone(), staged.warnings.clone());
+    let changes = staged.changes.clone();
+    let warnings = staged.warnings.clone();
     let limit = ctx.limits.effective_max_lost(document.max_lost);
     let losses = ClusterLosses::new(limit, effect.count_lost(), in_use, staged.pool_sizes());
     let pools = staged.scaling.owners().filter(|_| !is_resumed);

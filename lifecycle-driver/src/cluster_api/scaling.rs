@@ -162,7 +162,8 @@ pub(super) fn warn_about_sizes_out_of_bounds(
 ) -> impl Iterator<Item = Problem> {
     pairs.iter().filter_map(|pair| {
         let (min, max) = autoscaler_bounds(&pair.after)?;
-        let (name, size) = (pair.after.name(), pair.after.number_at("/spec/replicas")?);
+        let name = pair.after.name();
+let size = pair.after.number_at("/spec/replicas")?;
         let bounded = size.max(min).min(max);
         let message = format!("MachineDeployment \"{name}\" stays at size {size}, outside its bounds of {min} to {max}");
         let scale = Suggestion::kubectl(["scale", "machinedeployment", name, &format!("--replicas={bounded}")]);
@@ -197,7 +198,8 @@ pub(super) fn select_scale_down_targets(
     scaling: &Scaling,
     observed: &Snapshot,
 ) -> (Vec<ScaleDownTarget>, Vec<Problem>) {
-    let (mut leaving, mut problems) = (Vec::new(), Vec::new());
+    let mut leaving = Vec::new();
+    let mut problems = Vec::new();
     for (index, pool) in document.workers.iter().enumerate() {
         let zones = scaling.of_pool(&pool.name);
         let mut reductions: BTreeMap<&str, u32> =

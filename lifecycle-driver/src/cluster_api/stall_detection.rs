@@ -99,7 +99,8 @@ fn describe_unmet_constraints(message: &str) -> String {
     let resolved = resolved.and_then(|rest| rest.split('"').next());
     let constraints = resolved.unwrap_or_default().split(' ');
 
-    let (mut with, mut within) = (Vec::new(), Vec::new());
+    let mut with = Vec::new();
+    let mut within = Vec::new();
     for (name, value) in constraints.filter_map(|constraint| constraint.split_once('=')) {
         let value = value.strip_suffix(".0").unwrap_or(value);
         match name {
@@ -161,7 +162,8 @@ fn detect_deploy_stall(machine: &Object, maas_machine: &Object, subject: &str) -
         return None;
     }
 
-    let (reason, message) = (condition.reason, condition.message);
+    let reason = condition.reason;
+    let message = condition.message;
     let maas_reason = || {
         format!(
             "MAAS returned an error: {}",
@@ -271,7 +273,8 @@ pub(super) fn find_pauses(observed: &Snapshot) -> Vec<Stall> {
 
     let objects = observed.cluster.iter().chain(observed.node_pool_objects());
     let pauses = objects.filter_map(|object| {
-        let (kind, name) = (object.kind().to_lowercase(), object.name());
+        let kind = object.kind().to_lowercase();
+        let name = object.name();
         let resume = if object.0.pointer("/spec/paused") == Some(&true.into()) {
             Suggestion::kubectl([
                 "patch",

@@ -123,7 +123,8 @@ pub(super) fn explain_foreign_pool(
     wanted: &[Object],
     observed: &Snapshot,
 ) -> Problem {
-    let (name, pool) = (deployment.name(), pool_name(deployment));
+    let name = deployment.name();
+    let pool = pool_name(deployment);
     let is_new_zone = |object: &Object| {
         is_worker_pool(object)
             && pool_name(object) == pool

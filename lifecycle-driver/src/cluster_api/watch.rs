@@ -123,7 +123,8 @@ impl<'a> ClusterWatcher<'a> {
 
     /// Returns `(percent, done, total)`.
     pub(super) fn progress(&self) -> (u8, u32, u32) {
-        let (observed, timings) = (&self.observed, &self.ctx.policy.timings);
+        let observed = &self.observed;
+        let timings = &self.ctx.policy.timings;
         self.last
             .progress(observed.desired_replicas(), timings, |node| {
                 observed.is_machine_up_to_date(&node.uid, &self.version)
@@ -132,7 +133,8 @@ impl<'a> ClusterWatcher<'a> {
 }
 
 pub(super) fn stream_cluster_events(ctx: &Context, name: &str) -> Operation<()> {
-    let (ctx, name) = (ctx.clone(), name.to_owned());
+    let ctx = ctx.clone();
+    let name = name.to_owned();
     Operation::start("follow", ctx.clock.clone(), |report| async move {
         let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
         let initial = read_cluster_status(&ctx, &observed, &Status::default()).await?;

@@ -18,7 +18,8 @@ impl ClusterApiDriver {
     #[must_use]
     pub fn workers(&self, cluster: &str) -> ServiceTargets {
         let context = &self.context;
-        let (maas, manager) = (&context.maas, Arc::new(context.clone()));
+        let maas = &context.maas;
+        let manager = Arc::new(context.clone());
         ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 

@@ -62,7 +62,8 @@ impl Calls {
     ) {
         let results: Vec<bool> = results.into_iter().collect();
         let failures = results.iter().filter(|holds| !**holds).count();
-        let (objects, total) = (assumption.objects, results.len());
+        let objects = assumption.objects;
+        let total = results.len();
 
         let mut error = None;
         let (verdict, detail) = if total == 0 {

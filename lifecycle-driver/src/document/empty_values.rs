@@ -58,7 +58,8 @@ pub(super) fn empty_value_warnings(node: &Node, path: &str, parent: &str) -> Vec
         }
         Value::Map(entries) if !FREE_FORM_KEYS.contains(&parent) => {
             for entry in entries {
-                let (key, path) = (&entry.key, format!("{path}/{}", entry.key));
+                let key = &entry.key;
+                let path = format!("{path}/{}", entry.key);
                 warnings.extend(empty_value_warnings(&entry.value, &path, key));
 
                 if entry.value.value == Value::Null

@@ -84,7 +84,8 @@ pub(super) fn measure_alias_expansion(
     for (event, span) in Parser::new_from_str(text).map_while(Result::ok) {
         let (anchor, size) = match event {
             Event::SequenceStart(anchor, _) | Event::MappingStart(anchor, _) => {
-                let (values, depth) = (1, 1);
+                let values = 1;
+                let depth = 1;
                 open.push((anchor, ExpandedSize { values, depth }));
                 continue;
             }

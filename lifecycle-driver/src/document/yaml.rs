@@ -87,7 +87,8 @@ pub(super) fn parse_manifest_stream(text: &str) -> Result<Vec<Node>, SyntaxError
 
 fn parse_limited_stream(text: &str, limits: Limits) -> Result<Vec<Node>, SyntaxError> {
     if text.len() > limits.bytes {
-        let (size, limit) = (text.len(), size_text(limits.bytes));
+        let size = text.len();
+        let limit = size_text(limits.bytes);
         let message = format!("the file has {size} bytes, which exceeds the limit of {limit}");
         return Err(syntax_error(None, message, limits.hint));
     }
@@ -392,7 +393,9 @@ const MAX_LINES: usize = 100_000;
 /// Returns the text of each document, padded with blank lines so that positions refer to the whole text.
 pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxError> {
     let whole = strip_markdown_fence(text.strip_prefix('\u{feff}').unwrap_or(text));
-    let (mut parts, mut begin, mut end) = (Vec::new(), 0, 0);
+    let mut parts = Vec::new();
+    let mut begin = 0;
+    let mut end = 0;
     // Lines before the first marker, such as directives, belong to the document that follows.
     let mut in_document = false;
 
@@ -407,7 +410,8 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
         in_document = begins || in_document || line_has_content(line);
         if is_document_marker(line, "...") {
             parts.push(begin..end);
-            (begin, in_document) = (end, false);
+            begin = end;
+            in_document = false;
         }
     }
 
@@ -418,7 +422,8 @@ pub(super) fn split_documents(text: &str) -> Result<Vec<Cow<'_, str>>, SyntaxErr
     }
 
     check_file_size(&whole, parts.len())?;
-    let (mut lines_before, mut counted_to) = (0, 0);
+    let mut lines_before = 0;
+    let mut counted_to = 0;
     let padded = parts.into_iter().map(|part| {
         lines_before += whole[counted_to..part.start].matches('\n').count();
         counted_to = part.start;

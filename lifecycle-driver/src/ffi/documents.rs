@@ -172,7 +172,8 @@ enum ManifestsRequest {
 pub fn cluster_api(name: &str, arguments: Value) -> Result<String, Error> {
     match parse_request(name, arguments)? {
         ManifestsRequest::Manifests(written, arguments) => {
-            let (cluster, file) = (written.parse_cluster()?, written.file);
+            let cluster = written.parse_cluster()?;
+            let file = written.file;
             let mut options = Options::new();
             options.namespace = arguments.namespace;
             if let Some(earlier) = &arguments.earlier {

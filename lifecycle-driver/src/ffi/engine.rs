@@ -187,10 +187,8 @@ impl Arguments {
             None => options.control_plane_size = self.optional("control_plane")?,
         }
 
-        let (surge, unavailable) = (
-            self.optional("max_surge")?,
-            self.optional("max_unavailable")?,
-        );
+        let surge = self.optional("max_surge")?;
+        let unavailable = self.optional("max_unavailable")?;
         if surge.is_some() || unavailable.is_some() {
             if options.strategy != Strategy::default() {
                 return Err(Error::invalid_input(

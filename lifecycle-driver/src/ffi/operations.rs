@@ -122,7 +122,8 @@ pub(super) fn start_operation(
     arguments: Value,
     hooks: &[String],
 ) -> Result<HookedOperation, Error> {
-    let (call_name, request) = (format!("`{name}`"), parse_request(name, arguments)?);
+    let call_name = format!("`{name}`");
+    let request = parse_request(name, arguments)?;
     let (operation, requests, replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
             let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;

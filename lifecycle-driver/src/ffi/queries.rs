@@ -61,7 +61,8 @@ pub(super) async fn run_query(
 ) -> Result<String, Error> {
     let query = parse_request(name, arguments)?;
     let call_name = format!("`{name}`");
-    let (palette, pools) = (|| driver.palette(&call_name), || driver.pools(&call_name));
+    let palette = || driver.palette(&call_name);
+    let pools = || driver.pools(&call_name);
 
     match query {
         Query::Check(source) => to_json(&driver.check(&source.parse_for_driver(driver)?).await?),

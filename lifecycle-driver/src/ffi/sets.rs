@@ -155,7 +155,8 @@ pub(super) async fn run_query(
     match parse_request(name, arguments)? {
         SetQuery::Check(set) => to_json(&driver.check_set(&set.to_set()?).await?),
         SetQuery::Preview(set) => {
-            let (documents, options) = (set.to_set()?, set.options.parse()?);
+            let documents = set.to_set()?;
+            let options = set.options.parse()?;
             to_json(&driver.preview_set(&documents, &options).await?)
         }
         SetQuery::PreviewDelete(set) => to_json(&driver.preview_delete_set(&set.to_set()?).await?),

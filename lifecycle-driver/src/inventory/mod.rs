@@ -92,7 +92,8 @@ impl MaasInventory {
         } else {
             "user"
         };
-        let (name, version) = (&self.user.username, &self.version);
+        let name = &self.user.username;
+        let version = &self.version;
         format!("valid for {role} {name} (MAAS {version})")
     }
 

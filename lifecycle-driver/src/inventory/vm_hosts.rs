@@ -66,7 +66,9 @@ impl HostCapacity<'_> {
         let name = &self.host.name;
         let zone = self.host.zone.as_ref().map(|zone| zone.name.clone());
         let id = format!("{name}-new-{}", self.composed);
-        let (cpu, memory, disk) = (pool.min_cpu, pool.min_mem_mib, pool.min_disk_gb);
+        let cpu = pool.min_cpu;
+        let memory = pool.min_mem_mib;
+        let disk = pool.min_disk_gb;
         Machine {
             hostname: format!("a new VM on {name}"),
             resource_pool: pool.resource_pool.clone(),

@@ -299,7 +299,8 @@ impl Pod {
     }
 
     fn api_path(&self) -> String {
-        let (namespace, name) = (&self.metadata.namespace, &self.metadata.name);
+        let namespace = &self.metadata.namespace;
+        let name = &self.metadata.name;
         format!("/api/v1/namespaces/{namespace}/pods/{name}")
     }
 }

@@ -182,7 +182,8 @@ struct CsiVolume {
 fn volume_claims_in_use(pods: &[Pod]) -> BTreeSet<String> {
     let running = pods.iter().filter(|pod| !pod.is_finished());
     let claims = running.flat_map(|pod| {
-        let (namespace, name) = (&pod.metadata.namespace, &pod.metadata.name);
+        let namespace = &pod.metadata.namespace;
+        let name = &pod.metadata.name;
         pod.spec.volumes.iter().filter_map(move |volume| {
             let claim = match &volume.persistent_volume_claim {
                 Some(claim) => claim.claim_name.clone(),
@@ -246,7 +247,8 @@ pub(crate) async fn count_attached_volumes(
         by_driver.clear();
     }
 
-    let (mut claimed, mut known) = (BTreeSet::new(), BTreeSet::new());
+    let mut claimed = BTreeSet::new();
+    let mut known = BTreeSet::new();
     for volume in volumes.into_iter().flatten() {
         let PersistentVolume { metadata, spec } = volume;
         let Some(claim) = spec.claim_ref else {
@@ -255,7 +257,8 @@ pub(crate) async fn count_attached_volumes(
 
         let claim = claim.full_name();
         let is_on_node = spec.csi.is_some_and(|csi| {
-            let (driver, handle) = (csi.driver, csi.volume_handle);
+            let driver = csi.driver;
+            let handle = csi.volume_handle;
             attached.remove(&format!("kubernetes.io/csi/{driver}^{handle}"))
         });
         if by_driver.remove(&metadata.name) || is_on_node {

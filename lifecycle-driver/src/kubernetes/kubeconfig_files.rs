@@ -247,7 +247,8 @@ impl<'a> Entry<'a> {
             return Ok(None);
         };
         sdk_transport::file::read(&path).map(Some).map_err(|error| {
-            let (file, path) = (self.source_path(), path.display());
+            let file = self.source_path();
+            let path = path.display();
             Error::invalid_input(format!(
                 "cannot read {path}, the `{name}` in {file}: {error}"
             ))

@@ -92,7 +92,8 @@ pub(crate) async fn apply_object(
 }
 
 async fn try_apply(server: &ApiServer, object: &Value) -> Result<Option<String>, Error> {
-    let (version, kind) = (text_at(object, "/apiVersion"), text_at(object, "/kind"));
+    let version = text_at(object, "/apiVersion");
+    let kind = text_at(object, "/kind");
     let group = format!(
         "/{}/{version}",
         if version.contains('/') { "apis" } else { "api" }
@@ -118,10 +119,8 @@ async fn try_apply(server: &ApiServer, object: &Value) -> Result<Option<String>,
         .map(|namespace| format!("/namespaces/{namespace}"))
         .unwrap_or_default();
 
-    let (plural, name) = (
-        text_at(resource, "/name"),
-        escape(text_at(object, "/metadata/name")),
-    );
+    let plural = text_at(resource, "/name");
+    let name = escape(text_at(object, "/metadata/name"));
     let path = format!("{group}{scope}/{plural}/{name}?fieldManager=palette-maas&force=true");
     server
         .execute(&server.build_apply_call(&path, object)?)

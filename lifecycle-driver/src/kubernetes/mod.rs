@@ -144,7 +144,8 @@ impl ApiServer {
         path: &str,
         filter: &str,
     ) -> Result<Vec<T>, Error> {
-        let (mut all, mut next) = (Vec::new(), String::new());
+        let mut all = Vec::new();
+        let mut next = String::new();
         let mut size = ListSize::default();
         let unreadable = |error| self.client.unreadable(operation, &error);
 

@@ -177,7 +177,8 @@ pub(crate) fn start_cluster_creation(
     context: &Context,
     source: DocumentRef<'_>,
 ) -> Operation<CreatedCluster> {
-    let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
+    let context = context.with_machine_cache();
+    let (document, positions) = source.into_owned();
     Operation::start("create", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         let (uid, permit) = submit_new_cluster(
@@ -199,7 +200,8 @@ pub(crate) fn start_cluster_creation(
 }
 
 pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Operation<String> {
-    let (context, (document, positions)) = (context.clone(), source.into_owned());
+    let context = context.clone();
+    let (document, positions) = source.into_owned();
     Operation::start("submit", context.clock.clone(), |report| async move {
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         submit_new_cluster(
@@ -268,7 +270,8 @@ pub(crate) async fn submit_new_cluster(
         "{} (cluster): running preflight checks",
         source.name()
     ));
-    let (document, mut creation) = (source.document, plan_creation(context, source).await);
+    let document = source.document;
+    let mut creation = plan_creation(context, source).await;
     if let Some(gateway) = creation.upgrading_gateway(document) {
         wait_for_gateway_upgrade(context, gateway, report).await?;
         creation = plan_creation(context, source).await;
@@ -449,10 +452,8 @@ async fn send_create_cluster(
     permit: Permit,
     report: &Reporter,
 ) -> Result<String, Error> {
-    let (name, mut options) = (
-        &document.name,
-        cluster_create_options(document, account_uid, inventory),
-    );
+    let name = &document.name;
+    let mut options = cluster_create_options(document, account_uid, inventory);
     let profiles = inventory
         .profiles
         .iter()
@@ -462,7 +463,8 @@ async fn send_create_cluster(
         .annotations
         .extend(context.palette.baselines_annotation(&copies).await?);
 
-    let (clusters, resource) = (context.palette.clusters(), Resource::cluster(name, None));
+    let clusters = context.palette.clusters();
+    let resource = Resource::cluster(name, None);
     report
         .announce_step(format!("{name} (cluster): creating"))
         .await;
@@ -537,7 +539,8 @@ pub(crate) async fn find_resource_uid(
     context: &Context,
     resource: &Resource,
 ) -> Result<Option<String>, Error> {
-    let (palette, name) = (&context.palette, &resource.name);
+    let palette = &context.palette;
+    let name = &resource.name;
     Ok(match resource.kind {
         ResourceKind::Cluster => find_cluster(palette, name).await?.map(|found| found.uid),
         ResourceKind::CloudAccount => {

@@ -230,7 +230,8 @@ pub(crate) fn start_deletion(
     name: &str,
     mode: DeletionMode,
 ) -> Operation<DeletedCluster> {
-    let (context, name) = (context.clone(), name.to_owned());
+    let context = context.clone();
+    let name = name.to_owned();
     Operation::start("delete", context.clock.clone(), |report| async move {
         run_deletion(&context, &name, mode, &report).await
     })

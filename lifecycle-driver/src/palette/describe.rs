@@ -150,7 +150,8 @@ pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Ku
 
 /// Returns warnings about the cluster's settings for which a document has no field.
 fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
-    let (settings, mut omitted) = (&stored.settings, Vec::new());
+    let settings = &stored.settings;
+    let mut omitted = Vec::new();
     let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
     let mut add = |owner: &str, fields: &[(bool, &str)]| {
         let names = Vec::from_iter(

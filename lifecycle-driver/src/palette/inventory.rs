@@ -130,7 +130,9 @@ pub(crate) fn add_planned_gateway(
         .unwrap_or_default();
     planned.metadata.name.clone_from(name);
     let status = &mut planned.status;
-    (status.state, status.is_active, status.is_ready) = ("Running".to_owned(), true, true);
+    status.state = "Running".to_owned();
+    status.is_active = true;
+    status.is_ready = true;
     gateways.push(planned);
     true
 }

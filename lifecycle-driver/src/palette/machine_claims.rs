@@ -116,7 +116,8 @@ pub(super) async fn list_local_nodes(
     palette: &Client,
     uid: &str,
 ) -> Result<Vec<ObservedNode>, Error> {
-    let (cluster, mut nodes) = (palette.cluster(uid).get().await?, Vec::new());
+    let cluster = palette.cluster(uid).get().await?;
+    let mut nodes = Vec::new();
     // A gateway can run in another cloud.
     if let Some(uid) = cluster
         .cloud_config_uid()

@@ -82,7 +82,8 @@ fn describe_auto_remediation<'a>(
     pools: impl Iterator<Item = &'a NodePool>,
     health: &MachineHealthConfig,
 ) -> (Option<u32>, String) {
-    let (mut times, mut counts) = (Vec::new(), Vec::new());
+    let mut times = Vec::new();
+    let mut counts = Vec::new();
     for pool in pools {
         let own = pool.health_check_configuration.as_deref();
         let own = own.map_or(Value::Null, parse_yaml_or_null);

@@ -369,7 +369,9 @@ fn diff_cluster(
     observed: ObservedCluster,
     document: &ClusterDocument,
 ) -> ClusterDiff {
-    let (stored, status, profiles) = (observed.stored, observed.status, observed.profiles);
+    let stored = observed.stored;
+    let status = observed.status;
+    let profiles = observed.profiles;
     let profile = profiles.cluster_profile();
     let sources = DiffSources {
         stored: &stored,

@@ -178,7 +178,8 @@ fn check_cluster_document(document: &ClusterDocument) -> Check {
         .collect();
     let nodes: u32 = document.plan().pools().map(|pool| pool.size).sum();
     let pools = 1 + document.workers.len();
-    let (nodes, pools) = (counted(nodes as usize, "node"), counted(pools, "pool"));
+    let nodes = counted(nodes as usize, "node");
+    let pools = counted(pools, "pool");
     let summary = format!("{}: {nodes} in {pools}", document.name);
     Check::new(CheckName::Document, summary, problems)
 }
@@ -240,9 +241,11 @@ fn check_profiles(
         Ok(profiles) => profiles,
     };
 
-    let (mut problems, mut summaries) = (profiles.missing.clone(), Vec::new());
+    let mut problems = profiles.missing.clone();
+    let mut summaries = Vec::new();
     for resolved in &profiles.resolved {
-        let (profile, comparison) = (&resolved.profile, ProfileComparison::new(resolved));
+        let profile = &resolved.profile;
+        let comparison = ProfileComparison::new(resolved);
         let packs = published_packs(profile);
         problems.extend(validate_profile(document, resolved, None));
         problems.extend(comparison.problems);
@@ -313,7 +316,8 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
         Ok(gateways) => gateways,
         Err(error) => return Check::from_error(NAME, "cannot be read", error),
     };
-    let (path, name) = ("/cloud_account/gateway", &account.gateway);
+    let path = "/cloud_account/gateway";
+    let name = &account.gateway;
     let Some(gateway) = inventory.find_gateway(name) else {
         let hint = did_you_mean_hint(
             name,
@@ -336,7 +340,8 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
         return Check::new(NAME, format!("{name} is applied first"), vec![warning]);
     }
 
-    let (status, state) = (&gateway.status, &gateway.status.state);
+    let status = &gateway.status;
+    let state = &gateway.status.state;
     if gateway.is_running() {
         let summary = match status.health.as_ref().map_or("", |health| &health.state) {
             _ if gateway.spec.is_system => format!("{name} is built into Palette"),
@@ -365,7 +370,8 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
         return Check::new(NAME, format!("{name} is {state}"), vec![warning]);
     }
     let not = |is_so: bool| if is_so { "" } else { "not " };
-    let (active, ready) = (not(status.is_active), not(status.is_ready));
+    let active = not(status.is_active);
+    let ready = not(status.is_ready);
     let message = format!("gateway \"{name}\" is not running");
     let problem = Problem::new(Code::PcgUnhealthy, path, message)
         .with_evidence("state", format!("{state}, {active}active, {ready}ready"))
@@ -376,7 +382,8 @@ fn check_gateway_running(document: &ClusterDocument, inventory: &PaletteInventor
 fn image_mismatch_warning(document: &ClusterDocument, packs: &[Pack]) -> Option<Problem> {
     let image = document.image.as_ref()?;
     let pack = find_pack_by_layer(packs, &PackLayer::Os)?;
-    let (desired, provided) = (ubuntu_release_of_image(image)?, pack_ubuntu_release(pack)?);
+    let desired = ubuntu_release_of_image(image)?;
+    let provided = pack_ubuntu_release(pack)?;
     let message = format!(
         "`image: {image}` is ignored: the profile's OS pack \"{}\" deploys Ubuntu {provided}",
         pack.name

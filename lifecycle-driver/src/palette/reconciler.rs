@@ -123,7 +123,8 @@ impl<'a> UpdateReconciler<'a> {
         let document = source.document;
         let planned = diff.effect.count_lost();
         let limit = context.limits.effective_max_lost(document.max_lost);
-        let (in_use, pools) = (diff.count_nodes_in_use(), diff.pool_sizes());
+        let in_use = diff.count_nodes_in_use();
+        let pools = diff.pool_sizes();
 
         Self {
             approval,
@@ -232,7 +233,8 @@ impl<'a> UpdateReconciler<'a> {
         if self.last_write_ms.is_some_and(is_recent) {
             return !status.unready_packs.is_empty();
         }
-        let (addons, packs) = (&self.source.document.addon_profiles, &status.unready_packs);
+        let addons = &self.source.document.addon_profiles;
+        let packs = &status.unready_packs;
         // Later packs may be waiting for one that has failed.
         packs.iter().all(|pack| !pack.failed)
             && packs
@@ -649,14 +651,18 @@ impl Reconciler for UpdateReconciler<'_> {
     }
 
     async fn execute(&mut self, step: UpdateStep, report: &Reporter) -> Result<Requeue, Error> {
-        (self.needs_replan, self.has_reported_waiting) = (true, false);
-        (self.drift_count, self.blocked_count) = (0, 0);
+        self.needs_replan = true;
+        self.has_reported_waiting = false;
+        self.drift_count = 0;
+        self.blocked_count = 0;
         let observed_ms = self.watch.last.at_ms;
         self.next_drift_check_ms = observed_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
 
         match step {
             UpdateStep::HandleRepave => {
-                let (name, uid, approval) = (self.source.name(), &self.watch.uid, &self.approval);
+                let name = self.source.name();
+                let uid = &self.watch.uid;
+                let approval = &self.approval;
                 self.is_repave_handled = approve_pending_repave_if_allowed(
                     self.context,
                     name,

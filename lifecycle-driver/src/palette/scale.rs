@@ -212,7 +212,8 @@ impl Resize {
 
     /// Returns the engine's plan. Adds its blockers and the reserved machines to the proposal.
     async fn run_engine(&self, proposal: &mut Proposal) -> Result<Plan, Error> {
-        let (context, maas) = (&self.context, &self.context.maas);
+        let context = &self.context;
+        let maas = &self.context.maas;
         let (gateways, resource_pools) =
             tokio::try_join!(list_gateways(&context.palette), list_resource_pools(maas))?;
         let gateway = gateways
@@ -286,7 +287,9 @@ impl Resize {
     }
 
     async fn run(&self, report: &Reporter) -> Result<AppliedCluster, Error> {
-        let (context, name, pool) = (&self.context, &self.stored.name, &self.pool);
+        let context = &self.context;
+        let name = &self.stored.name;
+        let pool = &self.pool;
         let Assessment {
             preview, proposal, ..
         } = self.assess().await?;
@@ -384,7 +387,8 @@ impl Resize {
     fn resized(&self, mut pool: NodePool) -> NodePool {
         // Bounds that equal the size mean no autoscaling, so they follow the size.
         if pool.size > 0 && [pool.min_size, pool.max_size] == [Some(pool.size); 2] {
-            (pool.min_size, pool.max_size) = (Some(self.size), Some(self.size));
+            pool.min_size = Some(self.size);
+            pool.max_size = Some(self.size);
         }
         pool.size = self.size;
 
@@ -410,7 +414,9 @@ pub(crate) fn start_scale(
     pool: Option<&str>,
     size: u32,
 ) -> Operation<AppliedCluster> {
-    let (context, cluster, pool) = (context.clone(), cluster.to_owned(), pool.map(str::to_owned));
+    let context = context.clone();
+    let cluster = cluster.to_owned();
+    let pool = pool.map(str::to_owned);
     Operation::start("scale", context.clock.clone(), move |report| async move {
         report.report_step(format!("{cluster} (cluster): reading current state"));
         let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
@@ -423,7 +429,8 @@ pub(crate) fn start_gateway_resize(
     name: &str,
     size: u32,
 ) -> Operation<AppliedCluster> {
-    let (context, name) = (context.clone(), name.to_owned());
+    let context = context.clone();
+    let name = name.to_owned();
     Operation::start(
         "resize_gateway",
         context.clock.clone(),

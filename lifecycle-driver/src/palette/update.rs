@@ -65,7 +65,8 @@ pub(crate) fn start_update(
     source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<UpdatedCluster> {
-    let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
+    let context = context.with_machine_cache();
+    let (document, positions) = source.into_owned();
     let context = context.ignoring_validation(options.despite_blockers);
     Operation::start("update", context.clock.clone(), |report| async move {
         report.report_step(format!(
@@ -248,7 +249,8 @@ pub(crate) fn start_apply(
     source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<AppliedCluster> {
-    let (context, (document, positions)) = (context.with_machine_cache(), source.into_owned());
+    let context = context.with_machine_cache();
+    let (document, positions) = source.into_owned();
     let context = context.ignoring_validation(options.despite_blockers);
     Operation::start("apply", context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));

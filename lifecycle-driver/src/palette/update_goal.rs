@@ -126,7 +126,8 @@ impl UpdateGoal {
         let nodes = status.nodes.iter();
         let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
         if last_nodes != self.last_nodes || status.repave_pending {
-            (self.last_nodes, self.since_ms) = (last_nodes, status.at_ms);
+            self.last_nodes = last_nodes;
+            self.since_ms = status.at_ms;
         }
     }
 

@@ -138,7 +138,8 @@ impl<'a> ClusterWatch<'a> {
             self.fetch_nodes(deleted),
             self.events.fetch_new(&handle, event_limit),
         );
-        let (overview, (nodes, unreported)) = (overview?, nodes?);
+        let overview = overview?;
+        let (nodes, unreported) = nodes?;
         status.nodes = nodes;
 
         let conditions = cluster.iter().flat_map(|cluster| cluster.conditions());
@@ -556,9 +557,11 @@ pub(crate) fn to_observed_node(pool: &str, machine: &Machine) -> ObservedNode {
         &machine.spec.hostname
     };
 
-    let (status, created) = (&machine.status, machine.metadata.creation_timestamp);
+    let status = &machine.status;
+    let created = machine.metadata.creation_timestamp;
     let maintenance = status.maintenance_status.as_ref();
-    let (state, addresses) = (status.instance_state.as_ref(), status.addresses.iter());
+    let state = status.instance_state.as_ref();
+    let addresses = status.addresses.iter();
     ObservedNode {
         name: host.split('.').next().unwrap_or_default().to_owned(),
         uid: machine.metadata.uid.clone(),
@@ -600,7 +603,8 @@ const IDLE_INTERVAL_FACTOR: u32 = 3;
 const POOL_REFRESH_POLLS: u32 = 10;
 
 pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Operation<()> {
-    let (context, name) = (context.clone(), name.to_owned());
+    let context = context.clone();
+    let name = name.to_owned();
     Operation::start("follow", context.clock.clone(), |report| async move {
         let (context, found) = find_cluster_or_fail(&context, &name).await?;
         stream_cluster_events(&context, &name, &found.uid, &report).await
@@ -608,7 +612,8 @@ pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Opera
 }
 
 pub(crate) fn start_gateway_event_stream(context: &Context, name: &str) -> Operation<()> {
-    let (context, name) = (context.for_tenant(), name.to_owned());
+    let context = context.for_tenant();
+    let name = name.to_owned();
     Operation::start("follow", context.clock.clone(), |report| async move {
         let gateway = context.palette.gateways().find(&name).await?;
         let uid = &gateway.spec.spectro_cluster_uid;

@@ -135,7 +135,8 @@ impl ApprovalPolicy {
 }
 
 pub(crate) fn describe_replacement(cluster: &str, nodes: &[String]) -> String {
-    let (count, names) = (format_count(nodes.len(), "node"), format_names(nodes));
+    let count = format_count(nodes.len(), "node");
+    let names = format_names(nodes);
     match nodes {
         [] => format!("{cluster}: replacing nodes"),
         _ => format!("{cluster}: replacing {count} ({names})"),

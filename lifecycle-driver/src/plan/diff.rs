@@ -324,7 +324,8 @@ impl FieldDiff {
                 items.map(|item| format!("{sign}{}", elide_middle(&format_value(item, "")))),
             )
         };
-        let (removed, added) = (only("", before, after), only("", after, before));
+        let removed = only("", before, after);
+        let added = only("", after, before);
         if now.chars().count().max(wanted.chars().count()) > MAX_VALUE_CHARS {
             [only("−", before, after), only("+", after, before)]
                 .concat()
@@ -342,7 +343,9 @@ const MAX_VALUE_CHARS: usize = 60;
 impl fmt::Display for FieldDiff {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (now, wanted) = self.format_old_and_new();
-        let (name, now, wanted) = (self.name(), elide_middle(&now), elide_middle(&wanted));
+        let name = self.name();
+        let now = elide_middle(&now);
+        let wanted = elide_middle(&wanted);
         write_escaped!(
             f,
             "`{name}` is {now} in the cluster and {wanted} in the document"

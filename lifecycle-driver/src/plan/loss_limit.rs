@@ -216,10 +216,8 @@ fn check_total(
     consequence: &str,
 ) -> Result<(), Error> {
     let sum = |of: fn(&Losses) -> u32| documents.values().map(of).fold(0, u32::saturating_add);
-    let (lost, in_use) = (
-        sum(|document| document.lost),
-        sum(|document| document.in_use),
-    );
+    let lost = sum(|document| document.lost);
+    let in_use = sum(|document| document.in_use);
     if check_max_lost("", limit, lost, in_use).is_none() {
         return Ok(());
     }
@@ -323,7 +321,8 @@ impl ClusterLosses {
         let mut after = self.clone();
         after.record_request(pools);
 
-        let (mut lost, mut in_use) = (after.planned, self.in_use);
+        let mut lost = after.planned;
+        let mut in_use = self.in_use;
         for (pool, zones) in group_by_pool(pools) {
             let sum = |of: fn(&PoolSize) -> u32| zones.iter().copied().map(of).sum::<u32>();
             let expected = self.max_pool_sizes.get(pool).copied();

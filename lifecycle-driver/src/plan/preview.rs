@@ -318,7 +318,8 @@ pub struct AppliedCluster {
 
 impl fmt::Display for AppliedCluster {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (name, time) = (&self.name, duration_text(self.duration_s));
+        let name = &self.name;
+        let time = duration_text(self.duration_s);
         if self.is_new {
             let nodes = format_count(self.look.nodes.len(), "node");
             write_escaped!(f, "{name} is running and healthy after {time}: {nodes}")?;

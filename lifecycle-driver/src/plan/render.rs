@@ -158,10 +158,12 @@ impl PlanView {
         plan: &Plan,
         noun: &str,
     ) {
-        let (mut totals, paces) = ([0; 3], Pace::of_pools(plan));
+        let mut totals = [0; 3];
+        let paces = Pace::of_pools(plan);
         for (name, pool) in pools {
             let replaced = pool.leaving.min(pool.joining);
-            let (added, removed) = (pool.joining - replaced, pool.leaving - replaced);
+            let added = pool.joining - replaced;
+            let removed = pool.leaving - replaced;
             let leaving = match pool.leaving - pool.names.len() {
                 0 => self.names(&pool.names),
                 count if pool.names.is_empty() => format_count(count, noun),
@@ -280,7 +282,8 @@ impl PlanView {
             let errors = self.group_problems().into_iter().filter(Problem::is_error);
             self.summary = format!("blocked by {}", format_count(errors.count(), "error"));
             (self.estimate, self.steps) = Default::default();
-            (self.needs_approval, self.is_serial) = (false, false);
+            self.needs_approval = false;
+            self.is_serial = false;
         }
 
         self

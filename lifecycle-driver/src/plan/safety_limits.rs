@@ -20,10 +20,12 @@ impl PoolSize {
         let named =
             u32::try_from(approved.lost.iter().filter(is_in_pool).count()).unwrap_or(u32::MAX);
         let count = |counts: &BTreeMap<String, u32>| counts.get(name).copied().unwrap_or(0);
-        let (taken, chosen) = (count(&approved.taken), count(&approved.chosen));
+        let taken = count(&approved.taken);
+        let chosen = count(&approved.chosen);
         // A second replacement of the named nodes adds to both counts, but does not allow a larger pool.
         let repeated = if named > 0 { chosen.min(taken) } else { 0 };
-        let (taken, chosen) = (taken - repeated, chosen - repeated);
+        let taken = taken - repeated;
+        let chosen = chosen - repeated;
         let (removed, allowed) = if self.is_replaced {
             (self.current, named.max(taken))
         } else {

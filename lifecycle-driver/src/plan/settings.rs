@@ -70,7 +70,8 @@ impl PlannedSettings {
         earlier: impl Into<String>,
         value: impl Into<String>,
     ) {
-        let (path, earlier) = (path.into(), earlier.into());
+        let path = path.into();
+        let earlier = earlier.into();
         let steps = self.earlier.entry(path.clone()).or_default();
         if !steps.contains(&earlier) {
             steps.push(earlier);
@@ -213,7 +214,8 @@ impl PlannedSettings {
             return None;
         }
 
-        let (name, earlier) = (unescape_pointer(path), steps.first()?);
+        let name = unescape_pointer(path);
+        let earlier = steps.first()?;
         Some(
             if present.starts_with(DIGEST_PREFIX) || earlier.starts_with(DIGEST_PREFIX) {
                 format!("overwrite {name}, which was changed after planning")

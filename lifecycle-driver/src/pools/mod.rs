@@ -226,7 +226,8 @@ impl PoolDriver {
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if it cannot make progress. Errors of the MAAS client.
     pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
-        let (ctx, file) = (self.context.clone(), file.clone());
+        let ctx = self.context.clone();
+        let file = file.clone();
         Operation::start("apply", ctx.clock.clone(), |report| async move {
             run_apply(&ctx, &file, &Purpose::Apply, &report).await
         })
@@ -239,7 +240,8 @@ impl PoolDriver {
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document is invalid at the start. Later errors
     /// are reported as events.
     pub fn reconcile(&self, source: impl Into<PoolsSource>) -> Operation<()> {
-        let (ctx, source) = (self.context.clone(), source.into());
+        let ctx = self.context.clone();
+        let source = source.into();
         Operation::start("reconcile", ctx.clock.clone(), |report| async move {
             run_continuously(&ctx, &source, Purpose::Watch, Repairs::default(), &report).await
         })
@@ -264,7 +266,8 @@ impl PoolDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Errors of the MAAS client.
     pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
-        let (ctx, name) = (self.context.clone(), name.to_owned());
+        let ctx = self.context.clone();
+        let name = name.to_owned();
         Operation::start("delete", ctx.clock.clone(), |report| async move {
             release_all_machines(&ctx, Settings::without_document(&name), &report).await
         })
@@ -275,7 +278,8 @@ impl PoolDriver {
     /// # Errors
     /// [`Refused`](sdk_transport::ErrorKind::Refused) if a drain is blocked. Errors of [`delete`](Self::delete).
     pub fn destroy(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
-        let (ctx, file) = (self.context.clone(), file.clone());
+        let ctx = self.context.clone();
+        let file = file.clone();
         Operation::start("delete", ctx.clock.clone(), |report| async move {
             release_pool_machines(&ctx, &file, &report).await
         })
@@ -332,7 +336,8 @@ impl PoolDriver {
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the pools do not exist. Permanent errors of the MAAS client.
     pub fn follow(&self, name: &str) -> Operation<()> {
-        let (ctx, name) = (self.context.clone(), name.to_owned());
+        let ctx = self.context.clone();
+        let name = name.to_owned();
         Operation::start("follow", ctx.clock.clone(), |report| async move {
             follow_status(&ctx, &name, &report).await
         })

@@ -393,13 +393,15 @@ impl Difference {
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (planned, observed) = (self.planned, self.observed);
+        let planned = self.planned;
+        let observed = self.observed;
         let figure = match self.figure {
             Figure::PeakMachines => "peak number of machines",
             Figure::MinAvailable => "lowest number of available nodes",
             Figure::NewNodes => "number of new nodes",
             Figure::Duration => {
-                let (observed, planned) = (duration_text(observed), duration_text(planned));
+                let observed = duration_text(observed);
+                let planned = duration_text(planned);
                 return write!(f, "took {observed}, estimated {planned}");
             }
         };

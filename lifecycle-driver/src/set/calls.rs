@@ -224,7 +224,8 @@ fn to_outcome(
     results: impl Iterator<Item = (AnyDocument, Result<AnyOutcome, Error>)>,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
-    let (mut documents, mut listed) = (Vec::new(), Vec::new());
+    let mut documents = Vec::new();
+    let mut listed = Vec::new();
     let mut failures = Vec::new();
     for (document, result) in results {
         let outcome = DocumentOutcome::new(&document, result.as_ref().ok().cloned());

@@ -152,7 +152,8 @@ fn reject_duplicates(documents: &[AnyDocument]) -> Result<(), Error> {
     let mut seen = BTreeMap::new();
     for document in documents {
         if let Some(first) = seen.insert(identity(document), document) {
-            let (kind, name) = (document.kind().title().to_lowercase(), document.name());
+            let kind = document.kind().title().to_lowercase();
+            let name = document.name();
             if location(document) == location(first) && document.positions.locate("/name").is_some()
             {
                 let message = format!(

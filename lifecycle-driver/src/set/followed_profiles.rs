@@ -123,8 +123,10 @@ impl FollowedProfile<'_> {
     }
 
     pub(super) fn add_to(&self, preview: &mut OfflinePreview) {
-        let (name, path) = (&self.after.name, &self.entry.path);
-        let (from, to) = (&self.before.version, &self.after.version);
+        let name = &self.after.name;
+        let path = &self.entry.path;
+        let from = &self.before.version;
+        let to = &self.after.version;
         if from == to {
             let message = format!(
                 "version {to} of profile \"{name}\" is edited, but cannot change while a cluster uses it"

@@ -88,7 +88,8 @@ fn decide_repair_status(
     input.policy.is_managed = member_of == MemberOf::ManagedCluster;
     let state = repair::decide(&input).machines.first()?.state;
 
-    let (name, pool) = (hostname.to_owned(), pool.to_owned());
+    let name = hostname.to_owned();
+    let pool = pool.to_owned();
     (state != State::Healthy).then_some(RepairStatus {
         name,
         pool,

@@ -63,7 +63,8 @@ impl MachineHandle {
         let mut snapshot = Snapshot::read(self, description).await?;
         let before = snapshot.clone();
         let mut seen = ChangeTracker::new(snapshot.machine());
-        let (mut rounds, mut replans) = (0, 0);
+        let mut rounds = 0;
+        let mut replans = 0;
 
         loop {
             let steps = match snapshot.plan_steps(description) {
@@ -237,7 +238,8 @@ impl MachineHandle {
         done: &mut Vec<String>,
     ) -> Result<(Vec<Difference>, Vec<Difference>), Error> {
         let original = before.rollback_description();
-        let (mut is_over, mut rounds) = (false, 0);
+        let mut is_over = false;
+        let mut rounds = 0;
         loop {
             let mut now = Snapshot::read(self, &original).await?;
             seen.detect_external_changes(now.machine());

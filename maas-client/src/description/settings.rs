@@ -242,7 +242,8 @@ pub(super) fn plan_setting_steps(
     wanted: &MachineDescription,
 ) -> Result<Vec<Step>, Error> {
     let mut steps = Vec::new();
-    let (mut differences, mut update) = (Vec::new(), MachineUpdate::new());
+    let mut differences = Vec::new();
+    let mut update = MachineUpdate::new();
     for (name, is, should) in changed_settings(machine, wanted) {
         region.validate_setting(name, &should)?;
         differences.push(Difference::new(name, Some(is), Some(should.clone())));
@@ -342,7 +343,8 @@ pub(super) fn preserve_external_changes(
             Component::Setting("pool") => wanted.pool = None,
             Component::Setting("min_hwe_kernel") => wanted.min_hwe_kernel = None,
             Component::Setting("power_type") => {
-                (wanted.power_type, wanted.power_parameters) = (None, None);
+                wanted.power_type = None;
+                wanted.power_parameters = None;
             }
             Component::Tag(tag) => {
                 let tags = wanted.tags.get_or_insert_default();

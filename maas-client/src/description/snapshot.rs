@@ -28,7 +28,8 @@ impl Snapshot {
         handle: &MachineHandle,
         description: &MachineDescription,
     ) -> Result<Self, Error> {
-        let (client, machine) = (&handle.client, handle.get().await?);
+        let client = &handle.client;
+        let machine = handle.get().await?;
         let region = RegionObjects::read(client, &machine, description).await?;
         let removes = !description.remove.is_empty();
         let storage = if removes || describes_storage(description) {
@@ -51,7 +52,8 @@ impl Snapshot {
 
     /// Reads the full configuration of a machine, including storage and network.
     pub(super) async fn read_full(handle: &MachineHandle) -> Result<Self, Error> {
-        let (client, machine) = (&handle.client, handle.get().await?);
+        let client = &handle.client;
+        let machine = handle.get().await?;
         let nothing = MachineDescription::new();
         Ok(Self {
             storage: Some(Storage::read(client, &machine).await?),
@@ -101,7 +103,8 @@ impl Snapshot {
         now: &Self,
         external_changes: &BTreeSet<Component>,
     ) -> MachineDescription {
-        let (mut wanted, mut is) = (self.rollback_description(), now.to_description());
+        let mut wanted = self.rollback_description();
+        let mut is = now.to_description();
         settings::preserve_external_changes(&mut wanted, &now.machine, external_changes);
 
         if let (Some(before), Some(now)) = (&self.storage, &now.storage) {

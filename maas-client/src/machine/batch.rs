@@ -252,10 +252,8 @@ impl<'a> Batch<'a> {
 
     async fn poll_progress(&mut self) -> Result<Observation<()>, Error> {
         let client = &self.machines.client;
-        let (now, outage) = (
-            client.clock().now(),
-            client.clock().since(self.last_response_at),
-        );
+        let now = client.clock().now();
+        let outage = client.clock().since(self.last_response_at);
         match self.run_round().await {
             Ok(()) => self.last_response_at = now,
             // Deployments survive a MAAS restart, so keep polling after a transient error.
@@ -379,7 +377,8 @@ impl<'a> Batch<'a> {
                 .and_then(|records| records.kept_on(&machine));
             match reserved.or(kept.as_ref().map(DeployProblem::for_kept_disks)) {
                 Some(problem) => {
-                    let (id, name) = (machine.system_id.clone(), machine.hostname.clone());
+                    let id = machine.system_id.clone();
+                    let name = machine.hostname.clone();
                     if self.tried.insert(id, name).is_none() {
                         self.skipped
                             .push(DeployCheck::for_skipped_machine(&machine, problem));
@@ -505,11 +504,13 @@ impl<'a> Batch<'a> {
 
     /// Selects the next machines to try. Skips machines that fail the pre-deployment checks.
     fn select_candidates(&mut self) -> Vec<Machine> {
-        let (open, mut chosen) = (self.available_slots(), Vec::new());
+        let open = self.available_slots();
+        let mut chosen = Vec::new();
         while chosen.len() < open
             && let Some(candidate) = self.candidates.pop_front()
         {
-            let (system_id, hostname) = (candidate.system_id.clone(), candidate.hostname.clone());
+            let system_id = candidate.system_id.clone();
+            let hostname = candidate.hostname.clone();
             if self.tried.insert(system_id, hostname).is_some() {
                 continue;
             }
@@ -686,7 +687,8 @@ impl<'a> Batch<'a> {
             .collect();
         let mut seen = self.mark.owned_machines(&due).await?;
 
-        let (mut lost, mut ended) = (Vec::new(), Vec::new());
+        let mut lost = Vec::new();
+        let mut ended = Vec::new();
         for machine in std::mem::take(&mut self.deployed) {
             // MAAS keeps the agent name while it erases disks during a release.
             let is_left = |now: &Machine| {

@@ -100,7 +100,8 @@ impl Machines {
         let ended = ended.map_err(|error| error.with_operation("machine.deploy"));
 
         let missing = count as usize - batch.deployed.len();
-        let (failed, skipped) = (batch.diagnoses(), batch.skipped);
+        let failed = batch.diagnoses();
+        let skipped = batch.skipped;
         let machines = batch.deployed;
         match ended {
             Ok(()) => Ok(Deployments {

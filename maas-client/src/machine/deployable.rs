@@ -348,7 +348,8 @@ impl DeployFacts {
         machines: impl IntoIterator<Item = &'a Machine>,
     ) -> Result<Self, Error> {
         let subnets: BTreeSet<i64> = machines.into_iter().flat_map(auto_assign_subnets).collect();
-        let (resources, settings) = (client.boot_resources(), client.configuration());
+        let resources = client.boot_resources();
+        let settings = client.configuration();
         let all = Default::default();
         let (user, images, series) = tokio::try_join!(
             client.whoami(),

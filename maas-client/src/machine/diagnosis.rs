@@ -129,7 +129,8 @@ impl MachineHandle {
         let events = self.client.events();
         let results = self.client.script_results(&machine.system_id);
         let output = ScriptResultFilter::new().include_output(true);
-        let (events, results) = (events.query(&latest).await, results.list(&output).await);
+        let events = events.query(&latest).await;
+        let results = results.list(&output).await;
 
         // Installers and BMCs may echo secrets from their input.
         let clean = |text: &str| self.client.redact(text);

@@ -490,7 +490,8 @@ impl Machines {
         };
 
         let all = self.power_parameters(None).await?;
-        let (mut same, mut unclear) = (Vec::new(), Vec::new());
+        let mut same = Vec::new();
+        let mut unclear = Vec::new();
         let mut is_named_at_bmc = false;
         for (system_id, present) in all.expose_all() {
             let (likeness, is_named) = present
@@ -664,7 +665,8 @@ fn match_power_parameters(
         return (AddressMatch::Other, false);
     };
 
-    let (mut likeness, mut is_named) = (address.compare_with(&present_address), false);
+    let mut likeness = address.compare_with(&present_address);
+    let mut is_named = false;
     for name in MACHINE_SELECTOR_PARAMETERS {
         if let (Some(present), Some(wanted)) = (of(present, name), of(wanted, name)) {
             if !present.trim().eq_ignore_ascii_case(wanted.trim()) {
@@ -703,7 +705,8 @@ fn power_parameter_to_string(value: &Value) -> String {
 
 /// Returns the update for the hostname, domain and power type, and the names of the fields that differ.
 fn required_update(found: &Machine, wanted: &EnsureMachine) -> (MachineUpdate, Vec<&'static str>) {
-    let (mut update, mut names) = (MachineUpdate::new(), Vec::new());
+    let mut update = MachineUpdate::new();
+    let mut names = Vec::new();
     let given = wanted.hostname.as_deref().unwrap_or_default();
     let (hostname, domain) = given.split_once('.').unwrap_or((given, ""));
     if !hostname.is_empty() && !hostname.eq_ignore_ascii_case(&found.hostname) {

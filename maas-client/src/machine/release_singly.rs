@@ -71,7 +71,8 @@ async fn get_distinct(api: &Machines, names: &[String]) -> Result<Vec<Machine>, 
     let requests = Vec::from_iter(names.iter().map(|name| api.get(name)));
     let responses = join_all(requests).await;
 
-    let (mut machines, mut unknown) = (Vec::new(), Vec::new());
+    let mut machines = Vec::new();
+    let mut unknown = Vec::new();
     for (name, response) in names.iter().zip(responses) {
         match response {
             Ok(machine) => machines.push(machine),
@@ -91,7 +92,8 @@ async fn get_distinct(api: &Machines, names: &[String]) -> Result<Vec<Machine>, 
 
 /// Applies the checks of the bulk release, with its error kinds.
 fn check_releasable(machines: &[Machine]) -> Result<(), Error> {
-    let (mut locked, mut conflicting) = (Vec::new(), Vec::new());
+    let mut locked = Vec::new();
+    let mut conflicting = Vec::new();
     for machine in machines {
         let status = machine.status;
         if machine.locked {

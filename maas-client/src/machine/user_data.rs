@@ -33,7 +33,8 @@ pub(super) fn validate_in_options(
     _: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
     let find = |name: &str| given.get(name).filter(|value| !value.is_null());
-    let (plain, encoded) = (find("user_data"), find("user_data_base64"));
+    let plain = find("user_data");
+    let encoded = find("user_data_base64");
     if plain.is_some() && encoded.is_some() {
         return Err(Problem::new(
             "user_data_base64",

@@ -174,9 +174,11 @@ impl Machines {
     /// watch retries for 15 minutes first.
     #[paged_by(next_watch_page)]
     pub fn watch(&self, filter: &MachineFilter) -> Pager<MachineChange> {
-        let (machines, filter) = (self.clone(), filter.clone());
+        let machines = self.clone();
+        let filter = filter.clone();
         Pager::new(move |page| {
-            let (machines, filter) = (machines.clone(), filter.clone());
+            let machines = machines.clone();
+            let filter = filter.clone();
             async move {
                 let polling = Box::pin(machines.next_watch_page(&filter, page));
                 machines.client.clock().hold_while_polled(polling).await

@@ -194,7 +194,8 @@ impl ClusterHandle {
 }
 
 fn describe_pack_update(current: Option<&Pack>, pack: &Pack, values: &str) -> Vec<String> {
-    let (name, version) = (&pack.name, pack.resolved_version());
+    let name = &pack.name;
+    let version = pack.resolved_version();
     let Some(current) = current else {
         return vec![format!("  + pack {name}  {version}")];
     };

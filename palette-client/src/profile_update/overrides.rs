@@ -37,7 +37,8 @@ pub(super) struct PackUpdate<'a> {
 impl PackUpdate<'_> {
     /// Returns the pack values to send, or `None` to use the profile's values. Masked secrets are never sent.
     pub(super) async fn values_to_send(&self) -> Result<Option<String>, Error> {
-        let (current, offered) = (&self.current.values, &self.offered.values);
+        let current = &self.current.values;
+        let offered = &self.offered.values;
         if current == offered && !has_masked_value(current) {
             return Ok(Some(offered.clone()).filter(|values| !values.is_empty()));
         }

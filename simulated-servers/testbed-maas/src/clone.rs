@@ -14,18 +14,14 @@ use super::storage::{DeviceBacking, FileSystemSlots, GroupKind, Membership, Stor
 
 /// Returns why the source's storage cannot be cloned to the destination.
 fn storage_mismatch(source: &Node, destination: &Node) -> Option<String> {
-    let (from, to) = (
-        source.text_field("architecture"),
-        destination.text_field("architecture"),
-    );
+    let from = source.text_field("architecture");
+    let to = destination.text_field("architecture");
     if from != to {
         return Some(format!("node architectures do not match ({to} != {from})"));
     }
 
-    let (from, to) = (
-        source.text_field("bios_boot_method"),
-        destination.text_field("bios_boot_method"),
-    );
+    let from = source.text_field("bios_boot_method");
+    let to = destination.text_field("bios_boot_method");
     if from != to {
         return Some(format!("node boot methods do not match ({to} != {from})"));
     }
@@ -36,7 +32,8 @@ fn storage_mismatch(source: &Node, destination: &Node) -> Option<String> {
             .map(|disk| (disk.name.clone(), disk.size))
             .collect::<Vec<_>>()
     };
-    let (from, to) = (disks(source), disks(destination));
+    let from = disks(source);
+    let to = disks(destination);
     if from.len() > to.len() {
         return Some("source node does not have enough physical block devices".to_owned());
     }
@@ -61,7 +58,8 @@ pub(crate) fn clone_machine_configuration(state: &mut State, call: &Call) -> Han
     let user = call.user()?;
     let mut fields = FormValidator::new(&call.form)?;
     let is_set = |field: &str| call.form.get(field).is_some_and(parse_checkbox);
-    let (storage, interfaces) = (is_set("storage"), is_set("interfaces"));
+    let storage = is_set("storage");
+    let interfaces = is_set("interfaces");
 
     let source = fields
         .required_text("source")
@@ -240,8 +238,12 @@ impl Network {
             }
 
             if let Some(own) = ids.get(&theirs.id).and_then(|id| self.interface_mut(*id)) {
-                (own.name, own.vlan, own.links) = (copy.name, copy.vlan, copy.links);
-                (own.tags, own.params, own.enabled) = (copy.tags, copy.params, copy.enabled);
+                own.name = copy.name;
+                own.vlan = copy.vlan;
+                own.links = copy.links;
+                own.tags = copy.tags;
+                own.params = copy.params;
+                own.enabled = copy.enabled;
                 continue;
             }
 

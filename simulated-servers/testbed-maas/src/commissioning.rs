@@ -269,7 +269,8 @@ impl State {
     /// Reverts an operation that failed to start. Restores the previous status, but keeps the owner.
     pub(crate) fn revert_failed_start(&mut self, at: usize, user: &str) {
         let node = &self.nodes[at];
-        let (from, previous) = (node.status(), node.previous);
+        let from = node.status();
+        let previous = node.previous;
         let owner = node.owner().map(str::to_owned);
         let description = format!(
             "({user}) - Aborting {} and reverting to {}. Unable to power control the node. Please check power credentials.",
@@ -425,7 +426,8 @@ impl State {
     /// Returns the error for an invalid transition. MAAS logs an event and rolls it back, which consumes an event ID.
     pub(crate) fn invalid_transition_error(&mut self, from: Status, to: Status) -> Reply {
         self.skip_event_id();
-        let (from, to) = (from.label(), to.label());
+        let from = from.label();
+        let to = to.label();
         Reply::error(409, &format!("Invalid transition: {from} -> {to}."))
     }
 

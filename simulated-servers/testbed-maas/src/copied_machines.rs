@@ -45,7 +45,8 @@ impl State {
             let id = sequences.next("interface");
             for device in &mut node.devices {
                 if device.interface == interface.id {
-                    (device.id, device.interface) = (id, id);
+                    device.id = id;
+                    device.interface = id;
                 }
             }
             if node.network.boot_interface == Some(interface.id) {

@@ -137,7 +137,8 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
             Err(Reply::error(400, &message))
         }
     };
-    let (after, before) = (number("after")?, number("before")?);
+    let after = number("after")?;
+    let before = number("before")?;
 
     // The minimum page size is 1.
     let limit = number("limit")?.unwrap_or(DEFAULT_LIMIT).max(1);
@@ -222,16 +223,12 @@ fn node_filter<'a>(
     }
 
     let any = |wanted: &[&str], own: &str| wanted.is_empty() || wanted.contains(&own);
-    let (ids, hostnames, domains) = (
-        all_values(query, "id"),
-        all_values(query, "hostname"),
-        all_values(query, "domain"),
-    );
-    let (zone, pool, agent) = (
-        last_value(query, "zone"),
-        last_value(query, "pool"),
-        last_value(query, "agent_name"),
-    );
+    let ids = all_values(query, "id");
+    let hostnames = all_values(query, "hostname");
+    let domains = all_values(query, "domain");
+    let zone = last_value(query, "zone");
+    let pool = last_value(query, "pool");
+    let agent = last_value(query, "agent_name");
 
     Ok(move |node: &Node| {
         node.kind != Kind::Device

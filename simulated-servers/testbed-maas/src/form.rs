@@ -109,7 +109,8 @@ impl Form {
             };
             while let Some(part) = parts.next_field().await? {
                 let name = part.name().unwrap_or_default().to_owned();
-                let (is_file, is_base64) = (part.file_name().is_some(), is_base64(part.headers()));
+                let is_file = part.file_name().is_some();
+                let is_base64 = is_base64(part.headers());
                 let mut content = part.bytes().await?;
                 if is_base64 {
                     content = decode_base64(&content);

@@ -228,7 +228,8 @@ impl Region {
 
     /// Starts a background task that fires timers between requests, so that subscribers see changes on time.
     pub fn run_timers(&self, tasks: &TaskTracker, stop: &CancellationToken) {
-        let (region, stop) = (self.clone(), stop.clone());
+        let region = self.clone();
+        let stop = stop.clone();
         tasks.spawn(async move {
             let mut held = None;
             loop {
@@ -291,7 +292,9 @@ impl Region {
     pub fn accepts(&self, api_key: &str) -> bool {
         let state = self.state();
         let mut parts = api_key.split(':');
-        let (consumer, token, secret) = (parts.next(), parts.next(), parts.next());
+        let consumer = parts.next();
+        let token = parts.next();
+        let secret = parts.next();
         state.keys.iter().any(|key| {
             (Some(&*key.consumer), Some(&*key.token), Some(&*key.secret))
                 == (consumer, token, secret)

@@ -154,7 +154,8 @@ impl State {
         }
 
         let node = &self.nodes[at];
-        let (architecture, series) = (node.text_field("architecture"), &deployment.series);
+        let architecture = node.text_field("architecture");
+        let series = &deployment.series;
         let kernel = &deployment.hwe_kernel;
         let image = match node.text_field("hwe_kernel") {
             "" => self.select_image(

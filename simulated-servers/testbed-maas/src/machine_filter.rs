@@ -159,7 +159,8 @@ impl Constraints {
     pub(crate) fn verbose_matches(&self, nodes: &[Node]) -> (Value, Value) {
         // The region controller has ID 1.
         let numbered = || nodes.iter().zip(2_usize..);
-        let (mut disks, mut interfaces) = (json!({}), json!({}));
+        let mut disks = json!({});
+        let mut interfaces = json!({});
         for (node, number) in numbered() {
             if !self.storage.is_empty()
                 && let Some(found) = self.match_storage(node)
@@ -387,7 +388,8 @@ impl Constraints {
                         missing.join(", ")
                     )));
                 }
-                let (ids, is_zone) = (ids_for_names(known, values), plain == "zone");
+                let ids = ids_for_names(known, values);
+                let is_zone = plain == "zone";
                 Box::new(move |machine| {
                     let own = if is_zone {
                         Some(machine.zone)

@@ -33,7 +33,8 @@ fn requested_bridge_params(call: &Call) -> Result<Option<Map<String, Value>>, Re
         return Err(Reply::field_error("bridge_type", message));
     }
     let is_host = call.form_flag("install_kvm")? || call.form_flag("register_vmhost")?;
-    let (wanted, stp) = (call.form_flag("bridge_all")?, call.form_flag("bridge_stp")?);
+    let wanted = call.form_flag("bridge_all")?;
+    let stp = call.form_flag("bridge_stp")?;
     let delay: u64 = match call.form.get("bridge_fd").map(str::parse) {
         None => 0,
         Some(Ok(delay)) => delay,
@@ -543,7 +544,8 @@ pub(crate) fn accept(state: &mut State, call: &Call) -> HandlerResult {
         |status: Status| !matches!(status, Status::New | Status::Ready | Status::Commissioning);
     let mut nodes = chosen.iter().map(|at| &state.nodes[*at]);
     if let Some(node) = nodes.find(|node| is_invalid(node.status())) {
-        let (id, status) = (node.system_id(), node.status().label());
+        let id = node.system_id();
+        let status = node.status().label();
         let message = format!("Cannot accept node enlistment: node {id} is in state {status}.");
         return Err(Reply::error(409, &message));
     }

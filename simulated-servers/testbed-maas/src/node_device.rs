@@ -61,7 +61,9 @@ fn render_pci_device(state: &State, at: usize, device: &PciDevice) -> Value {
     let nic = interface
         .map(|interface| interface.nic.clone())
         .unwrap_or_default();
-    let (id, slot, system_id) = (device.id, device.slot, view.system_id);
+    let id = device.id;
+    let slot = device.slot;
+    let system_id = view.system_id;
     json!({
         "id": id, "system_id": system_id, "bus": 1, "bus_name": "PCIE", "hardware_type": 4, "hardware_type_name": "Network",
         "vendor_id": VENDOR, "product_id": PRODUCT, "vendor_name": nic.vendor, "product_name": nic.product,

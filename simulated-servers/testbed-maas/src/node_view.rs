@@ -116,7 +116,8 @@ impl Serialize for NodeView<'_> {
         map.serialize_entry("domain", &state.domain(node.domain))?;
         map.serialize_entry("interface_set", &network.render_interfaces())?;
         map.serialize_entry("ip_addresses", &node.network.addresses())?;
-        let (family, id) = (node.kind.api_collection(), node.system_id());
+        let family = node.kind.api_collection();
+        let id = node.system_id();
         map.serialize_entry(
             "resource_uri",
             &format_args!("/MAAS/api/2.0/{family}/{id}/"),

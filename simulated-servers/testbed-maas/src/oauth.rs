@@ -96,10 +96,8 @@ impl SignedRequest<'_> {
             .iter()
             .map(|(name, value)| format!("{name}={value}"))
             .collect();
-        let (url, parameters) = (
-            percent_encode(&self.url),
-            percent_encode(&parameters.join("&")),
-        );
+        let url = percent_encode(&self.url);
+        let parameters = percent_encode(&parameters.join("&"));
         format!("{}&{url}&{parameters}", self.method)
     }
 }
@@ -145,7 +143,8 @@ pub(crate) fn verify_signature<'k>(
         ));
     }
 
-    let (consumer, token) = (parameter("oauth_consumer_key"), parameter("oauth_token"));
+    let consumer = parameter("oauth_consumer_key");
+    let token = parameter("oauth_token");
     if !keys.iter().any(|key| key.consumer == consumer) {
         return Err(Reply::oauth_error("Invalid API key."));
     }

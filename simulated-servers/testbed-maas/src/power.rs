@@ -109,7 +109,8 @@ impl State {
             "off"
         };
         node.set("power_state", state);
-        (node.bmc.unreported, node.bmc.queried) = (None, self.now);
+        node.bmc.unreported = None;
+        node.bmc.queried = self.now;
         let has_powered_off = !was_off && state == "off";
         if has_powered_off && !node.status().keeps_addresses_when_off() {
             node.network.undo_allocation();

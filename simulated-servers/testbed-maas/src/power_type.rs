@@ -97,10 +97,8 @@ pub(crate) fn read_type_and_parameters(
     let mut parameters = Map::new();
     let known = array_items(&description["fields"]);
     for field in known {
-        let (key, label) = (
-            field["name"].as_str().unwrap_or_default(),
-            field["label"].as_str().unwrap_or_default(),
-        );
+        let key = field["name"].as_str().unwrap_or_default();
+        let label = field["label"].as_str().unwrap_or_default();
         let value = given
             .get(key)
             .or_else(|| own?.get(key))

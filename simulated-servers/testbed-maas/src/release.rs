@@ -105,7 +105,8 @@ impl State {
                 power_error
             } else {
                 self.skip_event_id();
-                let (from, to) = (running.label(), status.label());
+                let from = running.label();
+                let to = status.label();
                 Reply::post_commit_error(409, &format!("Invalid transition: {from} -> {to}."))
             };
             self.force_status(at, failed);

@@ -74,7 +74,8 @@ pub(crate) fn hardware_script_output(node: &Node) -> String {
 fn hardware_components_json(node: &Node, architecture: &str, nic_count: usize) -> String {
     #[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss)]
     let whole = |field: &str| node.number_field(field) as u64;
-    let (cores, memory) = (whole("cpu_count"), whole("memory") << 20);
+    let cores = whole("cpu_count");
+    let memory = whole("memory") << 20;
 
     let core = |core: u64| {
         format!(
@@ -94,7 +95,8 @@ fn hardware_components_json(node: &Node, architecture: &str, nic_count: usize) -
     let interfaces = node.network.interfaces.iter();
     let interfaces = interfaces.filter(|nic| nic.found.is_some());
     let ports = (1..).zip(interfaces).map(|(slot, nic)| {
-        let (name, mac) = (json_string(&nic.name), json_string(&nic.mac_address));
+        let name = json_string(&nic.name);
+let mac = json_string(&nic.mac_address);
         format!(
             r#"{{"pci_address": "0000:{slot:04}:00.0", {NIC_VENDOR_JSON}, "firmware_version": "1.63, 0x800009fa", "numa_node": 0, "driver": "mydriver", "driver_version": "1.2.3", "ports": [{{"id": {name}, "port": 0, "address": {mac}, {NIC_PORT_JSON}}}]}}"#
         )
@@ -105,7 +107,8 @@ fn hardware_components_json(node: &Node, architecture: &str, nic_count: usize) -
 
     let disks = node.disks.iter().map(|disk| &disk.found).map(|disk| {
         let speed = if disk.tags.iter().any(|tag| tag == "rotary") { 7200 } else { 0 };
-        let (name, size) = (json_string(&disk.name), disk.size);
+        let name = json_string(&disk.name);
+let size = disk.size;
         format!(
             r#"{{"id": {name}, "size": {size}, "partitions": [], "type": "sata", "read_only": false, "removable": false, "rpm": {speed}, "numa_node": 0}}"#
         )

@@ -106,7 +106,8 @@ pub(crate) fn handle_request(
     parts: &http::request::Parts,
     body: &Bytes,
 ) -> Reply {
-    let (method, target) = (parts.method.as_str(), parts.uri.path());
+    let method = parts.method.as_str();
+    let target = parts.uri.path();
     let raw_query = parts.uri.query().unwrap_or_default();
     if method.len() + target.len() + raw_query.len() > MAX_REQUEST_LINE_BYTES {
         return Reply::nginx_error(414, "414 Request-URI Too Large");
@@ -348,8 +349,8 @@ fn match_template(template: &str, path: &str) -> Option<Vec<String>> {
             return (!inner.is_empty()).then(|| vec![percent_decode(inner)]);
         }
     }
-    let (wanted, given): (Vec<&str>, Vec<&str>) =
-        (template.split('/').collect(), path.split('/').collect());
+    let wanted: Vec<&str> = template.split('/').collect();
+    let given: Vec<&str> = path.split('/').collect();
     if wanted.len() != given.len() {
         return None;
     }

@@ -206,7 +206,9 @@ fn parse_hardware_type(name: &str) -> Result<u64, Reply> {
 }
 
 fn script_set_json(node: &Node, set: &ScriptSet, choice: &ResultFilter<'_>) -> Value {
-    let (id, system_id, status) = (set.id, node.system_id(), combined_status(&set.results));
+    let id = set.id;
+    let system_id = node.system_id();
+    let status = combined_status(&set.results);
     let results = choice.matching_results(set).into_iter();
     let results = results.map(|result| result_json(node, set, result, choice.with_output));
     let ends = || set.results.iter().map(|result| result.ended);
@@ -332,7 +334,8 @@ pub(crate) fn delete(state: &mut State, call: &Call, at: usize) -> HandlerResult
     let set = &node.results[place];
     let is_current = node.current_script_set(set.kind).map(|own| own.id) == Some(set.id);
     if is_current && set.kind != TESTING {
-        let (kind, fqdn) = (result_type_name(set).to_ascii_lowercase(), state.fqdn(node));
+        let kind = result_type_name(set).to_ascii_lowercase();
+        let fqdn = state.fqdn(node);
         let message = format!("Unable to delete the current {kind} script set for node: {fqdn}");
         return Err(Reply::error(400, &message));
     }
@@ -425,10 +428,8 @@ pub(crate) fn download(state: &mut State, call: &Call, at: usize) -> HandlerResu
 /// format.
 pub(crate) fn list_legacy_results(state: &State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let (ids, names) = (
-        all_values(&call.query, "system_id"),
-        all_values(&call.query, "name"),
-    );
+    let ids = all_values(&call.query, "system_id");
+    let names = all_values(&call.query, "name");
     let wanted = last_value(&call.query, "result_type");
 
     let mut found = Vec::new();

@@ -479,10 +479,8 @@ impl State {
         }
 
         for result in changed {
-            let (title, name) = (
-                self.nodes[at].result_title(&result),
-                script_status_name(result.status),
-            );
+            let title = self.nodes[at].result_title(&result);
+            let name = script_status_name(result.status);
             if result.status == PASSED {
                 let description = format!("{title} changed status from 'Pending' to '{name}'");
                 self.log_event(at, Level::Debug, "Script result", &description, None);

@@ -236,7 +236,8 @@ impl TestbedBuilder {
         Box::pin(async move {
             let start = self.start_time.unwrap_or_else(Timestamp::now);
             let clock = SimClock::new(start, self.speed)?;
-            let (tasks, stop) = (TaskTracker::new(), CancellationToken::new());
+            let tasks = TaskTracker::new();
+            let stop = CancellationToken::new();
             // Ends the tasks if a later step fails.
             let stop_on_error = stop.clone().drop_guard();
 

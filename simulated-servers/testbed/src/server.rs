@@ -117,7 +117,9 @@ pub(crate) async fn accept_connections(
             continue;
         };
 
-        let (tls, shared, stop) = (tls.clone(), shared.clone(), stop.clone());
+        let tls = tls.clone();
+        let shared = shared.clone();
+        let stop = stop.clone();
         tasks.spawn(async move {
             let _nodelay_is_an_optimisation = stream.set_nodelay(true);
             let reset = Arc::new(AtomicBool::new(false));
@@ -199,7 +201,8 @@ async fn respond_with_faults(
     mut parts: Parts,
     body: Bytes,
 ) -> Result<Response<Body>, ResponseDropped> {
-    let (method, path) = (parts.method.clone(), parts.uri.path().to_owned());
+    let method = parts.method.clone();
+    let path = parts.uri.path().to_owned();
     let query = parts.uri.query().unwrap_or_default().to_owned();
     let seen = shared.history.record_request(
         Timestamp::now().as_millisecond(),
@@ -229,7 +232,8 @@ async fn respond_with_faults(
         tokio::time::sleep(Duration::from_millis(*ms)).await;
     }
     if let Some(FaultKind::Trouble { trouble, seconds }) = fault.as_ref().map(|fault| &fault.kind) {
-        let (trouble, seconds) = (*trouble, *seconds);
+        let trouble = *trouble;
+        let seconds = *seconds;
         parts
             .extensions
             .insert(InjectedTrouble { trouble, seconds });

@@ -69,10 +69,8 @@ fn render_main_page(root: &Command) -> String {
          [Palette](cli-palette.md). To configure URLs and API keys, see [Connect](../guide/connect.md).",
     );
     let row = |command: &Command| {
-        let (name, summary) = (
-            command.get_name(),
-            escape(&to_plain_text(command.get_about())),
-        );
+        let name = command.get_name();
+        let summary = escape(&to_plain_text(command.get_about()));
         format!(
             "\n| [`{name}`](#palette-maas-{name}) | {} |",
             summary.replace('|', "\\|")

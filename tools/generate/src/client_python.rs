@@ -567,7 +567,8 @@ impl<'a> Package<'a> {
                 &members,
                 module,
             );
-            let (name, doc) = (property.name, docstring(property.doc, "        "));
+            let name = property.name;
+            let doc = docstring(property.doc, "        ");
             module.body += &format!(
                 "\n    @other_name\n    def {name}(self) -> {kind}:\n        {doc}\n        return self._get(\"{name}\")\n"
             );
@@ -675,8 +676,10 @@ impl<'a> Package<'a> {
         members: &BTreeSet<&str>,
         module: &mut Module,
     ) -> Result<(), String> {
-        let (mut positional, mut named) = (Vec::new(), Vec::new());
-        let (mut waits, mut fields) = (false, false);
+        let mut positional = Vec::new();
+        let mut named = Vec::new();
+        let mut waits = false;
+        let mut fields = false;
         for argument in call.arguments {
             match argument.kind {
                 Type::Record(record) if record().input.is_some() => {
@@ -973,7 +976,8 @@ impl<'a> Package<'a> {
             .rev()
             .collect();
 
-        let (mut parameters, mut doc) = (Vec::new(), String::new());
+        let mut parameters = Vec::new();
+        let mut doc = String::new();
         for setting in &settings {
             let Parameter {
                 name,
@@ -1356,7 +1360,8 @@ fn rewrap(text: &str) -> String {
 
 /// Wraps one entry of a docstring section, with a hanging indent.
 fn wrap_docstring_entry(text: &str) -> String {
-    let (mut out, mut line) = (String::new(), "   ".to_owned());
+    let mut out = String::new();
+    let mut line = "   ".to_owned();
     for word in text.split_whitespace() {
         if line.chars().count() + word.chars().count() + 1 > MAX_LINE_WIDTH - 8 {
             out += &format!("{line}\n");

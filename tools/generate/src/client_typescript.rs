@@ -473,7 +473,8 @@ impl<'a> File<'a> {
             self.write_doc(class.doc, "  ")?;
             let name = self.import_name(name);
 
-            let (mut parameters, mut keys) = (Vec::new(), Vec::new());
+            let mut parameters = Vec::new();
+            let mut keys = Vec::new();
             for field in class.keys {
                 parameters.push(format!("{}: {}", field.name, self.argument_type(field)));
                 let key = self.import_name("key");
@@ -503,8 +504,10 @@ impl<'a> File<'a> {
 
     /// Writes a method. Its parameters are the required arguments, an options object, and the common call options.
     fn write_method(&mut self, class: &str, call: &Definition) -> Result<(), String> {
-        let (mut parameters, mut arguments) = (Vec::new(), Vec::new());
-        let (mut kinds, mut fields) = (Vec::new(), Vec::new());
+        let mut parameters = Vec::new();
+        let mut arguments = Vec::new();
+        let mut kinds = Vec::new();
+        let mut fields = Vec::new();
         let mut options = ("options", String::new(), "?");
         let mut last = ("call", "CallOptions");
         for argument in call.arguments {
@@ -597,10 +600,8 @@ impl<'a> File<'a> {
         }
 
         let (name, mut given, mark) = options;
-        let (whole, required) = (
-            single_object_type(&parameters, &kinds, call),
-            parameters.len(),
-        );
+        let whole = single_object_type(&parameters, &kinds, call);
+        let required = parameters.len();
         if !kinds.is_empty() {
             if last.0 == "call" {
                 kinds.push(self.import_name(last.1));
@@ -722,7 +723,8 @@ fn single_object_type(
     let is_named = parameters
         .iter()
         .all(|parameter| !parameter.contains(" = "));
-    let (parameters, options) = (parameters.join("; "), kinds.join(" & "));
+    let parameters = parameters.join("; ");
+    let options = kinds.join(" & ");
     let required = if call.fields().any(has_snake_case_name) {
         format!("AnyCase<{{ {parameters} }}>")
     } else {
@@ -844,7 +846,8 @@ fn rewrap(text: &str) -> String {
         {
             return paragraph.to_owned();
         }
-        let (mut filled, mut length) = (String::new(), 0);
+        let mut filled = String::new();
+        let mut length = 0;
         for word in paragraph.split_whitespace() {
             if length > 0 {
                 let fits = length + word.len() < MAX_LINE_WIDTH;

@@ -130,7 +130,8 @@ impl<'a> ReferenceWriter<'a> {
         is_required: bool,
     ) -> Result<(), String> {
         let name = path[1..].replace("/*", "[]").replace('/', ".");
-        let (resolved, nested) = (self.resolve_ref(schema), self.nested_object(schema));
+        let resolved = self.resolve_ref(schema);
+        let nested = self.nested_object(schema);
         let is_section = nested.is_some() && !name.contains('.');
         self.page
             .add_heading(if is_section { 2 } else { 3 }, &format!("`{name}`"));

@@ -147,7 +147,8 @@ fn string_values(shape: &Shape) -> Vec<&str> {
 
 /// `FailedTesting` and `failed-testing` become `FAILED_TESTING`.
 fn member_name(text: &str) -> String {
-    let (mut name, mut is_in_word) = (String::new(), false);
+    let mut name = String::new();
+    let mut is_in_word = false;
     for letter in text.chars() {
         if is_in_word && letter.is_uppercase() {
             name.push('_');

@@ -110,7 +110,8 @@ fn scope_label(operation: &Operation) -> &'static str {
 /// Whether a call's path matches the published path. Arguments may be renamed, or replaced by constants.
 fn path_matches(published: &str, path: &str) -> bool {
     let path = path.split('?').next().unwrap_or_default();
-    let (published, path) = (published.split('/'), path.split('/'));
+    let published = published.split('/');
+    let path = path.split('/');
     published.clone().count() == path.clone().count()
         && published
             .zip(path)
@@ -136,7 +137,8 @@ pub(crate) fn render_page() -> Result<String, Box<dyn Error>> {
             let mut simulated = "";
             for (method, path, typed) in &mut used {
                 if *method == operation.method && path_matches(path, operation.path) {
-                    (*typed, simulated) = (true, "yes");
+                    *typed = true;
+                    simulated = "yes";
                 }
             }
 

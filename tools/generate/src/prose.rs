@@ -61,7 +61,8 @@ fn join_with_line_prefix(lines: &[&str], start: &str) -> String {
 
 /// Replaces each rustdoc link with the name of its target.
 fn strip_links(doc: &str) -> String {
-    let (mut text, mut rest) = (String::new(), doc);
+    let mut text = String::new();
+    let mut rest = doc;
     while let Some((before, (path, after))) = rest
         .split_once("[`")
         .and_then(|(before, link)| Some((before, link.split_once("`]")?)))

@@ -155,7 +155,8 @@ impl Shape {
 
     /// Builds a union. All literals are merged into its first member.
     fn union_of(shapes: impl Iterator<Item = Self>) -> Self {
-        let (mut literals, mut others) = (Vec::new(), Vec::new());
+        let mut literals = Vec::new();
+        let mut others = Vec::new();
         for shape in shapes {
             match shape {
                 Self::Literals(values) => literals.extend(values),

@@ -100,7 +100,8 @@ impl Host<'_> {
 
 /// Returns the deployed image, such as `ubuntu/jammy`.
 fn deployed_image_name(machine: &Machine) -> Option<String> {
-    let (system, series) = (&machine.osystem, &machine.distro_series);
+    let system = &machine.osystem;
+    let series = &machine.distro_series;
     (!system.is_empty()).then(|| format!("{system}/{series}"))
 }
 

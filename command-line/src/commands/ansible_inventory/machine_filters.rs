@@ -55,8 +55,10 @@ pub(super) struct MaasObjectNames {
 
 impl MaasObjectNames {
     pub(super) async fn fetch(maas: &Client) -> Result<Self, Error> {
-        let (zones, pools) = (maas.zones(), maas.resource_pools());
-        let (tags, domains) = (maas.tags(), maas.domains());
+        let zones = maas.zones();
+        let pools = maas.resource_pools();
+        let tags = maas.tags();
+        let domains = maas.domains();
         let lists = try_join4(zones.list(), pools.list(), tags.list(), domains.list());
         let (zones, pools, tags, domains) = lists.await?;
         Ok(Self {

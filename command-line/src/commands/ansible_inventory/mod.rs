@@ -66,7 +66,8 @@ pub(crate) async fn run(
 
     let servers = invocation.resolve_api_config()?;
     let maas = servers.maas_client()?;
-    let (list, filter) = (maas.machines(), arguments.selection.to_maas_filter());
+    let list = maas.machines();
+    let filter = arguments.selection.to_maas_filter();
     let (names, clusters, machines) = join3(
         MaasObjectNames::fetch(&maas),
         ClusterMembership::fetch_if_palette_is_configured(&servers),

@@ -88,7 +88,9 @@ fn escape_inside_open_quote(quote: char, value: &str) -> Option<String> {
 
 /// Splits a line into words without expanding them. Also returns the quote that is still open.
 fn split_into_shell_words(line: &str) -> (Vec<String>, Option<char>) {
-    let (mut words, mut quote, mut is_between) = (vec![String::new()], None, true);
+    let mut words = vec![String::new()];
+    let mut quote = None;
+    let mut is_between = true;
     let mut letters = line.chars();
     while let Some(character) = letters.next() {
         let word = words.last_mut();

@@ -109,7 +109,8 @@ async fn print_dry_run(
         );
     }
 
-    let (mut previews, mut views) = (Vec::new(), Vec::new());
+    let mut previews = Vec::new();
+    let mut views = Vec::new();
     for (target, preview) in targets.iter().zip(preview_deletions(&targets).await) {
         if arguments.ignore_not_found && is_missing(&preview) {
             continue;

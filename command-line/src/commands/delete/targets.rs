@@ -162,7 +162,8 @@ impl DeleteArguments {
                 continue;
             }
 
-            let (is, is_not) = (kind.noun_phrase(), own.noun_phrase());
+            let is = kind.noun_phrase();
+            let is_not = own.noun_phrase();
             let delete = command!("delete", kind.word(), name);
             return Error::invalid_input(format!(
                 "\"{name}\" is the name of {is}, not of {is_not}"

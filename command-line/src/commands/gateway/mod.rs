@@ -170,7 +170,8 @@ fn format_gateway_for_watch_output(gateway: &Gateway) -> WatchLine {
         is(status.is_active),
         is(status.is_ready)
     );
-    let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
+    let name = &gateway.metadata.name;
+    let uid = &gateway.metadata.uid;
     let value = json!({
         "name": name, "uid": uid, "state": status.state,
         "connected": status.is_active, "ready": status.is_ready,

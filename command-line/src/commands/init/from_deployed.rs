@@ -270,7 +270,8 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
 
 /// Returns a comment that lists the disks other than the boot disks, or nothing if there are none.
 fn describe_data_disks(machines: &[&Machine]) -> String {
-    let (mut comment, mut names) = (String::new(), BTreeSet::new());
+    let mut comment = String::new();
+    let mut names = BTreeSet::new();
     for machine in machines {
         let boot = machine
             .boot_disk

@@ -104,7 +104,8 @@ pub(super) async fn fetch_cluster_values(
 
 /// Lists the newest versions of each pack.
 pub(super) async fn fetch_pack_versions(palette: &Client) -> Result<TemplateValues, Error> {
-    let (packs, mut values) = (palette.packs(), TemplateValues::new());
+    let packs = palette.packs();
+    let mut values = TemplateValues::new();
     for (placeholder, name) in PACKS {
         let families = packs
             .search(&PackSearch::new().name(name).clouds(["maas".to_owned()]))

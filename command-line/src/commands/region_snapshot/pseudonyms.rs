@@ -143,7 +143,8 @@ fn ip_address_to_u128(address: IpAddr) -> u128 {
 impl Network {
     fn parse(cidr: &str) -> Option<Self> {
         let (address, length) = cidr.split_once('/')?;
-        let (address, length): (IpAddr, u8) = (address.parse().ok()?, length.parse().ok()?);
+        let address: IpAddr = address.parse().ok()?;
+        let length: u8 = length.parse().ok()?;
         let is_v6 = address.is_ipv6();
         let mut network = Self {
             is_v6,

@@ -70,7 +70,8 @@ impl Process {
         let words: Vec<String> = words
             .map(|word| format!("\"{}\"", word.to_string_lossy().trim_end_matches('\\')))
             .collect();
-        let (line, inherits_handles) = (words.join(" "), false);
+        let line = words.join(" ");
+        let inherits_handles = false;
         // With this flag and no handles, the child gets no copies of our standard streams.
         let mut start = winsafe::STARTUPINFO::default();
         start.dwFlags = STARTF::USESTDHANDLES;

@@ -159,7 +159,8 @@ impl Reporter {
         if self.mode == OutputMode::Json {
             return self.print_json_with_kind("comparison", comparison);
         }
-        let (planned, observed) = (&comparison.planned, &comparison.observed);
+        let planned = &comparison.planned;
+        let observed = &comparison.observed;
         if !comparison.differences.iter().any(Difference::is_worse) {
             self.print_success(
                 "comparison",

@@ -150,7 +150,8 @@ pub(crate) async fn run_demo(
         show,
         created: Mutex::new(Created::default()),
     };
-    let (started, started_ms) = (Instant::now(), servers.now_ms());
+    let started = Instant::now();
+    let started_ms = servers.now_ms();
     let result = story.run_all_stages(input).await;
     show.clear_progress();
 

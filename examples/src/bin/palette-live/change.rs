@@ -176,7 +176,8 @@ impl ChangeTest {
     fn recording_path(&self, step: &Step) -> Option<PathBuf> {
         let file = self.record.as_ref()?;
         let part = |part: Option<&OsStr>| part.unwrap_or_default().to_string_lossy().into_owned();
-        let (stem, ending) = (part(file.file_stem()), part(file.extension()));
+        let stem = part(file.file_stem());
+        let ending = part(file.extension());
         let ending = if ending.is_empty() { "json" } else { &ending };
         Some(file.with_file_name(format!("{stem}-{}.{ending}", step.name)))
     }

@@ -248,7 +248,8 @@ impl Recorder {
         let phase_changes = phase_changes.into_sorted_events();
         let lines = phase_changes.iter().map(|(what, seen)| {
             let seconds = t_ms / 1000;
-            let (name, hostname) = (&seen.name, &seen.hostname);
+            let name = &seen.name;
+            let hostname = &seen.hostname;
             format!("{seconds:>6} s  {name} ({hostname}): {what:?}")
         });
         let lines = lines.collect();
@@ -372,7 +373,8 @@ impl Recorder {
         };
         let mut ready: BTreeMap<&str, BTreeSet<String>> =
             start.iter().map(|of| (*of.0, names(of))).collect();
-        let (mut most, mut least) = (start.clone(), start.clone());
+        let mut most = start.clone();
+        let mut least = start.clone();
         let mut gone = Vec::new();
 
         for event in &self.events {
@@ -394,10 +396,8 @@ impl Recorder {
                 Phase::Deploying | Phase::Failed | Phase::Cordoned => {}
             }
 
-            let (most, least) = (
-                most.entry(pool).or_default(),
-                least.entry(pool).or_default(),
-            );
+            let most = most.entry(pool).or_default();
+            let least = least.entry(pool).or_default();
             *most = (*most).max(*count);
             *least = (*least).min(u32::try_from(ready.len()).unwrap_or(u32::MAX));
         }

@@ -60,7 +60,9 @@ impl CallFunction {
     pub(super) fn extract_body(&mut self, arguments: &[Argument], resolve: &TokenStream) -> Self {
         let name = body_fn_name(&self.signature.ident);
         let own = arguments.iter().map(|argument| {
-            let (name, owned, own) = (&argument.name, &argument.owned, &argument.own);
+            let name = &argument.name;
+            let owned = &argument.owned;
+            let own = &argument.own;
             quote! { let #name: #owned = #own; }
         });
         let passed = arguments.iter().map(|argument| &argument.passed);
@@ -113,7 +115,9 @@ pub(super) fn request_fn_body(
     index: usize,
 ) -> Group {
     let given = arguments.iter().map(|argument| {
-        let (name, text, owned) = (&argument.name, argument.name.to_string(), &argument.owned);
+        let name = &argument.name;
+        let text = argument.name.to_string();
+        let owned = &argument.owned;
         let into = argument
             .into
             .as_ref()

@@ -136,8 +136,9 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
 
         let by_hand = if function.body.is_ok() {
             let take = parsed_arguments.iter().map(|argument| {
-                let (name, text, owned) =
-                    (&argument.name, argument.name.to_string(), &argument.owned);
+                let name = &argument.name;
+let text = argument.name.to_string();
+let owned = &argument.owned;
                 quote! { let #name = <#owned as ::sdk_transport::definition::FromArg>::take(&mut given, #text)?; }
             });
             let passed = parsed_arguments.iter().map(|argument| &argument.passed);

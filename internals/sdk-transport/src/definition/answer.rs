@@ -143,7 +143,8 @@ impl Answered for bytes::Bytes {
 
 impl<T: Serialize> Answered for Page<T> {
     fn answer(self) -> Result<Answer, Error> {
-        let (mut items, mut unreadable) = (Vec::new(), Vec::new());
+        let mut items = Vec::new();
+        let mut unreadable = Vec::new();
         for item in self.items {
             match item {
                 Ok(item) => items.push(to_json_text(&item)?.into_boxed_str()),

@@ -33,7 +33,8 @@ impl FieldNames {
     /// Returns the index of the hash table bucket that holds the name, or of the empty bucket to insert it in.
     fn find_bucket(&self, name: &str) -> usize {
         let letter = |at: usize| name.as_bytes().get(at).copied().map_or(0, usize::from);
-        let (length, last) = (name.len(), self.0.len() - 1);
+        let length = name.len();
+        let last = self.0.len() - 1;
         let letters = 131 * letter(0) + 17 * letter(length / 2) + letter(length.saturating_sub(1));
         let mut at = (letters + 37 * (length & last)) & last;
         while self.0[at].as_ref().is_some_and(|(known, _)| known != name) {

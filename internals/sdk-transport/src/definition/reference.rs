@@ -254,7 +254,8 @@ pub fn key_of<A: Api>(class: &str, name: &str, given: Value) -> Result<Value, Er
 /// If the record type depends on the object's `type` field, the value is a map from `type` to record. The empty key is
 /// the fallback.
 pub fn kinds<A: Api>() -> Value {
-    let (mut answers, mut records) = (BTreeMap::new(), BTreeMap::new());
+    let mut answers = BTreeMap::new();
+    let mut records = BTreeMap::new();
     let mut pending = Vec::new();
     for block in A::BLOCKS {
         for entry in block.calls {

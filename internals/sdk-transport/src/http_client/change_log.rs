@@ -75,7 +75,8 @@ impl ChangeLog {
     /// under `left_behind`.
     pub fn interrupt(&self, operation: &str) -> Option<Error> {
         self.lock().interrupted = true;
-        let (carried_out, unanswered) = (self.carried_out(), self.unanswered());
+        let carried_out = self.carried_out();
+        let unanswered = self.unanswered();
         let is_itself = |operations: &[String]| operations == [operation];
         let about = match &*self.lock().sent {
             [only] if !only.about.is_empty() => format!(" for {}", only.about),

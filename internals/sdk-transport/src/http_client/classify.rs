@@ -96,7 +96,8 @@ impl HttpClient {
 
     /// Behind a proxy, the client never connects to the server itself.
     fn classify_proxy_error(&self, proxy: &ProxyServer, error: TransportError) -> FailedAttempt {
-        let (origin, text) = (&self.shared.origin, error.to_string());
+        let origin = &self.shared.origin;
+        let text = error.to_string();
         let server = origin.origin().ascii_serialization();
         let message = match &*text {
             "tunnel error: proxy authorization required" => return proxy_login_failure(proxy),

@@ -83,14 +83,16 @@ impl<'r, 'a> RuleContext<'r, 'a> {
         };
         let facts = facts! {NODE: node, WHY: why};
         self.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
-        let (text, until) = ("cannot remove {node}: {why}", (UnblockKind::Etcd, todo));
+        let text = "cannot remove {node}: {why}";
+        let until = (UnblockKind::Etcd, todo);
         out.explain_needs_operator(self.node_subject_and_rule(node), text, facts, until);
     }
 
     fn explain_etcd_not_observable(&self, node: &NodeView<'_>, out: &mut DecisionDraft<'_>) {
         self.add_cluster_condition(ConditionCode::EtcdNotObservable, &facts! {}, out);
         let text = "cannot remove {node} safely: the etcd member list is not available";
-        let (facts, todo) = (facts! {NODE: node.id}, "replace the node manually");
+        let facts = facts! {NODE: node.id};
+        let todo = "replace the node manually";
         let about = self
             .with_rule(Rule::KnowEtcdMembers)
             .node_subject_and_rule(node.id);
@@ -410,7 +412,8 @@ fn recheck_drains(
     out: &mut DecisionDraft<'_>,
 ) -> RuleFlow {
     let at = &at.with_rule(Rule::CheckDrainsAgain);
-    let (mut flow, mut committed) = (Next, membership == EtcdMembership::Changing);
+    let mut flow = Next;
+    let mut committed = membership == EtcdMembership::Changing;
     let etcd = &at.cluster.etcd;
 
     for node in filter_nodes(&at.pool.nodes, |node| node.phase.is_draining()) {
@@ -557,7 +560,8 @@ fn drain_for_maintenance(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) 
 
 /// CP-12: replaces outdated nodes.
 fn replace_outdated_nodes(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleFlow {
-    let (live, size) = (at.pool.live, at.pool.size);
+    let live = at.pool.live;
+    let size = at.pool.size;
     if at.pool.outdated == 0 {
         return Next;
     }

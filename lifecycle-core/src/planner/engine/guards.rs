@@ -29,7 +29,8 @@ pub(crate) fn report_future_observation(fleet: &Fleet<'_>, out: &mut DecisionDra
         .as_of_ms
         .saturating_sub(fleet.index.now);
     if by > 0 {
-        let (code, args) = (DiagnosticCode::ObservationFromFuture, facts! {"by_ms": by});
+        let code = DiagnosticCode::ObservationFromFuture;
+        let args = facts! {"by_ms": by};
         out.diagnostics.push(Diagnostic::new(code, args));
     }
 }

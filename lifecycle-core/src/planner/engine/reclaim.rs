@@ -187,7 +187,8 @@ impl<'f, 'a> MachineReclaimer<'f, 'a> {
 
     /// Returns the first unclaimed machine that matches this kind of pool and becomes free by `by`.
     fn first_machine_free_by(&mut self, kind: usize, by: Millis) -> Option<usize> {
-        let (coming, spec) = (&self.coming, self.fleet.kinds[kind]);
+        let coming = &self.coming;
+        let spec = self.fleet.kinds[kind];
         let list = self.fitting.entry(kind).or_insert_with(|| {
             let fits = |i: &usize| coming[*i].3.fits(spec);
             ((0..coming.len()).filter(fits).collect(), 0)
@@ -226,7 +227,8 @@ fn collect_pool_candidates<'f, 'a>(
     out: &DecisionDraft<'_>,
     list: &mut Vec<Candidate<'f, 'a>>,
 ) {
-    let (cluster, pool) = (at.cluster, at.pool);
+    let cluster = at.cluster;
+    let pool = at.pool;
     // If the state of etcd is unknown, this node may be a member (3.5.3).
     if pool.is_cp
         && !matches!(

@@ -262,7 +262,8 @@ pub(crate) fn explain_terminating_cluster(
                 explain_node(&at, node, out);
                 continue;
             }
-            let (about, id) = (at.node_subject_and_rule(node.id), m.system_id.as_str());
+            let about = at.node_subject_and_rule(node.id);
+            let id = m.system_id.as_str();
             let facts = facts! {MACHINE: id, NODE: node.id};
             if released.contains(id) {
                 out.explain_action(about, "releasing machine {machine} of node {node}", facts);
@@ -297,7 +298,8 @@ pub(crate) fn explain_remaining_waits(
     let pools = waits.iter().flat_map(|cluster| &cluster.pools);
     let mut more = Vec::with_capacity(pools.map(|p| p.outdated as usize + 1).sum());
     for cluster in &waits {
-        let (explanations, state) = (&explanations[cluster.number], states.state_of(cluster));
+        let explanations = &explanations[cluster.number];
+        let state = states.state_of(cluster);
         for at in RuleContext::for_all_pools(fleet, cluster).filter(|at| is_unfinished(at.pool)) {
             let key = at.pool.key.as_str();
             let known = explanations.get(key).copied().map(Cow::Borrowed);
@@ -427,7 +429,8 @@ fn explain_blocked_pool(
 }
 
 fn explain_pool(at: &RuleContext<'_, '_>) -> Explain {
-    let (cluster, pool) = (at.cluster, at.pool);
+    let cluster = at.cluster;
+    let pool = at.pool;
     let first = |p: &dyn Fn(&NodeView<'_>) -> bool| pool.nodes.iter().find(|node| p(node));
     let waits = Verdict::Waiting;
 

@@ -41,7 +41,8 @@ pub(crate) fn apply_worker_rules(
 
 /// W-g: drains one node as Contract First would, if the pool got no spare machine and is otherwise idle.
 pub(crate) fn try_contract_first(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
-    let (at, pool) = (at.with_rule(Rule::ContractWithoutSpare), at.pool);
+    let pool = at.pool;
+    let at = at.with_rule(Rule::ContractWithoutSpare);
     let moves = |node: &NodeView<'_>| {
         matches!(node.phase, Phase::Returning | Phase::Leaving)
             || node.phase.is_creating()
@@ -232,7 +233,9 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
         return drains;
     }
 
-    let (mut avail, mut waits, mut is_passed_over) = (pool.avail, false, false);
+    let mut avail = pool.avail;
+    let mut waits = false;
+    let mut is_passed_over = false;
     let mut is_window_closed = false;
     for node in
         pool.removal_candidates(|node| !suspension::is_protected_from_drain(out, pool, node))
@@ -312,7 +315,8 @@ fn replace_unhealthy_node(
         return drains;
     };
 
-    let (unhealthy, limit) = (at.count_unhealthy(), at.max_unhealthy_count());
+    let unhealthy = at.count_unhealthy();
+    let limit = at.max_unhealthy_count();
     if unhealthy > limit {
         let facts = facts! {WHY: "MaxUnhealthy", "unhealthy": unhealthy, "limit": limit};
         at.add_cluster_condition(ConditionCode::CannotRemediate, &facts, out);
@@ -396,7 +400,8 @@ fn drain_for_maintenance(
 
 /// W-d: returns whether the pool may update now. The control plane goes first, then the worker pools in order.
 fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool {
-    let (pool, index) = (at.pool, &at.fleet.index);
+    let pool = at.pool;
+    let index = &at.fleet.index;
     if pool.target.is_none() {
         return false;
     }
@@ -504,10 +509,8 @@ fn create_before_removing(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>)
     let is_done = |node: &NodeView<'_>| {
         node.up_to_date && (node.phase.is_live_and_not_draining() || is_returning(node))
     };
-    let (locked_old, at_target) = (
-        count_nodes(&pool.nodes, left_alone),
-        count_nodes(&pool.nodes, is_done),
-    );
+    let locked_old = count_nodes(&pool.nodes, left_alone);
+    let at_target = count_nodes(&pool.nodes, is_done);
     let wanted = pool.size.saturating_sub(locked_old);
 
     // Count the nodes that W-c requested in this decision as if they existed.
@@ -546,7 +549,8 @@ fn drain_outdated_nodes(
         return;
     }
 
-    let (mut avail, mut staying) = (at.count_available_after_drains(out), pool.staying);
+    let mut avail = at.count_available_after_drains(out);
+    let mut staying = pool.staying;
     let needs_surge_first = unavailable == 0 && staying <= pool.size;
     if drains >= pool.max_parallel_replacements() || needs_surge_first {
         return;

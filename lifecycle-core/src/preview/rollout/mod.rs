@@ -163,10 +163,8 @@ impl Pool {
             return (0, Vec::new());
         }
 
-        let (there, old) = (
-            self.count_members(|_| true),
-            self.count_members(|node| node.is_old),
-        );
+        let there = self.count_members(|_| true);
+        let old = self.count_members(|node| node.is_old);
         let surge = u32::from(old > 0 && self.spec.strategy != Strategy::ContractFirst);
         if there < self.spec.size.saturating_add(surge) {
             return (1, Vec::new());
@@ -766,7 +764,8 @@ impl Rollout {
         };
 
         while !is_cancelled() {
-            let (now_ms, times) = (self.world.now_ms, self.times);
+            let now_ms = self.world.now_ms;
+            let times = self.times;
             let mut actions = Vec::new();
             self.machines.finish_due_releases(now_ms);
             for cluster in &mut self.clusters {

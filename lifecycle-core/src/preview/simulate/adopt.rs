@@ -37,7 +37,8 @@ impl Simulation {
     }
 
     fn resume_node_operations(&mut self, n: &Node) {
-        let (cluster, id) = (n.cluster.as_str(), n.id.as_str());
+        let cluster = n.cluster.as_str();
+        let id = n.id.as_str();
         if n.drain.by == DrainBy::Engine && n.drain.state != DrainState::Done {
             let started_ms = n.drain.started_ms.unwrap_or(self.world.now_ms);
             if let Some(n) = self.node_mut(cluster, id) {
@@ -67,11 +68,9 @@ impl Simulation {
         let mut members = self.etcd_members_mut(cluster).iter();
         let is_member = members.any(|m| m.node.as_deref() == Some(id));
         let t = &self.world.policy.timings;
-        let (deploy, join, settle) = (
-            self.step_duration_ms(t.deploy),
-            self.step_duration_ms(t.join),
-            self.step_duration_ms(t.settle),
-        );
+        let deploy = self.step_duration_ms(t.deploy);
+        let join = self.step_duration_ms(t.join);
+        let settle = self.step_duration_ms(t.settle);
 
         if is_member {
             let ready = |cluster, node| Effect::Ready { cluster, node };

@@ -81,7 +81,8 @@ impl Simulation {
         revision: &str,
         mode: DeployMode,
     ) {
-        let (cluster, now) = (cluster_and_node_names(action).0, self.world.now_ms);
+        let cluster = cluster_and_node_names(action).0;
+        let now = self.world.now_ms;
         let pool = action.pool().unwrap_or("");
         let spec = self.cluster(cluster).and_then(|c| c.pool(pool));
         let version = spec.and_then(|p| {
@@ -107,10 +108,8 @@ impl Simulation {
         }
 
         let t = &self.world.policy.timings;
-        let (deployed, join) = (
-            self.step_duration_ms(t.deploy),
-            self.step_duration_ms(t.join),
-        );
+        let deployed = self.step_duration_ms(t.deploy);
+        let join = self.step_duration_ms(t.join);
         self.schedule_after(deployed, Effect::Deployed(system_id.to_owned()));
         self.schedule_join((cluster, node), mode, deployed.saturating_add(join));
     }
@@ -179,10 +178,8 @@ impl Simulation {
         }
 
         let t = &self.world.policy.timings;
-        let (release, wipe) = (
-            self.step_duration_ms(t.release),
-            self.step_duration_ms(t.erase(erase, total)),
-        );
+        let release = self.step_duration_ms(t.release);
+        let wipe = self.step_duration_ms(t.erase(erase, total));
         if wipe > 0 {
             self.schedule_after(release, Effect::Erasing(system_id.to_owned()));
         }
@@ -217,7 +214,8 @@ impl Simulation {
     }
 
     fn apply_allocation(&mut self, action: &Action, node: &str, system_id: &str, zone: &str) {
-        let (cluster, now) = (cluster_and_node_names(action).0, self.world.now_ms);
+        let cluster = cluster_and_node_names(action).0;
+        let now = self.world.now_ms;
         let pool = action.pool().unwrap_or("");
         // A node name can be reused once nothing refers to it. Events scheduled for the old node must not affect the
         // new node.

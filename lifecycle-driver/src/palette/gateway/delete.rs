@@ -47,7 +47,8 @@ pub(crate) async fn preview_gateway_deletion(
 }
 
 async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Result<Proposal, Error> {
-    let (name, uid) = (&gateway.metadata.name, &gateway.metadata.uid);
+    let name = &gateway.metadata.name;
+    let uid = &gateway.metadata.uid;
     let base = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
     let mut clusters = context.palette.gateway(uid).clusters().await?.clone();
     clusters.retain(|cluster| !context.forecast.is_cluster_deleted(&cluster.metadata.uid));
@@ -103,7 +104,8 @@ async fn run_gateway_deletion(
     let handle = context.palette.gateway(&uid);
     let resource = Resource::gateway(name, Some(uid.clone()));
     let mut machines = Vec::new();
-    let (mut leftovers, mut hosts) = (Vec::new(), Vec::new());
+    let mut leftovers = Vec::new();
+    let mut hosts = Vec::new();
     let cluster_uid = gateway.spec.spectro_cluster_uid;
 
     if !cluster_uid.is_empty() && !gateway.spec.is_self_hosted {

@@ -79,7 +79,8 @@ pub(crate) fn start_gateway_install(
     let context = context
         .with_machine_cache()
         .ignoring_validation(options.despite_blockers);
-    let (gateway, positions) = (gateway.clone(), positions.clone());
+    let gateway = gateway.clone();
+    let positions = positions.clone();
     Operation::start(
         "install_gateway",
         context.clock.clone(),
@@ -214,7 +215,8 @@ async fn run_gateway_install(
             .credentials(gateway_maas_credentials(context, document)?)
             .name(&document.name)
             .share_with_projects(maas.is_some_and(|maas| maas.share_with_projects));
-        let (own, own_uid) = (gateway.metadata.name, gateway.metadata.uid);
+        let own = gateway.metadata.name;
+        let own_uid = gateway.metadata.uid;
         match create_gateway_account(&handle, &options).await {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {
                 let other = find_gateway(&context.palette, &document.name).await?;

@@ -26,12 +26,11 @@ pub(super) fn network_pack_overrides(
     if let Some(proxy) = &document.proxy {
         desired.extend(PROXY_KEYS.into_iter().zip(proxy_values(palette, proxy)?));
     }
-    let (mut overrides, mut is_changed) = (Vec::new(), false);
+    let mut overrides = Vec::new();
+    let mut is_changed = false;
     for pack in packs {
-        let (mut request, values) = (
-            pack_request(pack),
-            replace_yaml_value_lines(&pack.values, &desired),
-        );
+        let mut request = pack_request(pack);
+        let values = replace_yaml_value_lines(&pack.values, &desired);
         let differs = values != pack.values;
         let is_complete = !values.is_empty() && !palette_client::has_masked_value(&values);
         request.values = (differs || is_complete).then_some(values);

@@ -46,7 +46,8 @@ pub(crate) async fn preflight_gateway(
     let machines = &mut cluster.control_plane.machines;
     machines.min_disk_gb = machines.min_disk_gb.max(gib_to_gb(MIN_DISK_GIB));
 
-    let (maas_log, palette_log) = (ResponseLog::default(), ResponseLog::default());
+    let maas_log = ResponseLog::default();
+    let palette_log = ResponseLog::default();
     let started = context.clock.now();
     let maas = context.maas.with_response_log(maas_log.clone());
     // `check_gateway_endpoints` reports an invalid URL or key.
@@ -252,7 +253,8 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
         gateway_maas_url.unwrap_or_else(|| context.maas.base_url().clone()),
     ];
 
-    let (mut resolved, mut problems) = (Vec::new(), Vec::new());
+    let mut resolved = Vec::new();
+    let mut problems = Vec::new();
     for (url, proxy) in urls
         .iter()
         .zip([context.palette.proxy(), context.maas.proxy()])

@@ -30,7 +30,8 @@ pub(super) struct Registration<'a> {
 impl Registration<'_> {
     /// Returns the gateway that registered with this installation's manifest, in this run or an earlier one.
     pub(super) async fn run(&self) -> Result<Gateway, Error> {
-        let (name, report) = (self.name, self.report);
+        let name = self.name;
+        let report = self.report;
         let all = self.context.palette.gateways().list().await?.complete()?;
         let stored = self.stored_pairing(&all).await?;
         let mut waiting = gateways_without_cloud_account(all);
@@ -153,7 +154,8 @@ impl Registration<'_> {
         pairing: &Pairing,
         manifest: &Secret,
     ) -> Result<BTreeSet<String>, Error> {
-        let (name, report) = (self.name, self.report);
+        let name = self.name;
+        let report = self.report;
         if let Some(bootstrap) = self.bootstrap {
             report
                 .announce_step(format!(
@@ -317,7 +319,8 @@ fn ambiguous_gateway_error(name: &str, waiting: &[Gateway]) -> Error {
 }
 
 fn gateway_taken_by_other_install_error(name: &str, gateway: &Gateway) -> Error {
-    let (uid, other) = (&gateway.metadata.uid, &gateway.metadata.name);
+    let uid = &gateway.metadata.uid;
+    let other = &gateway.metadata.name;
     let message = format!(
         "another user or process configured the new gateway as \"{other}\" instead of \"{name}\""
     );

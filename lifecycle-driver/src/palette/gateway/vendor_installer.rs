@@ -67,7 +67,8 @@ impl VendorInstaller {
     }
 
     fn answer_network_and_account(&mut self, gateway: &GatewayDocument) {
-        let (proxy, maas) = (gateway.proxy.as_ref(), gateway.maas.as_ref());
+        let proxy = gateway.proxy.as_ref();
+        let maas = gateway.maas.as_ref();
         self.optional("HTTPS Proxy", proxy.map(|proxy| &proxy.https_proxy));
         self.optional("HTTP Proxy", proxy.map(|proxy| &proxy.http_proxy));
         self.optional("No Proxy", proxy.map(|proxy| proxy.no_proxy.join(",")));

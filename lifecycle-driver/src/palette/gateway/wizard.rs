@@ -88,7 +88,8 @@ where
             GatewayStep::Ask(question) => question,
         };
 
-        let (path, before) = (question.path.clone(), question.before.clone());
+        let path = question.path.clone();
+        let before = question.before.clone();
         match ask(*question).await? {
             Reply::Answer(answer) => drop(answers.insert(path, answer)),
             Reply::Back => {

@@ -24,7 +24,8 @@ pub(crate) fn start_profile_apply(
     context: &Context,
     file: &ProfileFile,
 ) -> Operation<AppliedProfile> {
-    let (context, file) = (context.clone(), file.clone());
+    let context = context.clone();
+    let file = file.clone();
     Operation::start(
         "apply_profile",
         context.clock.clone(),
@@ -51,7 +52,8 @@ pub(crate) fn start_profile_apply(
                     published => break published?,
                 }
                 context.clock.sleep(context.watch.poll_interval()).await;
-                (plan, attempts) = (Box::pin(plan_profile(&context, &file)).await?, attempts + 1);
+                plan = Box::pin(plan_profile(&context, &file)).await?;
+                attempts = attempts + 1;
             };
 
             if first.has_work() {
@@ -150,7 +152,8 @@ async fn record_stored_form(context: &Context, file: &ProfileFile) -> Result<(),
 }
 
 async fn update_draft(plan: &ProfilePlan, stored: &StoredProfile, _: Permit) -> Result<(), Error> {
-    let (document, desired) = (&plan.document, &plan.desired);
+    let document = &plan.document;
+    let desired = &plan.desired;
     let handle = plan.context.palette.cluster_profile(stored.uid());
     if plan.changes_variables {
         // The options omit an empty list.

@@ -137,7 +137,8 @@ impl ContentDiff {
         subject: impl Into<String>,
         detail: impl Into<String>,
     ) {
-        let (subject, detail) = (subject.into(), detail.into());
+        let subject = subject.into();
+        let detail = detail.into();
         let change = match action {
             Add => ADDED,
             Update => CHANGED,
@@ -158,7 +159,8 @@ impl ContentDiff {
         current: Option<&PackContent>,
         desired: &PackContent,
     ) {
-        let (pack, subject) = (&desired.pack, format!("pack {}", desired.pack.name));
+        let subject = format!("pack {}", desired.pack.name);
+        let pack = &desired.pack;
         let part = || Part::Pack(pack.name.clone());
         match current.map(|current| &current.pack) {
             None if pack.resolved_version().is_empty() => {}

@@ -31,7 +31,8 @@ async fn plan_deletion(
     let mut stored = versions.require(&selector).await?;
     stored.forget_deleted_clusters(&context.forecast);
 
-    let (kind, uid) = (ResourceKind::ClusterProfile, stored.uid());
+    let kind = ResourceKind::ClusterProfile;
+    let uid = stored.uid();
     let mut required = SavedPlan::for_delete(kind, name, uid, versions.context.endpoints());
     required.lost = vec![AffectedResource::new(
         kind,
@@ -65,11 +66,9 @@ pub(crate) fn start_profile_deletion(
                 plan_deletion(&context, selector).await?;
             proposal.admit(&context.limits, Consent::NONE)?;
 
-            let (name, version, uid) = (
-                profile.metadata.name,
-                profile.spec.version,
-                profile.metadata.uid,
-            );
+            let name = profile.metadata.name;
+            let version = profile.spec.version;
+            let uid = profile.metadata.uid;
             report
                 .announce_step(format!(
                     "{name} (cluster profile): deleting version {version}"

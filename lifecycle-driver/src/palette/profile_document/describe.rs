@@ -20,11 +20,9 @@ pub(crate) async fn export_profile(
 ) -> Result<ProfileFile, Error> {
     let versions = ProfileVersions::fetch(context, &selector).await?;
     let StoredProfile { profile, content } = versions.require(&selector).await?;
-    let (palette, metadata, version) = (
-        &versions.context.palette,
-        &profile.metadata,
-        &profile.spec.version,
-    );
+    let palette = &versions.context.palette;
+    let metadata = &profile.metadata;
+    let version = &profile.spec.version;
 
     if content.packs.is_empty() {
         let message = format!(
@@ -152,7 +150,9 @@ async fn export_pack(
 
     match derive_edits(&defaults, &pack) {
         Some([patch, append]) => {
-            (entry.presets, entry.patch, entry.append) = (presets, patch, append);
+            entry.presets = presets;
+            entry.patch = patch;
+            entry.append = append;
         }
         None => {
             entry.values = Some(as_inline_values(pack.values)).filter(|values| !values.is_empty())

@@ -33,10 +33,8 @@ pub(super) async fn build_content(
 
     let mut packs = Vec::new();
     for (index, entry) in document.packs.iter().enumerate() {
-        let (path, current) = (
-            format!("/packs/{index}"),
-            current.pack(&entry.name).map(|content| &content.pack),
-        );
+        let path = format!("/packs/{index}");
+        let current = current.pack(&entry.name).map(|content| &content.pack);
         let mut pack = match find_pack(
             palette,
             entry,
@@ -189,8 +187,10 @@ fn find_registry<'a>(
 
 fn unlisted_pack(entry: &ProfilePack, kind: PackType, tag: &str, registry_uid: &str) -> Pack {
     let mut pack = Pack::default();
-    (pack.name, pack.tag, pack.registry_uid) =
-        (entry.name.clone(), tag.to_owned(), registry_uid.to_owned());
-    (pack.kind, pack.layer) = (Some(kind), Some(PackLayer::AddOn));
+    pack.name = entry.name.clone();
+    pack.tag = tag.to_owned();
+    pack.registry_uid = registry_uid.to_owned();
+    pack.kind = Some(kind);
+    pack.layer = Some(PackLayer::AddOn);
     pack
 }

@@ -71,7 +71,8 @@ pub(crate) async fn plan_profile(
         })
         .await?;
     let compared = published.or(previous.as_ref().filter(|previous| previous.is_published()));
-    let (context, nothing) = (versions.context, ProfileContent::default());
+    let context = versions.context;
+    let nothing = ProfileContent::default();
     let current = compared.map_or(&nothing, |compared| &compared.content);
 
     let desired = build_content(&context.palette, &document, current, &mut problems).await?;
@@ -250,7 +251,8 @@ impl ProfilePlan {
                 .unwrap_or(ProfileScope::Project)
                 .to_string(),
         );
-        (profile.metadata.name, profile.spec.version) = (self.document.name, self.document.version);
+        profile.metadata.name = self.document.name;
+        profile.spec.version = self.document.version;
         profile.spec.published = Some(published);
 
         Some(PlannedProfile {

@@ -30,15 +30,11 @@ fn new_pack(
         .name(&pack.name)
         .values(&pack.values)
         .manifests(manifests);
-    (request.tag, request.pack_uid, request.registry_uid) = (
-        non_empty(&pack.tag),
-        non_empty(&pack.pack_uid),
-        non_empty(&pack.registry_uid),
-    );
-    (request.kind, request.layer) = (
-        pack.kind.clone(),
-        pack.layer.as_ref().map(ToString::to_string),
-    );
+    request.tag = non_empty(&pack.tag);
+    request.pack_uid = non_empty(&pack.pack_uid);
+    request.registry_uid = non_empty(&pack.registry_uid);
+    request.kind = pack.kind.clone();
+    request.layer = pack.layer.as_ref().map(ToString::to_string);
 
     if pack.kind == Some(PackType::Manifest) {
         request.pack_uid = Some(palette_client::MANIFEST_PACK_UID.to_owned());
@@ -48,7 +44,8 @@ fn new_pack(
 
 /// A manifest keeps its UID, as in Spectro Cloud's Terraform provider.
 pub(super) fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> PackUpdateOptions {
-    let (new, spec) = (new_pack(desired), &stored.profile.spec);
+    let new = new_pack(desired);
+    let spec = &stored.profile.spec;
     let current = spec
         .draft
         .iter()
@@ -73,9 +70,12 @@ pub(super) fn updated_pack(desired: &PackContent, stored: &StoredProfile) -> Pac
     });
 
     let mut request = PackUpdateOptions::new().name(new.name).manifests(manifests);
-    (request.tag, request.pack_uid, request.registry_uid) =
-        (new.tag, new.pack_uid, new.registry_uid);
-    (request.kind, request.layer, request.values) = (new.kind, new.layer, new.values);
+    request.tag = new.tag;
+    request.pack_uid = new.pack_uid;
+    request.registry_uid = new.registry_uid;
+    request.kind = new.kind;
+    request.layer = new.layer;
+    request.values = new.values;
     request
 }
 

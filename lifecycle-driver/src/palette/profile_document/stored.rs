@@ -73,7 +73,8 @@ impl StoredProfile {
         let (profile, mut variables) = tokio::try_join!(handle.get(), handle.variables())?;
         sort_as_in_console(&mut variables);
 
-        let (spec, mut packs) = (&profile.spec, Vec::new());
+        let spec = &profile.spec;
+        let mut packs = Vec::new();
         for pack in spec.published.iter().flat_map(|published| &published.packs) {
             // Palette answers from the draft, which may lack the pack.
             let manifests =

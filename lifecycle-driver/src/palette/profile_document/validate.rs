@@ -28,7 +28,8 @@ pub(super) fn validate_content(
         PackLayer::Storage,
     ];
 
-    let (kind, mut problems) = (document.kind, Vec::new());
+    let kind = document.kind;
+    let mut problems = Vec::new();
     let mut reject = |path: String, message: String, hint: &str| {
         problems.push(Problem::new(Code::Invalid, path, message).hint(hint));
     };
@@ -180,7 +181,8 @@ pub(super) fn validate_texts(current: &ProfileContent, desired: &ProfileContent)
         },
     ) in desired.packs.iter().enumerate()
     {
-        let (path, current) = (format!("/packs/{index}"), current.pack(&pack.name));
+        let path = format!("/packs/{index}");
+        let current = current.pack(&pack.name);
         if pack.kind == Some(PackType::Manifest) && current.is_none() {
             problems.extend(check_dns_label(&path, &pack.name));
         }

@@ -114,8 +114,10 @@ fn build_variable(
     variable.description = named.description.unwrap_or_default();
     variable.format = Some(named.format.as_deref().unwrap_or(DEFAULT_FORMAT).into());
     variable.regex = named.regex.unwrap_or_default();
-    (variable.required, variable.is_sensitive) = (named.required, named.sensitive);
-    (variable.immutable, variable.hidden) = (named.immutable, named.hidden);
+    variable.required = named.required;
+    variable.is_sensitive = named.sensitive;
+    variable.immutable = named.immutable;
+    variable.hidden = named.hidden;
     variable
 }
 
@@ -167,8 +169,8 @@ pub(super) fn to_request(variable: &ProfileVariable) -> VariableOptions {
         let mut request = VariableChoiceOptions::new()
             .value(&option.value)
             .is_default(option.is_default);
-        (request.label, request.description) =
-            (non_empty(&option.label), non_empty(&option.description));
+        request.label = non_empty(&option.label);
+        request.description = non_empty(&option.description);
         request.extra.extend(option.extra.clone());
         request
     });
@@ -180,7 +182,8 @@ pub(super) fn to_request(variable: &ProfileVariable) -> VariableOptions {
         .is_sensitive(variable.is_sensitive)
         .immutable(variable.immutable)
         .hidden(variable.hidden);
-    (request.format, request.input_type) = (variable.format.clone(), variable.input_type.clone());
+    request.format = variable.format.clone();
+    request.input_type = variable.input_type.clone();
     request.display_name = non_empty(&variable.display_name);
     request.description = non_empty(&variable.description);
     request.default_value = non_empty(&variable.default_value);

@@ -117,7 +117,8 @@ impl<'a> ProfileComparison<'a> {
         let resolved = self.resolved;
         let packs = published_packs(&resolved.profile);
         for (index, own) in resolved.entry.desired.packs.iter().enumerate() {
-            let (path, name) = (format!("{}/packs/{index}", resolved.entry.path), &own.name);
+            let path = format!("{}/packs/{index}", resolved.entry.path);
+            let name = &own.name;
             let Some(pack) = packs.iter().find(|pack| pack.name == *name) else {
                 let hint = did_you_mean_hint(name, packs.iter().map(|pack| pack.name.as_str()));
                 let message = format!("{} has no pack \"{name}\"", resolved.label());
@@ -210,7 +211,8 @@ impl<'a> ProfileComparison<'a> {
             );
         }
 
-        let (before, after) = (attached.scope(), scope_of(&self.resolved.profile.metadata));
+        let before = attached.scope();
+        let after = scope_of(&self.resolved.profile.metadata);
         if before != after {
             self.details.push(format!("scope {before} → {after}"));
         }
@@ -222,7 +224,8 @@ impl<'a> ProfileComparison<'a> {
     }
 
     fn compare_pack(&mut self, pack: &Pack) {
-        let (entry, name) = (&self.resolved.entry, &pack.name);
+        let entry = &self.resolved.entry;
+        let name = &pack.name;
         let own = entry.desired.packs.iter().find(|own| own.name == *name);
         let current = self.attached().and_then(|attached| attached.pack(name));
         let overridden = current.filter(|current| {
@@ -368,7 +371,8 @@ impl<'a> ProfileComparison<'a> {
     }
 
     fn compare_variables(&mut self) {
-        let (resolved, entry) = (self.resolved, &self.resolved.entry);
+        let resolved = self.resolved;
+        let entry = &self.resolved.entry;
         let desired = &entry.desired;
         let Some(definitions) = &resolved.definitions else {
             self.update.variables.clone_from(&desired.variables);
@@ -521,7 +525,8 @@ impl<'a> ProfileComparison<'a> {
 
     /// Handles a variable that the document does not set. `current` is the cluster's own value, if it has one.
     fn compare_omitted(&mut self, definition: &Variable, current: Option<&Variable>) {
-        let (entry, name) = (&self.resolved.entry, &definition.name);
+        let entry = &self.resolved.entry;
+        let name = &definition.name;
         let needs_value = definition.is_required && definition.default.is_empty();
         let applied = self.attached().map(|attached| &attached.applied);
         let is_managed =
@@ -581,7 +586,8 @@ impl<'a> ProfileComparison<'a> {
     }
 
     fn check_changed_variable(&mut self, definition: &Variable) {
-        let (entry, name) = (&self.resolved.entry, &definition.name);
+        let entry = &self.resolved.entry;
+        let name = &definition.name;
         if !self.update.changed_variables.contains(name) {
             return;
         }
@@ -613,7 +619,8 @@ impl<'a> ProfileComparison<'a> {
             return;
         }
 
-        let (label, path) = (self.resolved.label(), &self.resolved.entry.path);
+        let label = self.resolved.label();
+        let path = &self.resolved.entry.path;
         let cluster = self
             .attached()
             .map_or("", |attached| &attached.cluster_name);

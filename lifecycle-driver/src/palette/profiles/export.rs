@@ -27,10 +27,8 @@ pub(crate) fn export_profiles(
 ) -> Vec<String> {
     let mut warnings = Vec::new();
     for profile in attached {
-        let (name, exported) = (
-            &profile.copy.name,
-            export_profile(profile, form, &mut warnings),
-        );
+        let name = &profile.copy.name;
+        let exported = export_profile(profile, form, &mut warnings);
 
         let is_same = |other: &AddonProfile| other.name == *name && other.scope == exported.scope;
         if !profile.is_addon() {
@@ -143,10 +141,8 @@ pub(crate) async fn omitted_manifests(
     palette: &Client,
     profile: &AttachedProfile,
 ) -> Result<Vec<String>, Error> {
-    let (cluster, source) = (
-        palette.cluster(&profile.cluster_uid),
-        palette.cluster_profile(&profile.copy.uid),
-    );
+    let cluster = palette.cluster(&profile.cluster_uid);
+    let source = palette.cluster_profile(&profile.copy.uid);
     let unreadable = [ErrorKind::NotFound, ErrorKind::Forbidden, ErrorKind::Decode];
 
     let mut warnings = Vec::new();

@@ -120,7 +120,8 @@ fn position_of_attached(
 
     let desired = &entry.desired;
     let is_other_entry = |profile: &AttachedProfile| {
-        let (scope, mut addons) = (Some(profile.scope()), document.addon_profiles.iter());
+        let scope = Some(profile.scope());
+        let mut addons = document.addon_profiles.iter();
         scope != desired.scope
             && addons.any(|addon| addon.name == profile.copy.name && addon.scope == scope)
     };
@@ -158,7 +159,8 @@ fn check_version_is_written(
     profile: &ClusterProfile,
     attached: Option<&AttachedProfile>,
 ) -> Option<Problem> {
-    let (name, version) = (&profile.metadata.name, &profile.spec.version);
+    let name = &profile.metadata.name;
+    let version = &profile.spec.version;
     let written = context.written_profiles.iter().filter(|written| {
         written.metadata.name == *name && scope_of(&written.metadata) == scope_of(&profile.metadata)
     });
@@ -189,20 +191,16 @@ async fn resolve(
     mut profile: ClusterProfile,
     attached: Option<AttachedProfile>,
 ) -> Result<ResolvedProfile, Error> {
-    let (palette, planned) = (
-        &context.palette,
-        find_planned(context, &profile.metadata.uid),
-    );
+    let palette = &context.palette;
+    let planned = find_planned(context, &profile.metadata.uid);
 
     let same = attached
         .as_ref()
         .filter(|attached| attached.copy.uid == profile.metadata.uid);
     // Terraform can raise a profile's version in place. A document that names the new version asks for that update.
     let pending = same.filter(|attached| {
-        let (desired, current) = (
-            entry.desired.version.as_ref(),
-            &attached.copy.profile_version,
-        );
+        let desired = entry.desired.version.as_ref();
+        let current = &attached.copy.profile_version;
         attached.has_pending_update
             && desired.is_none_or(|version| version == current || current.is_empty())
     });
@@ -319,7 +317,8 @@ impl Catalog<'_> {
         entry: &ProfileEntry,
         attached: Option<&AttachedProfile>,
     ) -> Result<Result<ClusterProfile, Problem>, Error> {
-        let (context, desired) = (self.context, &entry.desired);
+        let context = self.context;
+        let desired = &entry.desired;
         let palette = &context.palette;
         if let Some(uid) = &desired.uid {
             let found = none_if_not_found(palette.cluster_profile(uid).get().await)?;

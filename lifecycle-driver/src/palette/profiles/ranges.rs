@@ -101,10 +101,8 @@ pub(crate) fn check_ranges_unchanged(
     update: &ProfileUpdate,
 ) -> Vec<Problem> {
     let problems = ranges_from_profile(document).filter_map(|(key, field)| {
-        let (current, desired) = (
-            current_range(resolved, key),
-            desired_range(resolved, update, key),
-        );
+        let current = current_range(resolved, key);
+        let desired = desired_range(resolved, update, key);
         let hint = match *current {
             _ if current.is_empty() || current == desired => return None,
             [network] => format!("set `network.{field}: {network}` to keep the current range"),

@@ -199,7 +199,8 @@ fn record_before_update(resolved: &ResolvedProfile) -> ProfileRecord {
 }
 
 fn record_after_update(resolved: &ResolvedProfile) -> ProfileRecord {
-    let (mut record, desired) = (record_before_update(resolved), &resolved.entry.desired);
+    let mut record = record_before_update(resolved);
+    let desired = &resolved.entry.desired;
     record
         .secrets
         .retain(|name, _| !desired.variables.contains_key(name));
@@ -253,12 +254,11 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
     };
 
     let comparison = ProfileComparison::new(resolved);
-    let (update, profile) = (&comparison.update, &resolved.profile);
-    let (name, version, noun) = (
-        &profile.metadata.name,
-        &profile.spec.version,
-        resolved.entry.noun(),
-    );
+    let update = &comparison.update;
+    let profile = &resolved.profile;
+    let name = &profile.metadata.name;
+    let version = &profile.spec.version;
+    let noun = resolved.entry.noun();
     let step = match (&resolved.attached, update.needs_profile_request) {
         (None, _) => format!("attaching {noun} {name} {version}"),
         (Some(_), true) => format!("updating the {noun} to {name} {version}"),
@@ -268,11 +268,10 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
         .announce_step(format!("{} (cluster): {step}", sender.document.name))
         .await;
 
-    let (cluster, key) = (sender.cluster(), profile_key(profile));
-    let (before, after) = (
-        record_before_update(resolved),
-        record_after_update(resolved),
-    );
+    let cluster = sender.cluster();
+    let key = profile_key(profile);
+    let before = record_before_update(resolved);
+    let after = record_after_update(resolved);
     let has_record = before != after || after != ProfileRecord::default();
     if has_record {
         store_applied_profile(
@@ -333,7 +332,8 @@ async fn send_profile(
     resolved: &ResolvedProfile,
     update: &ProfileUpdate,
 ) -> Result<(), Error> {
-    let (context, diff) = (sender.context, sender.diff);
+    let context = sender.context;
+    let diff = sender.diff;
     let profile =
         profile_options_with_manifests(&context.palette, diff.uid(), resolved, update).await?;
     let replaced = resolved
@@ -378,7 +378,8 @@ async fn send_profile(
 
 /// Detaches the add-on profile with this key if it is still attached, and removes its record.
 pub(crate) async fn detach_profile(sender: &UpdateSender<'_>, key: &str) -> Result<(), Error> {
-    let (cluster, unlisted) = (sender.cluster(), &sender.diff.profiles.unlisted);
+    let cluster = sender.cluster();
+    let unlisted = &sender.diff.profiles.unlisted;
     if let Some(profile) = unlisted
         .iter()
         .find(|profile| profile_key(&profile.source) == key)
@@ -404,8 +405,10 @@ async fn wait_until_agent_has_profile(
     sender: &UpdateSender<'_>,
     replaces_nodes: bool,
 ) -> Result<(), Error> {
-    let (context, report) = (sender.context, sender.report);
-    let (name, start_ms) = (&sender.document.name, context.now_ms());
+    let context = sender.context;
+    let report = sender.report;
+    let name = &sender.document.name;
+    let start_ms = context.now_ms();
 
     let check = async || {
         let cluster = sender.cluster().get().await?;

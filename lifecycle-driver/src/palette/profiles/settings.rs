@@ -24,7 +24,8 @@ fn settings_path(entry: &ProfileEntry) -> String {
 
 /// Returns the versions of the selected profile and its packs, and those that the cluster has.
 pub(crate) fn resolved_versions(resolved: &ResolvedProfile) -> PlannedSettings {
-    let (path, profile) = (settings_path(&resolved.entry), &resolved.profile);
+    let path = settings_path(&resolved.entry);
+    let profile = &resolved.profile;
     let attached = resolved.attached.as_ref();
 
     let mut settings = PlannedSettings::default();

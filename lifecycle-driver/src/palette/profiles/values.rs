@@ -114,7 +114,8 @@ impl ValuesEntry<'_> {
     }
 
     fn find_presets(&self) -> Result<Vec<&PackPreset>, Box<Problem>> {
-        let (pack, offered) = (&self.pack.name, &self.pack.presets);
+        let pack = &self.pack.name;
+        let offered = &self.pack.presets;
         let mut selected = Vec::<&PackPreset>::new();
         for (index, name) in self.presets.iter().enumerate() {
             let field = format!("presets/{index}");
@@ -350,11 +351,9 @@ pub(crate) fn list_value_changes(
 
     Vec::from_iter(changes.iter().map(|change| {
         let mut listed = PackValueChange::default();
-        (listed.profile, listed.pack, listed.path) = (
-            profile.to_owned(),
-            pack.to_owned(),
-            change.path().to_string(),
-        );
+        listed.profile = profile.to_owned();
+        listed.pack = pack.to_owned();
+        listed.path = change.path().to_string();
         [listed.old, listed.new] = change.displayed_values();
         listed
     }))

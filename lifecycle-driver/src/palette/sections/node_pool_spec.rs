@@ -105,7 +105,8 @@ pub(crate) fn build_skeleton_pool(pool: &NodePool) -> Value {
     let machines = json!({"resource_pool": pool.resource_pool, "min_cpu": 1, "min_memory_mib": 0});
     let mut fields = json!({"name": pool.name, "size": pool.size, "machines": machines});
     if let Some((min, max)) = autoscaling_bounds(pool) {
-        (fields["min_size"], fields["max_size"]) = (min.into(), max.into());
+        fields["min_size"] = min.into();
+        fields["max_size"] = max.into();
     }
     if !pool.additional_annotations.is_empty() {
         fields["annotations"] = json!({});
@@ -346,7 +347,8 @@ impl NodePoolSpec {
                 .filter(|architecture| *architecture != Architecture::Arm64)
         };
 
-        (options.max_surge, options.max_unavailable) = (None, None);
+        options.max_surge = None;
+        options.max_unavailable = None;
         options.update_strategy = Some(match pool.rolling_update {
             Strategy::ExpandFirst => UpdateStrategyType::ExpandFirst,
             Strategy::ContractFirst => UpdateStrategyType::ContractFirst,

@@ -193,7 +193,8 @@ fn select_nodes_to_remove<'a>(
     status: &'a Status,
 ) -> (Vec<&'a ObservedNode>, Vec<&'a str>) {
     let max = usize::try_from(from.saturating_sub(to)).unwrap_or(usize::MAX);
-    let (mut removed, mut unknown) = (Vec::new(), Vec::new());
+    let mut removed = Vec::new();
+    let mut unknown = Vec::new();
     for name in &desired.remove_first {
         if removed.len() == max {
             return (removed, Vec::new());
@@ -213,7 +214,8 @@ pub(crate) fn detect_removed_pools(comparison: &FieldComparison<'_>, changes: &m
     for current in workers.filter(|current| !current.is_control_plane) {
         let mut desired = comparison.document.workers.iter();
         if desired.all(|pool| pool.name != current.name) {
-            let (pool, size) = (current.name.clone(), current.size);
+            let pool = current.name.clone();
+            let size = current.size;
             changes.settings.set(format!("pools/{pool}"), REMOVED);
             let change = Change::RemovedPool { pool, size };
             changes.add_in_place(UpdateRequest::RemovePool, change);
@@ -238,7 +240,8 @@ pub(crate) async fn upsert_pool(
     sender: &UpdateSender<'_>,
     pool: &NodePoolSpec,
 ) -> Result<(), Error> {
-    let (stored, palette) = (&sender.diff.stored, &sender.context.palette);
+    let stored = &sender.diff.stored;
+    let palette = &sender.context.palette;
     let name = &pool.name;
     let Some(current) = stored.pool(name) else {
         sender

@@ -37,7 +37,8 @@ pub(crate) fn same_normalized_values(
     let parse = |text: &str| {
         parse_yaml_or_null(&text.replace(&format!(": {MASK}"), &format!(": '{MASK}'")))
     };
-    let (mut first, mut second) = (parse(one), parse(other));
+    let mut first = parse(one);
+    let mut second = parse(other);
     if first.is_null() || second.is_null() {
         // Values with templates may not be valid YAML.
         let is_same = |(a, b): (&str, &str)| {
@@ -45,7 +46,8 @@ pub(crate) fn same_normalized_values(
                 || ((has_masked_value(a) || has_masked_value(b))
                     && a.split(':').next() == b.split(':').next())
         };
-        let (one, other) = (one.trim_end().lines(), other.trim_end().lines());
+        let one = one.trim_end().lines();
+        let other = other.trim_end().lines();
         return one.clone().count() == other.clone().count() && one.zip(other).all(is_same);
     }
 

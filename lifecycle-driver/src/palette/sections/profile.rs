@@ -42,7 +42,8 @@ pub(crate) fn validate_profile(
     resolved: &ResolvedProfile,
     stored: Option<&StoredCluster>,
 ) -> Vec<Problem> {
-    let (packs, label) = (published_packs(&resolved.profile), resolved.label());
+    let packs = published_packs(&resolved.profile);
+    let label = resolved.label();
     let reject = |reason: &str, hint: Message| {
         vec![
             Problem::new(
@@ -143,7 +144,8 @@ fn check_lxd_support(
 }
 
 pub(crate) fn add_profile_changes(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
-    let (sources, document) = (comparison.sources, comparison.document);
+    let sources = comparison.sources;
+    let document = comparison.document;
     for resolved in &sources.profiles.resolved {
         let mut profile = ProfileComparison::new(resolved);
         changes

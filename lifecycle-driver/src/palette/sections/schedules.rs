@@ -26,7 +26,8 @@ pub(crate) async fn fetch_schedules(
     uid: &str,
 ) -> Result<(Schedules, Vec<Problem>), Error> {
     let path = |part: &str| format!("/v1/spectroclusters/{uid}/features/{part}");
-    let (backup, scans) = (path("backup"), path("complianceScan"));
+    let backup = path("backup");
+    let scans = path("complianceScan");
     let (backup, scans, locations) = tokio::try_join!(
         fetch_optional_cluster_field(palette, BACKUPS, &backup),
         fetch_optional_cluster_field(palette, SCANS, &scans),
@@ -44,7 +45,9 @@ pub(crate) async fn fetch_schedules(
             Value::Null
         })
     };
-    let (backup, scans, locations) = (known(backup), known(scans), known(locations));
+    let backup = known(backup);
+    let scans = known(scans);
+    let locations = known(locations);
 
     let schedules = Schedules {
         backup_policy: backup_policy_to_document(&backup["spec"]["config"], &locations["items"]),
@@ -143,7 +146,8 @@ pub(crate) async fn send_schedule_update(
     sender: &UpdateSender<'_>,
     request: &UpdateRequest,
 ) -> Result<(), Error> {
-    let (cluster, features) = (sender.cluster(), &sender.document.features);
+    let cluster = sender.cluster();
+    let features = &sender.document.features;
     match request {
         UpdateRequest::Patching => {
             sender.announce_update("the OS patching schedule").await;

@@ -62,17 +62,16 @@ impl ReleasedPools {
 
 impl fmt::Display for ReleasedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (name, machines) = (&self.name, self.machines.join(", "));
+        let name = &self.name;
+        let machines = self.machines.join(", ");
         if machines.is_empty() {
             return write_escaped!(
                 f,
                 "{name}: removed leftover tags; all machines were already released"
             );
         }
-        let (count, time) = (
-            format_count(self.machines.len(), "machine"),
-            duration_text(self.duration_s),
-        );
+        let count = format_count(self.machines.len(), "machine");
+        let time = duration_text(self.duration_s);
         write_escaped!(f, "{name}: released {count} in {time}: {machines}")
     }
 }
@@ -315,7 +314,8 @@ fn zero_pool_sizes(file: &PoolsFile) -> PoolsFile {
     for pool in &mut file.document.pools {
         // With bounds, the size that `scale` has set, or the minimum, would apply.
         pool.size = 0;
-        (pool.min_size, pool.max_size) = (None, None);
+        pool.min_size = None;
+        pool.max_size = None;
     }
     file
 }

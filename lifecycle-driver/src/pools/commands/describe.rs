@@ -46,7 +46,8 @@ pub(crate) async fn export_document(ctx: &Context, name: &str) -> Result<PoolsDo
         let disks = preserved_disk_names(ctx, name, pool, machines).await?;
         let mut entry = infer_pool_fields(pool, machines, disks);
         if let Some((min, max)) = pool_min_and_max_size(&snapshot, pool) {
-            (entry["min_size"], entry["max_size"]) = (min.into(), max.into());
+            entry["min_size"] = min.into();
+            entry["max_size"] = max.into();
         }
         fields.push(entry);
     }

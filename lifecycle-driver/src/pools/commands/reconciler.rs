@@ -96,14 +96,16 @@ impl<'a> PoolsReconciler<'a> {
 
     /// Runs until the desired state is reached, and returns the last plan.
     pub(crate) async fn run(&mut self, report: &Reporter) -> Result<Box<TickPlan>, Error> {
-        let (ctx, desired) = (self.ctx, self.desired);
+        let ctx = self.ctx;
+        let desired = self.desired;
         let outcome = Box::pin(reconcile(self, &ctx.clock, &ctx.watch, report)).await;
         let outcome = outcome
             .map_err(|error| self.state.progress.add_failures(error))
             .map_err(|error| self.state.repairs.latest.add_machines_out_of_service(error));
 
         if outcome.is_err() && self.state.lease.are_pools_deleted_by_other() {
-            let (lease, releases) = (&mut self.state.lease, &mut self.state.releases);
+            let lease = &mut self.state.lease;
+            let releases = &mut self.state.releases;
             let cleanup = release_machines_of_deleted_pools(ctx, desired, lease, releases, report);
             if let Err(error) = Box::pin(cleanup).await {
                 report.report_poll_failure(&error);
@@ -178,7 +180,9 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 
     async fn execute(&mut self, mut plan: Self::Step, report: &Reporter) -> Result<Requeue, Error> {
-        let (ctx, desired, state) = (self.ctx, self.desired, &mut self.state);
+        let ctx = self.ctx;
+        let desired = self.desired;
+        let state = &mut self.state;
         Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
 
         // A repair would wait forever for a replacement that cannot be deployed.
@@ -196,7 +200,8 @@ impl Reconciler for PoolsReconciler<'_> {
             return Err(error);
         }
 
-        let (now, hold_ms) = (plan.status.at_ms, ms_of(ctx.policy.cancel_hold_s));
+        let now = plan.status.at_ms;
+        let hold_ms = ms_of(ctx.policy.cancel_hold_s);
         let is_waiting = plan.is_progressing || state.memory.is_backing_off(now, hold_ms);
         self.idle_ticks = if is_waiting { 0 } else { self.idle_ticks + 1 };
         if is_waiting && !plan.is_progressing {
@@ -240,7 +245,8 @@ impl Reconciler for PoolsReconciler<'_> {
     }
 
     async fn sleep(&mut self, _: &Clock, _: &WatchOptions, report: &Reporter) {
-        let (plan, state) = (self.last_plan.as_deref(), &mut self.state);
+        let plan = self.last_plan.as_deref();
+        let state = &mut self.state;
         let is_waiting = plan.is_some_and(TickPlan::is_waiting_for_maas);
         Box::pin(sleep_until_next_poll(self.ctx, is_waiting, state, report)).await;
     }

@@ -57,7 +57,8 @@ enum TargetKind {
 
 impl ServiceTargets {
     pub(crate) fn for_pools(ctx: &Context, file: &PoolsFile) -> Self {
-        let (ctx, kind) = (ctx.clone(), TargetKind::Pools(Box::new(file.clone())));
+        let ctx = ctx.clone();
+        let kind = TargetKind::Pools(Box::new(file.clone()));
         Self { ctx, kind }
     }
 
@@ -144,7 +145,8 @@ impl ServiceTargets {
     /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
     /// - The error of a failed request.
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
-        let (targets, options) = (self.for_command(), options.clone());
+        let targets = self.for_command();
+        let options = options.clone();
         Operation::start("service", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state(Purpose::Service).await?;
             let options = targets.resolve_machines(&options).await?;
@@ -230,7 +232,8 @@ impl ServiceTargets {
     /// - [`NotFound`](ErrorKind::NotFound): a requested machine does not exist.
     /// - The error of a failed request.
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
-        let (targets, options) = (self.for_command(), options.clone());
+        let targets = self.for_command();
+        let options = options.clone();
         Operation::start("repair", self.ctx.clock.clone(), |report| async move {
             let desired = targets.desired_state(options.to_purpose()).await?;
             let file = match &targets.kind {
@@ -306,6 +309,7 @@ pub(crate) async fn find_pools_or_cluster_of_machine(
         let message = format!("{hostname} is not a member of any machine pool");
         return Err(Error::new(ErrorKind::NotFound, message));
     };
-    let (ctx, kind) = (ctx.clone(), TargetKind::PoolsByName(owner.cluster));
+    let ctx = ctx.clone();
+    let kind = TargetKind::PoolsByName(owner.cluster);
     Ok(ServiceTargets { ctx, kind })
 }

@@ -280,7 +280,9 @@ impl ContinuousReconciler<'_> {
                 self.state.observer.cache.invalidate();
                 self.ctx.known_members.forget();
                 self.state.reported.clear();
-                (self.loaded, self.desired, self.failures) = (now, None, 0);
+                self.loaded = now;
+                self.desired = None;
+                self.failures = 0;
                 self.reported.clear();
             }
             Ok(_) => {}

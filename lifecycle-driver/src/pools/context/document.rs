@@ -104,7 +104,8 @@ impl PoolsFile {
 
     /// Returns the document with the content of each `user_data` file in place of its path.
     pub(crate) fn with_inline_user_data(&self) -> Result<PoolsDocument, Error> {
-        let (mut document, mut texts) = (self.document.clone(), self.user_data()?);
+        let mut document = self.document.clone();
+        let mut texts = self.user_data()?;
         for pool in &mut document.pools {
             pool.user_data = texts.remove(&pool.name);
         }

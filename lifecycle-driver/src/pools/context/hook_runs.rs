@@ -84,7 +84,8 @@ impl HookRuns {
         let label = machine_label(&machine.name, &machine.pool);
         report.report_minor_step(format!("{label}: running the `{hook}` hook"));
 
-        let (result, name) = (hook_fn(machine.clone()), machine.name.clone());
+        let result = hook_fn(machine.clone());
+        let name = machine.name.clone();
         let running = HookState::Running { failures };
         self.runs.insert(key.clone(), running);
         let call = async move { (key, name, result.await) };

@@ -96,7 +96,8 @@ impl Hooks {
                 return Err(error.with_evidence("available", available));
             };
 
-            let (sender, replies) = (sender.clone(), replies.clone());
+            let sender = sender.clone();
+            let replies = replies.clone();
             self.set(hook, move |machine| {
                 let (id, result) = replies.register_request();
                 let request = HookRequest {

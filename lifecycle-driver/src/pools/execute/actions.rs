@@ -71,7 +71,8 @@ impl<'a> Executor<'a> {
     }
 
     async fn reserve_unassigned_member_ips(&mut self) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let ctx = self.tick.ctx;
+        let snapshot = self.tick.snapshot;
         let at_risk = snapshot.member_machines().filter(|machine| {
             matches!(
                 machine.status,
@@ -95,7 +96,8 @@ impl<'a> Executor<'a> {
 
     /// Marks machines broken that failed their tests before deployment, so that no pool allocates them again.
     pub(crate) async fn mark_test_failures_broken(&mut self) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let ctx = self.tick.ctx;
+        let snapshot = self.tick.snapshot;
         let members = snapshot.member_machines();
         for machine in members.filter(|machine| has_failed_predeploy_tests(machine)) {
             let now = reload_if_owned(ctx, &snapshot.name, machine).await?;
@@ -128,7 +130,8 @@ impl<'a> Executor<'a> {
 
     /// Executes the engine's actions. Returns whether any of them was more than bookkeeping.
     pub(crate) async fn execute_actions(&mut self, actions: &[Action]) -> Result<bool, Error> {
-        let (snapshot, report) = (self.tick.snapshot, self.tick.report);
+        let snapshot = self.tick.snapshot;
+        let report = self.tick.report;
         let mut acted = false;
         for action in actions {
             if continues_drain(snapshot, action) {
@@ -152,7 +155,8 @@ impl<'a> Executor<'a> {
             }
 
             if let Verb::Release { system_id, .. } = &action.verb {
-                let (purpose, now) = (&self.tick.desired.purpose, report.now_ms());
+                let purpose = &self.tick.desired.purpose;
+                let now = report.now_ms();
                 // After its first release request, a replaced machine is retried by the repair.
                 let is_replaced = target.is_some_and(|machine| machine.broken_reason.is_some());
                 let is_due =
@@ -269,10 +273,12 @@ impl<'a> Executor<'a> {
                 if let Verb::Release { system_id, .. } = &action.verb
                     && let Some(machine) = self.tick.snapshot.machine(system_id)
                 {
-                    let (releases, now) = (&mut self.state.releases, self.tick.report.now_ms());
+                    let releases = &mut self.state.releases;
+                    let now = self.tick.report.now_ms();
                     releases.record_attempt(machine, Some(&error), now);
                     let mut problem = Problem::from_error(&error);
-                    let (name, cause) = (&machine.hostname, &problem.message);
+                    let name = &machine.hostname;
+                    let cause = &problem.message;
                     problem.message = format!("cannot release {name} yet: {cause}");
                     self.warn(problem.with_arg(arg::MACHINE, &**name));
                     return Ok(());
@@ -290,9 +296,11 @@ impl<'a> Executor<'a> {
 
     async fn dispatch_action(&mut self, action: &Action) -> Result<(), Error> {
         let snapshot = self.tick.snapshot;
-        let (tick, templates) = (self.tick, &self.tick.desired.templates);
+        let tick = self.tick;
+        let templates = &self.tick.desired.templates;
         let template = action.pool().and_then(|pool| templates.get(pool));
-        let (lease, hooks) = (&mut self.state.lease, &mut self.state.hooks);
+        let lease = &mut self.state.lease;
+        let hooks = &mut self.state.hooks;
 
         match (&action.verb, snapshot.machine_for_action(action)) {
             (Verb::Allocate { .. }, Some(machine)) => {
@@ -377,7 +385,8 @@ impl<'a> Executor<'a> {
         node: Option<&str>,
         at_ms: Millis,
     ) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let ctx = self.tick.ctx;
+        let snapshot = self.tick.snapshot;
         match field {
             RecordField::JoinedMs => {
                 if let Some(machine) = node.and_then(|node| snapshot.machine_for_node(node)) {
@@ -408,9 +417,12 @@ impl<'a> Executor<'a> {
         machine: &Member,
         template: Option<&Template>,
     ) -> Result<(), Error> {
-        let (ctx, report) = (self.tick.ctx, self.tick.report);
-        let (cluster, pool) = (action.cluster(), action.pool());
-        let (cluster, pool) = (cluster.unwrap_or_default(), pool.unwrap_or_default());
+        let ctx = self.tick.ctx;
+        let report = self.tick.report;
+        let cluster = action.cluster();
+        let pool = action.pool();
+        let cluster = cluster.unwrap_or_default();
+        let pool = pool.unwrap_or_default();
         let system_id = &machine.system_id;
 
         if self
@@ -482,7 +494,8 @@ impl<'a> Executor<'a> {
     /// Deploys an allocated machine. Writes its revision only afterwards, because another controller may deploy it
     /// first.
     async fn deploy(&mut self, machine: &Member, template: &Template) -> Result<(), Error> {
-        let (ctx, snapshot) = (self.tick.ctx, self.tick.snapshot);
+        let ctx = self.tick.ctx;
+        let snapshot = self.tick.snapshot;
         // If the machine is no longer Allocated, another controller has started its deployment.
         let is_allocated = |now: &Member| now.status == NodeStatus::Allocated;
         let now = reload_if_owned(ctx, &snapshot.name, machine).await?;
@@ -549,7 +562,8 @@ async fn did_allocation_succeed(
 
 /// Returns the progress line for an action, unless the action reports itself or is bookkeeping.
 fn describe_action(tick: Tick<'_>, holds: &Holds, action: &Action) -> Option<String> {
-    let (snapshot, pool) = (tick.snapshot, action.pool().unwrap_or_default());
+    let snapshot = tick.snapshot;
+    let pool = action.pool().unwrap_or_default();
     if let Verb::DeleteNodeObject { node } = &action.verb {
         let name = snapshot.workers.as_ref()?.kubernetes_node_name(node)?;
         let label = machine_label(name, pool);

@@ -69,7 +69,8 @@ async fn reserve_ip(ctx: &Context, machine: &Member, address: &str) -> Result<()
         return Err(error);
     }
 
-    let (name, id) = (&machine.hostname, &machine.system_id);
+    let name = &machine.hostname;
+    let id = &machine.system_id;
     let message =
         format!("cannot return {name} to service: failed to reserve its IP address {address}");
     let hint = message![

@@ -38,7 +38,9 @@ pub(crate) async fn run_hook_if_due(
     hook: Hook,
     system_id: &str,
 ) -> bool {
-    let (ctx, snapshot, report) = (tick.ctx, tick.snapshot, tick.report);
+    let ctx = tick.ctx;
+    let snapshot = tick.snapshot;
+    let report = tick.report;
     let Some((machine, owner)) = snapshot.member(system_id) else {
         return false;
     };

@@ -203,7 +203,8 @@ impl Lease {
                 Some(fingerprint) => *fingerprint != desired.fingerprint,
                 None => write.differs,
             };
-            let (instance, hostname) = (&write.controller.instance, &write.hostname);
+            let instance = &write.controller.instance;
+            let hostname = &write.hostname;
             let deletes = write.fingerprint.as_deref() == Some(DELETION_FINGERPRINT);
             // With equal start times, a deletion counts as later. The name breaks ties the same way for both.
             let own_deletes = desired.fingerprint == DELETION_FINGERPRINT;

@@ -62,7 +62,8 @@ impl RolloutProgress {
     }
 
     pub(crate) fn set_plan_summary(&mut self, up_to_date: u32, awaits_redeploy: bool) {
-        (self.up_to_date, self.awaits_redeploy) = (up_to_date, awaits_redeploy);
+        self.up_to_date = up_to_date;
+        self.awaits_redeploy = awaits_redeploy;
     }
 
     pub(crate) const fn awaits_redeploy(&self) -> bool {

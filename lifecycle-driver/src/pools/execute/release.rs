@@ -132,7 +132,8 @@ impl PendingRelease {
     }
 
     fn error_text(&self) -> Option<String> {
-        let (hostname, error) = (&self.hostname, self.error.as_ref()?);
+        let hostname = &self.hostname;
+        let error = self.error.as_ref()?;
         Some(format!("cannot release {hostname}: {error}"))
     }
 
@@ -151,7 +152,8 @@ pub(crate) async fn acquire_drain_lease(
     lease: &mut Lease,
     machine: &Member,
 ) -> Result<bool, Error> {
-    let (ctx, report) = (tick.ctx, tick.report);
+    let ctx = tick.ctx;
+    let report = tick.report;
     let Some(now) = reload_if_owned(ctx, &tick.snapshot.name, machine).await? else {
         return Ok(false);
     };
@@ -226,7 +228,8 @@ pub(crate) async fn cancel_drain(
 
 /// Returns to service the nodes whose drain for a release no running controller continues.
 pub(crate) async fn cancel_abandoned_drains(tick: Tick<'_>) -> Result<(), Error> {
-    let (snapshot, report) = (tick.snapshot, tick.report);
+    let snapshot = tick.snapshot;
+    let report = tick.report;
     let Some(workers) = &snapshot.workers else {
         return Ok(());
     };
@@ -277,7 +280,8 @@ pub(crate) async fn release_machine(
     machine: &Member,
     departure: Departure,
 ) -> Result<(), Error> {
-    let (ctx, report) = (tick.ctx, tick.report);
+    let ctx = tick.ctx;
+    let report = tick.report;
     // Another controller may have just allocated the machine, and be about to annotate it.
     if machine.node_path.is_none() && lease.is_newly_allocated(&machine.system_id, report.now_ms())
     {

@@ -90,7 +90,8 @@ impl ReconcileState {
 
         self.set_restrictions(changes.restrictions);
         self.candidates.forget_planned_allocations(&plan.actions);
-        (self.limiter, self.drift) = (changes.limiter, changes.drift);
+        self.limiter = changes.limiter;
+        self.drift = changes.drift;
         self.progress
             .set_plan_summary(changes.up_to_date, changes.awaits_redeploy);
         self.memory.update(&plan.decision, &plan.snapshot);

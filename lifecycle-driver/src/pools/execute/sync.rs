@@ -137,10 +137,8 @@ impl Sync<'_> {
     }
 
     async fn track_readiness(&mut self, snapshot: &mut Snapshot) {
-        let (tick, state) = (
-            Tick::new(self.ctx, self.desired, snapshot, self.report),
-            &mut *self.state,
-        );
+        let tick = Tick::new(self.ctx, self.desired, snapshot, self.report);
+        let state = &mut *self.state;
         state.drains.track_nodes(tick, &mut state.reported);
         let mut unready = state
             .readiness

@@ -178,7 +178,8 @@ impl MachineCache {
 
     /// Makes the next read complete.
     pub(crate) fn invalidate(&mut self) {
-        (self.members_listed_ms, self.free_listed) = (None, None);
+        self.members_listed_ms = None;
+        self.free_listed = None;
     }
 
     /// Makes the next read include these machines, which have changed without an event.
@@ -202,7 +203,8 @@ impl MachineCache {
         }
 
         self.unconfirmed.clear();
-        let (before, sizes) = (ids_of(&self.lists.claimed), self.lists.stored_sizes());
+        let before = ids_of(&self.lists.claimed);
+        let sizes = self.lists.stored_sizes();
         self.read_members(ctx, desired, activity).await?;
         // Scaling changes an annotation on every member.
         let is_scaled = self.lists.stored_sizes() != sizes;

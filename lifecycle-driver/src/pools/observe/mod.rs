@@ -111,7 +111,8 @@ impl Observer {
         ctx: &Context,
         desired: &DesiredState,
     ) -> Result<Snapshot, Error> {
-        let (name, spec) = (&desired.spec.id, &desired.spec);
+        let name = &desired.spec.id;
+        let spec = &desired.spec;
         if let Some(manager) = &desired.manager {
             return Box::pin(self.read_managed_workers(ctx, name, &**manager)).await;
         }

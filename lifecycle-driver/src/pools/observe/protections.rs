@@ -43,7 +43,8 @@ impl Protections {
         desired: &DesiredState,
         snapshot: &Snapshot,
     ) -> Result<(), Error> {
-        let (settings, spec) = (&desired.protection, &desired.spec);
+        let settings = &desired.protection;
+        let spec = &desired.spec;
         self.read_lists(ctx, settings, spec, snapshot).await?;
 
         let may_erase = |pool: &PoolSpec| {

@@ -147,7 +147,8 @@ async fn is_port_open(machine: &ObservedNode, port: u32) -> std::io::Result<bool
             .any(|address| host.is_port_open(address, port)));
     }
 
-    let (mut attempts, mut local_error) = (Vec::new(), None);
+    let mut attempts = Vec::new();
+    let mut local_error = None;
     for address in machine
         .addresses
         .iter()

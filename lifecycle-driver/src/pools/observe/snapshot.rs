@@ -439,7 +439,8 @@ impl Snapshot {
         }
 
         for retiring in self.retiring.values() {
-            let (machine, pool) = (&retiring.machine, &retiring.pool);
+            let machine = &retiring.machine;
+            let pool = &retiring.pool;
             let membership = Membership::Retiring(retiring.stage);
             let reason = Some(retiring.reason.clone());
             let repair = repair_status(

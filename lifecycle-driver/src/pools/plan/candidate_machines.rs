@@ -147,7 +147,8 @@ pub(crate) fn hide_unusable_machines(
 
     let mut requirements: Vec<PoolRequirements<'_>> = Vec::new();
     for pool in &document.pools {
-        let (tag, deployment) = (pool_tag(&document.name, &pool.name), deploy_options(pool));
+        let tag = pool_tag(&document.name, &pool.name);
+        let deployment = deploy_options(pool);
         let earlier = requirements.iter();
         requirements.push(PoolRequirements {
             pool,

@@ -90,7 +90,8 @@ fn hold_members(
         members.map(|member| (&*member.system_id, member)).collect();
     let has_surplus = members.len() > pool.size as usize;
 
-    let (mut optional, mut skipped) = (Vec::new(), 0);
+    let mut optional = Vec::new();
+    let mut skipped = 0;
     for node in &mut world.observed.nodes {
         let Some(machine) = node.system_id.as_deref().and_then(|id| members.get(id)) else {
             continue;

@@ -70,7 +70,8 @@ impl EngineMemory {
     /// Whether the engine will retry a failed machine within a day, or is waiting `hold_ms` after a cancelled drain.
     pub(crate) fn is_backing_off(&self, now: Millis, hold_ms: Millis) -> bool {
         let soon = now..now.saturating_add(86_400_000);
-        let (mut machines, mut pools) = (self.memory.machines.values(), self.memory.pools.values());
+        let mut machines = self.memory.machines.values();
+        let mut pools = self.memory.pools.values();
         machines.any(|machine| {
             machine
                 .quarantined_until_ms

@@ -150,7 +150,8 @@ pub(crate) fn plan_tick(
         has_changed || !is_done && (awaits_claim || is_busy(desired, &snapshot, repairs, history))
     };
 
-    let (mut actions, mut drift) = (decision.actions.clone(), history.drift.clone());
+    let mut actions = decision.actions.clone();
+    let mut drift = history.drift.clone();
     drift.drop_unapproved_actions(
         &mut actions,
         ctx.limits.agreement.as_deref(),

@@ -123,7 +123,8 @@ impl NodeInput<'_> {
     }
 
     fn reason_for_absence(&self) -> Option<&'static str> {
-        let (machine, now_ms) = (self.machine, self.snapshot.at_ms);
+        let machine = self.machine;
+        let now_ms = self.snapshot.at_ms;
         if matches!(self.horizon, Horizon::Preview) && has_pending_step(machine, now_ms) {
             None
         } else if machine.repair.is_out_of_service() {
@@ -136,7 +137,8 @@ impl NodeInput<'_> {
     }
 
     fn add_readiness(&self, node: &mut Node) {
-        let (machine, unready) = (self.machine, self.unready());
+        let machine = self.machine;
+        let unready = self.unready();
         let is_healthy = is_running(machine) && unready.is_none();
 
         // A new machine's deadline starts at its deployment, because no controller may have run since its allocation.
@@ -188,7 +190,8 @@ impl NodeInput<'_> {
             machine,
             ..
         } = *self;
-        let (id, facts) = (&machine.system_id, &mut node.facts);
+        let id = &machine.system_id;
+        let facts = &mut node.facts;
         facts.release_held = node.must_stay.is_some();
         facts.failed_tests = machine.has_failed_repair_tests();
         facts.has_workloads = has_workloads(desired, snapshot, machine, owner);
@@ -217,7 +220,8 @@ impl NodeInput<'_> {
         }
 
         // The engine follows only the drains of nodes that have joined, and MAAS cannot cancel that of a locked machine.
-        let (machine, id) = (self.machine, &self.machine.system_id);
+        let machine = self.machine;
+        let id = &self.machine.system_id;
         let can_be_drained = !self.is_new() && !machine.locked;
         node.cordoned = node.facts.cordoned_by_operator;
         if can_be_drained && let Some(since_ms) = machine.drain_started_ms() {

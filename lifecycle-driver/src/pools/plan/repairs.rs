@@ -278,7 +278,8 @@ pub(crate) fn too_many_unhealthy_warnings(repairs: &RepairPlan) -> Vec<Problem> 
         let unhealthy = members().filter(|plan| ids.contains(&plan.input.system_id));
         let mut names: Vec<String> = unhealthy.map(|plan| plan.hostname.clone()).collect();
         names.sort_unstable();
-        let (count, total) = (names.len(), members().count());
+        let count = names.len();
+let total = members().count();
         let message = format!(
             "pool \"{pool}\" has too many unhealthy machines ({count} of {total}), so none is repaired"
         );

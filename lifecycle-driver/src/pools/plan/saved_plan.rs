@@ -65,7 +65,8 @@ pub(crate) fn is_in_service(machine: &Member) -> bool {
 }
 
 pub(crate) fn to_saved_plan_entry(machine: &Member, pool: Option<&String>) -> AffectedResource {
-    let (name, uid) = (&machine.hostname, &machine.system_id);
+    let name = &machine.hostname;
+    let uid = &machine.system_id;
     AffectedResource {
         pool: pool.cloned(),
         taken_ms: machine.created.at_ms(),

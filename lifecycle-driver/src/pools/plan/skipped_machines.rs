@@ -90,7 +90,8 @@ pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<
             .or_else(remembered)
             .filter(|(until_ms, _)| until_ms - world.now_ms > LONG_WAIT_MS)?;
 
-        let (hostname, until) = (&*machine.hostname, moment_text(until_ms));
+        let hostname = &*machine.hostname;
+        let until = moment_text(until_ms);
         let message = format!("the plan needs {hostname}, which is excluded until {until}: {why}");
         let readmit = Suggestion::command(["pools", "readmit", name, hostname]);
         let hint = message!["add a machine, or end the exclusion with `", readmit, "`"];

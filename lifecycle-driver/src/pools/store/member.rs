@@ -116,7 +116,8 @@ impl Member {
         let text = |key| annotations.get(key).cloned();
         let has = |key| annotations.contains_key(key);
         let mark = |key| Mark::parse(annotations.get(key));
-        let (repair, job) = (repair_incident(&machine), JobProgress::parse(annotations));
+        let repair = repair_incident(&machine);
+        let job = JobProgress::parse(annotations);
 
         Self {
             assignment: parse_owner(annotations),
@@ -301,7 +302,8 @@ impl Member {
 
     /// Returns its pool tags and its adoption tag.
     pub(crate) fn tags_of_document(&self, document: &str) -> Vec<&String> {
-        let (prefix, adoption) = (pool_tag(document, ""), adoption_tag(document));
+        let prefix = pool_tag(document, "");
+        let adoption = adoption_tag(document);
         self.tag_names
             .iter()
             .filter(|name| name.starts_with(&prefix) || **name == adoption)

@@ -30,7 +30,8 @@ pub(crate) async fn move_into_quarantine(ctx: &Context, machine: &Member) -> Res
 }
 
 pub(crate) async fn move_out_of_quarantine(ctx: &Context, machine: &Member) -> Result<(), Error> {
-    let (pools, quarantine) = (ctx.maas.resource_pools(), resource_pool_name(machine));
+    let pools = ctx.maas.resource_pools();
+    let quarantine = resource_pool_name(machine);
     if let Some(original) = quarantine.strip_prefix(QUARANTINE_PREFIX) {
         let update = MachineUpdate::new().pool(original);
         ctx.maas.machine(&machine.system_id).update(&update).await?;

@@ -71,7 +71,8 @@ impl Setting {
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) unless the caller is an administrator.
     pub(crate) async fn write(self, ctx: &Context, name: &str, value: &str) -> Result<bool, Error> {
-        let (tags, tag) = (ctx.maas.tags(), self.tag(name));
+        let tags = ctx.maas.tags();
+        let tag = self.tag(name);
         let owner = ctx.identity.username().await?;
         let comment = format!("{}\n{OWNER}{owner}\n{VALUE}{value}", self.description());
         let created = tags

@@ -77,7 +77,8 @@ impl Kind {
 
     /// Whether the two cannot share a parent. A bond member can have no other child, and a bridge member only VLANs.
     pub(super) fn conflicts_with(&self, other: &Self) -> bool {
-        let (below, of_other) = (self.parent_names(), other.parent_names());
+        let below = self.parent_names();
+        let of_other = other.parent_names();
         let is_bond = |kind: &Self| matches!(kind, Self::Bond { .. });
         below.iter().any(|parent| of_other.contains(parent))
             && (is_bond(self)

@@ -52,7 +52,8 @@ impl Network {
         machine: &Machine,
         description: &MachineDescription,
     ) -> Result<Self, Error> {
-        let (subnets, fabrics) = (client.subnets(), client.fabrics());
+        let subnets = client.subnets();
+        let fabrics = client.fabrics();
         let (subnets, fabrics) = tokio::try_join!(subnets.list(), fabrics.list())?;
         let interface_ids = machine.interface_set.iter();
         let mut network = Self {

@@ -286,7 +286,8 @@ impl Network {
     fn replaces_all_members(&self, wanted: &DesiredInterface) -> bool {
         self.find_interface(&wanted.name).is_some_and(|is| {
             let kind = interface_kind(is);
-            let (before, below) = (kind.parent_names(), wanted.kind.parent_names());
+            let before = kind.parent_names();
+            let below = wanted.kind.parent_names();
             let stays = wanted.links.is_none()
                 && address_assignments(is)
                     .iter()

@@ -47,7 +47,8 @@ impl Network {
         };
         let refuse = |what: String| Err(odd(what));
 
-        let (mut addresses, mut vlan) = (Vec::new(), None);
+        let mut addresses = Vec::new();
+        let mut vlan = None;
         for link in links {
             let subnet = link
                 .subnet
@@ -203,7 +204,8 @@ impl Network {
         &self,
         wanted: &[InterfaceDescription],
     ) -> Result<BTreeMap<String, String>, Error> {
-        let (mut taken, mut chosen) = (BTreeSet::new(), BTreeMap::new());
+        let mut taken = BTreeSet::new();
+        let mut chosen = BTreeMap::new();
         let has_condition =
             |nic: &InterfaceDescription| nic.mac_address.is_some() || nic.min_link_speed.is_some();
         // Match unique selectors first, so that a broader one cannot claim their NIC.

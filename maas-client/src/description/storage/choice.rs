@@ -128,7 +128,8 @@ impl Storage {
         wanted: &[DiskDescription],
     ) -> Result<BTreeMap<String, String>, Error> {
         let disks: Vec<BlockDevice> = self.physical_disks().cloned().collect();
-        let (mut known, mut missing) = (BTreeMap::new(), None);
+        let mut known = BTreeMap::new();
+        let mut missing = None;
         for disk in wanted {
             let Some(text) = disk.identity.as_deref().filter(|text| !text.is_empty()) else {
                 continue;

@@ -65,7 +65,8 @@ impl Storage {
                 "storage device \"{name}\" not found"
             )));
         };
-        let (id, carrier) = (device.id, device.block_device);
+        let id = device.id;
+        let carrier = device.block_device;
         let partitions = client.partitions(system_id, carrier);
         let devices = client.block_devices(system_id);
 
@@ -164,7 +165,8 @@ impl Storage {
                 devices,
                 spares,
             } => {
-                let (devices, spares) = (self.device_ids(devices), self.device_ids(spares));
+                let devices = self.device_ids(devices);
+                let spares = self.device_ids(spares);
                 let mut options = CreateRaid::new().name(name);
                 options.block_devices = non_empty(devices.0);
                 options.partitions = non_empty(devices.1);

@@ -135,7 +135,8 @@ impl Storage {
         if !machine.raids.is_empty() {
             raids = client.raids(system_id).list().await?.complete()?;
         }
-        let (mut bcaches, mut caches) = (Vec::new(), Vec::new());
+        let mut bcaches = Vec::new();
+        let mut caches = Vec::new();
         if !machine.bcaches.is_empty() || !machine.cache_sets.is_empty() {
             bcaches = client.bcaches(system_id).list().await?.complete()?;
             caches = client.cache_sets(system_id).list().await?.complete()?;
@@ -342,7 +343,8 @@ impl Storage {
             })
             .collect();
         found.sort_by_key(|(index, ..)| **index);
-        let (count, is_full) = (found.len(), self.free_bytes(name) < ALIGNMENT);
+        let count = found.len();
+        let is_full = self.free_bytes(name) < ALIGNMENT;
         let partitions = found.into_iter().map(|(index, bootable, device)| {
             let fills = is_full && index + 1 == count;
             PartitionDescription {
@@ -363,7 +365,8 @@ impl Storage {
                 |(_, device)| matches!(&device.kind, Kind::Volume { group, .. } if group == name),
             )
             .collect();
-        let (count, is_full) = (found.len(), self.free_bytes(name) < ALIGNMENT);
+        let count = found.len();
+        let is_full = self.free_bytes(name) < ALIGNMENT;
         let fills = |index: usize| is_full && index + 1 == count;
         let volumes = found.into_iter().enumerate();
         let volumes = volumes.map(|(index, (volume, device))| VolumeDescription {

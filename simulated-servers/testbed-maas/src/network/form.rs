@@ -159,7 +159,8 @@ pub(super) fn read_mac_address(
                 && Some(interface.id) != own
         };
         if let Some(interface) = node.network.interfaces.iter().find(same) {
-            let (name, host) = (&interface.name, node.hostname());
+            let name = &interface.name;
+            let host = node.hostname();
             fields.reject(
                 "mac_address",
                 format!("This MAC address is already in use by {name} (physical) on {host}."),

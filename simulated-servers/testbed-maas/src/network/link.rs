@@ -77,7 +77,8 @@ fn check_address(state: &State, fields: &mut FormValidator<'_>, subnet: &Value, 
         ranges.iter().find(|range| range.contains_address(number)),
         network,
     ) {
-        let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
+        let start = to_ip(range.start, &network);
+        let end = to_ip(range.end, &network);
         fields.reject(
             "ip_address",
             format!("IP address is inside a dynamic range {start} to {end}."),
@@ -144,7 +145,8 @@ pub(crate) fn link_subnet(state: &mut State, call: &Call, at: usize) -> HandlerR
     let mut fields = FormValidator::new(&call.form)?;
     for child in node.network.children(id) {
         if child.kind == Kind::Bond {
-            let (own, bond) = (&interface.name, &child.name);
+            let own = &interface.name;
+            let bond = &child.name;
             let message =
                 format!("Cannot link interface({own}) when interface is in a bond({bond}).");
             fields.reject("bond", message);

@@ -195,7 +195,8 @@ pub(crate) fn render(_state: &State, address: &mut Value, _render_context: Rende
 /// `GET ipaddresses/`
 pub(crate) fn list(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?;
-    let (everybody, ip) = (call.query_flag("all")?, last_value(&call.query, "ip"));
+    let everybody = call.query_flag("all")?;
+    let ip = last_value(&call.query, "ip");
     let owner = last_value(&call.query, "owner");
 
     if ip.is_some_and(|ip| ip.parse::<IpAddr>().is_err()) {
@@ -349,7 +350,8 @@ fn check_reservable(state: &State, subnet: &Value, ip: &str) -> Result<(), Reply
             .find(|range| range.contains_address(number)),
         network,
     ) {
-        let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
+        let start = to_ip(range.start, &network);
+        let end = to_ip(range.end, &network);
         return Err(Reply::error(
             404,
             &format!("{ip} is within the reserved range from {start} to {end}"),

@@ -188,7 +188,8 @@ fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
     } else {
         let submitted_value =
             |field: &str| draft.submitted_value(field).unwrap_or_default().to_owned();
-        let (sha, size) = (submitted_value("sha256"), submitted_value("size"));
+        let sha = submitted_value("sha256");
+        let size = submitted_value("size");
         for (field, text) in [("sha256", &sha), ("size", &size)] {
             if text.is_empty() {
                 draft.reject(field, "This field is required.");

@@ -99,7 +99,8 @@ pub(crate) fn ensure_default_source(state: &mut State) {
 pub(crate) fn import(state: &mut State) {
     let mut missing = Vec::new();
     for selection in state.objects_of(&SELECTION) {
-        let (system, release) = (&selection["os"], &selection["release"]);
+        let system = &selection["os"];
+        let release = &selection["release"];
         let name = [system, release].map(|part| part.as_str().unwrap_or_default());
         let name = name.join("/");
         let number = RELEASES
@@ -128,7 +129,8 @@ pub(crate) fn import(state: &mut State) {
     };
     let images = missing.into_iter().map(|(name, architecture, number)| {
         let mut image = like.clone();
-        (image["id"], image["resource_uri"]) = (Value::Null, Value::Null);
+        image["id"] = Value::Null;
+        image["resource_uri"] = Value::Null;
         image["name"] = name.into();
         image["architecture"] = architecture.into();
         image["title"] = release_title(number).into();
@@ -140,7 +142,8 @@ pub(crate) fn import(state: &mut State) {
 
     let selections = state.objects_of(&SELECTION).to_vec();
     let is_selected = |image: &Value| {
-        let (name, architecture) = (image["name"].as_str(), image["architecture"].as_str());
+        let name = image["name"].as_str();
+        let architecture = image["architecture"].as_str();
         let arch = architecture.and_then(|text| text.split('/').next());
         let name = name.and_then(|name| name.split_once('/'));
         selections.iter().any(|selection| {
@@ -209,10 +212,8 @@ fn check_selection(state: &State, draft: &mut ObjectDraft) {
     let source = &draft.object["boot_source_id"];
     let mut sources = state.objects_of(&BOOT_SOURCE).iter();
     let source = sources.find(|other| other["id"] == *source);
-    let (system, release) = (
-        draft.text_field("os").to_owned(),
-        draft.text_field("release").to_owned(),
-    );
+    let system = draft.text_field("os").to_owned();
+    let release = draft.text_field("release").to_owned();
 
     let images = source.map_or(&[][..], |source| array_items(&source["_images"]));
     let arches: Vec<&str> = images

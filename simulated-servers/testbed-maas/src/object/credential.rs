@@ -93,7 +93,8 @@ pub(crate) fn log_in(state: &mut State, form: &Form) -> HandlerResult {
     if let Some(key) = state.keys.iter().find(of_user) {
         return Ok(Reply::json(&render_token(key)));
     }
-    let (name, consumer) = (name.to_owned(), consumer.map(str::to_owned));
+    let name = name.to_owned();
+    let consumer = consumer.map(str::to_owned);
     Ok(Reply::json(&render_token(create_key(
         state,
         &name,
@@ -111,10 +112,8 @@ fn find_own_token_index(state: &State, call: &Call, text: &str) -> Result<usize,
 }
 
 fn rename_token(state: &mut State, call: &Call) -> HandlerResult {
-    let (token, name) = (
-        call.form.required_value("token")?,
-        call.form.required_value("name")?,
-    );
+    let token = call.form.required_value("token")?;
+    let name = call.form.required_value("name")?;
     let at = find_own_token_index(state, call, token)?;
     name.clone_into(&mut state.keys[at].name);
     Ok(Reply::plain_text(202, "Accepted"))

@@ -70,7 +70,8 @@ fn validate_snippet(state: &State, draft: &mut ObjectDraft) {
         draft.submitted_value("value"),
         draft.submitted_value(REVISION_ID_SEQUENCE),
     ) {
-        let (version, number) = (json!({ "value": value }), number.to_owned());
+        let version = json!({ "value": value });
+        let number = number.to_owned();
         history::add_revision(state, &mut draft.object, &number, version);
     } else if array_items(&draft.object["history"]).is_empty() {
         draft.reject("value", "Must be given a value");

@@ -87,7 +87,8 @@ fn check_admin(call: &Call) -> Result<(), Reply> {
 
 /// `op=clear`. Clearing only mDNS data removes the hostnames.
 fn clear(state: &mut State, call: &Call) -> HandlerResult {
-    let (everything, names) = (call.form_flag("all")?, call.form_flag("mdns")?);
+    let everything = call.form_flag("all")?;
+    let names = call.form_flag("mdns")?;
     let neighbours = call.form_flag("neighbours")?;
     check_admin(call)?;
     if !(everything || names || neighbours) {
@@ -105,10 +106,8 @@ fn clear(state: &mut State, call: &Call) -> HandlerResult {
 }
 
 fn clear_by_mac_and_ip(state: &mut State, call: &Call) -> HandlerResult {
-    let (ip, address) = (
-        call.form.required_value("ip")?,
-        call.form.required_value("mac")?,
-    );
+    let ip = call.form.required_value("ip")?;
+    let address = call.form.required_value("mac")?;
     check_admin(call)?;
     let address = normalize_mac(address).unwrap_or_default();
     let found = state.objects_of_mut(&DISCOVERY);

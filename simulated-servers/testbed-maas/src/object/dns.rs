@@ -167,7 +167,8 @@ fn remove_resource_and_records(state: &mut State, resource: &Value) {
 
 fn fqdn(resource: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-    let (name, domain) = (text(&resource["name"]), text(&resource["domain"]["name"]));
+    let domain = text(&resource["domain"]["name"]);
+    let name = text(&resource["name"]);
     if name == "@" {
         domain
     } else {
@@ -196,7 +197,8 @@ fn update_record_counts(state: &mut State) {
     for at in 0..state.objects_of(&DOMAIN).len() {
         let mut domain = state.objects_of(&DOMAIN)[at].clone();
         let resources = state.objects_of(&DNS_RESOURCE).iter();
-        let (mut addresses, mut count) = (BTreeSet::new(), 0);
+        let mut addresses = BTreeSet::new();
+        let mut count = 0;
         for resource in resources.filter(|resource| resource["domain"]["id"] == domain["id"]) {
             let records = state.objects_of(&DNS_RECORD).iter();
             let records = records.filter(|record| record["_resource"] == resource["id"]);
@@ -300,10 +302,12 @@ fn filter_by_name<'s>(
     resource: impl Fn(&Value) -> Value,
 ) -> Result<Vec<&'s Value>, Reply> {
     let query_value = |name: &str| last_value(&call.query, name).map(str::to_owned);
-    let (mut name, mut of_domain) = (query_value("name"), query_value("domain"));
+    let mut name = query_value("name");
+    let mut of_domain = query_value("domain");
     if let (None, None, Some(fqdn)) = (&name, &of_domain, query_value("fqdn")) {
         let (first, rest) = split_fqdn(state, &fqdn, last_value(&call.query, "rrtype"));
-        (name, of_domain) = (Some(first), Some(rest));
+        name = Some(first);
+        of_domain = Some(rest);
     }
     if let Some(wanted) = of_domain {
         let id = &state.objects_of(&DOMAIN)[find_domain_index(state, &wanted)?]["id"];

@@ -154,7 +154,8 @@ pub(crate) fn validate_range(state: &State, draft: &mut ObjectDraft) {
         return;
     };
 
-    let (first, last) = (to_number(start), to_number(end));
+    let first = to_number(start);
+    let last = to_number(end);
     let kind = draft.text_field("type").to_owned();
     let holds_reserved = |reserved: &Value| {
         reserved["subnet"]["id"] == subnet["id"]
@@ -168,7 +169,8 @@ pub(crate) fn validate_range(state: &State, draft: &mut ObjectDraft) {
     }
 
     let within = format!("must be within subnet: {network}.");
-    let (has_start, has_end) = (network.contains(&start), network.contains(&end));
+    let has_start = network.contains(&start);
+    let has_end = network.contains(&end);
     if start.is_ipv4() != end.is_ipv4() {
         let message = "Start IP address and end IP address must be in the same address family.";
         reject(draft, &BOUND_FIELDS, message);
@@ -222,7 +224,8 @@ fn check_route(state: &State, draft: &mut ObjectDraft) {
         return;
     }
 
-    let (source, destination) = (&draft.object["source"], &draft.object["destination"]);
+    let source = &draft.object["source"];
+    let destination = &draft.object["destination"];
     let is_v6 =
         |subnet: &Value| ranges::subnet_network(subnet).map(|network| network.addr().is_ipv6());
     let is_same = |other: &Value| {

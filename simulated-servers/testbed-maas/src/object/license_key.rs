@@ -34,7 +34,8 @@ pub(crate) static LICENSE_KEY: Kind = Kind {
 /// Prefixes the series with the OS, as the form expects.
 fn prefix_series_with_os(_state: &State, draft: &mut ObjectDraft) -> Result<(), Reply> {
     let submitted_value = |field: &str| draft.submitted_value(field).unwrap_or_default().to_owned();
-    let (system, series) = (submitted_value("osystem"), submitted_value("distro_series"));
+    let system = submitted_value("osystem");
+    let series = submitted_value("distro_series");
     if !system.is_empty() && !series.is_empty() && !series.contains('/') {
         draft.set_submitted("distro_series", &format!("{system}/{series}"));
     }

@@ -46,7 +46,8 @@ pub(crate) fn parse_metadata(script: &str) -> Result<Value, String> {
 
 /// Parses a mapping or list at this indentation.
 fn parse_block(rest: &mut &[IndentedLine<'_>], indent: usize) -> Value {
-    let (mut fields, mut list) = (Map::new(), Vec::new());
+    let mut fields = Map::new();
+    let mut list = Vec::new();
     while let Some((own, text)) = rest.first().copied().filter(|line| line.0 >= indent) {
         *rest = &rest[1..];
         if let Some(item) = text.strip_prefix("- ") {
@@ -120,7 +121,9 @@ fn parse_inline_value(text: &str) -> Value {
 
 /// Splits at the commas that are not within brackets.
 fn split_top_level_commas(text: &str) -> Vec<&str> {
-    let (mut depth, mut start, mut parts) = (0, 0, Vec::new());
+    let mut depth = 0;
+    let mut start = 0;
+    let mut parts = Vec::new();
     for (at, c) in text.char_indices() {
         match c {
             '[' | '{' => depth += 1,

@@ -92,7 +92,8 @@ pub(crate) fn remove_subnet_links(state: &mut State, subnet: &Value) -> Result<(
 
 /// Moves the interfaces of a deleted VLAN to another VLAN.
 pub(crate) fn move_interfaces_to_vlan(state: &mut State, from: &Value, to: &Value) {
-    let (from, to) = (from["id"].as_u64(), to["id"].as_u64());
+    let from = from["id"].as_u64();
+    let to = to["id"].as_u64();
     let interfaces = state
         .nodes
         .iter_mut()

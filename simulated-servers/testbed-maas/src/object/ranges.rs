@@ -68,7 +68,8 @@ pub(crate) fn cidr_sort_key(cidr: &str) -> Option<(bool, u128, u8)> {
 
 /// The first and the last address that a host can have.
 pub(crate) fn host_address_bounds(network: &IpNet) -> (u128, u128) {
-    let (first, last) = (to_number(network.network()), to_number(network.broadcast()));
+    let first = to_number(network.network());
+    let last = to_number(network.broadcast());
     match network {
         IpNet::V4(v4) if v4.prefix_len() < 31 => (first + 1, last - 1),
         IpNet::V4(_) => (first, last),
@@ -89,10 +90,8 @@ pub(crate) fn ranges_of_type(
         .filter(|range| range["subnet"]["id"] == subnet["id"])
         .filter(|range| range["type"] == kind && (except.is_null() || range["id"] != *except))
         .filter_map(|range| {
-            let (start, end) = (
-                json_ip_to_number(&range["start_ip"])?,
-                json_ip_to_number(&range["end_ip"])?,
-            );
+            let start = json_ip_to_number(&range["start_ip"])?;
+            let end = json_ip_to_number(&range["end_ip"])?;
             Some(Range::new(start, end, kind))
         })
         .collect();

@@ -95,7 +95,8 @@ fn check_host_address(state: &State, draft: &mut ObjectDraft, ip: &str) {
     let number = ranges::to_number(address);
     let dynamic = ranges_of_type(state, &subnet, "dynamic", &Value::Null);
     if let Some(range) = dynamic.iter().find(|range| range.contains_address(number)) {
-        let (start, end) = (to_ip(range.start, &network), to_ip(range.end, &network));
+        let start = to_ip(range.start, &network);
+        let end = to_ip(range.end, &network);
         let message =
             format!("The reserved IP {ip} must be outside the dynamic range {start} - {end}.");
         draft.reject("ip", &message);

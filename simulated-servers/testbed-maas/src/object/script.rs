@@ -386,7 +386,8 @@ fn normalize_duration(text: &str) -> Option<String> {
     for part in time.split(':') {
         seconds = seconds * 60 + part.parse::<u64>().ok()?;
     }
-    let (days, seconds) = (days + seconds / 86400, seconds % 86400);
+    let days = days + seconds / 86400;
+    let seconds = seconds % 86400;
     let time = format!(
         "{}:{:02}:{:02}",
         seconds / 3600,

@@ -296,7 +296,8 @@ fn choose_vlan(state: &State, draft: &mut ObjectDraft) {
         let vlan = draft.object["vlan"].clone();
         if vlan["fabric_id"] != fabric["id"] {
             let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
-            let (of_vlan, name) = (text(&vlan["fabric"]), text(&vlan["name"]));
+            let of_vlan = text(&vlan["fabric"]);
+            let name = text(&vlan["name"]);
             let fabric = text(&fabric["name"]);
             let message = format!("VLAN {of_vlan}.{name} is not in fabric name={fabric}.");
             draft.reject("vlan", &message);
@@ -340,10 +341,8 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let is_placed = ["vlan", "fabric"]
         .iter()
         .any(|field| call.form.get(field).is_some_and(|text| !text.is_empty()));
-    let (fabrics, vlans) = (
-        state.objects_of(&FABRIC).len(),
-        state.objects_of(&VLAN).len(),
-    );
+    let fabrics = state.objects_of(&FABRIC).len();
+    let vlans = state.objects_of(&VLAN).len();
     if !is_placed {
         default_vlan(state);
     }
@@ -464,7 +463,8 @@ fn suggest_gateway_and_range(
     let Some(largest) = free.iter().max_by_key(|range| range.size()) else {
         return (gateway, None);
     };
-    let (mut start, mut end) = (largest.start, largest.end);
+    let mut start = largest.start;
+    let mut end = largest.end;
     match gateway {
         Some(ip) if ip == start => start += 1,
         Some(ip) if ip == end => end -= 1,
@@ -475,10 +475,8 @@ fn suggest_gateway_and_range(
     }
 
     // Limit the range, to leave room for other uses.
-    let (quarter, available) = (
-        (last - first + 1) / 4,
-        free.iter().map(ranges::Range::size).sum::<u128>(),
-    );
+    let quarter = (last - first + 1) / 4;
+    let available = free.iter().map(ranges::Range::size).sum::<u128>();
     let size = end - start + 1;
     if size > quarter {
         start = end - quarter;

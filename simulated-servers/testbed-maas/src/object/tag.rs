@@ -166,6 +166,7 @@ fn update_nodes(state: &mut State, call: &Call, at: usize) -> HandlerResult {
         }
         count
     };
-    let (added, removed) = (changed("add", true), changed("remove", false));
+    let added = changed("add", true);
+    let removed = changed("remove", false);
     Ok(Reply::json(&json!({ "added": added, "removed": removed })))
 }

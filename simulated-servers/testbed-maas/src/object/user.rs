@@ -33,7 +33,8 @@ fn whoami(state: &mut State, call: &Call) -> HandlerResult {
 /// `POST users/`. Reports only the first missing field.
 pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let needed = |name: &str| call.form.required_value(name);
-    let (username, email) = (needed("username")?, needed("email")?);
+    let username = needed("username")?;
+    let email = needed("email")?;
     let password = needed("password")?;
     let superuser = match needed("is_superuser")? {
         "0" => false,

@@ -155,7 +155,8 @@ impl VmSpec {
             ("Memory", "memory", "memory_over_commit_ratio", self.memory),
         ] {
             let number = |value: &Value| value.as_f64().unwrap_or_default();
-            let (ratio, total) = (&host[ratio], number(&host["total"][field]));
+            let ratio = &host[ratio];
+            let total = number(&host["total"][field]);
             #[allow(clippy::cast_precision_loss)]
             let needed = number(&host["used"][field]) + wanted as f64;
             if total * number(ratio) < needed {
@@ -316,7 +317,8 @@ pub(crate) fn compose_for_allocation(state: &mut State, form: &Form) -> Option<u
 /// Whether an allocation allows this host.
 fn host_matches_constraints(host: &Value, form: &Form) -> bool {
     let has = |tag: &&str| array_items(&host["tags"]).iter().any(|own| own == *tag);
-    let (tags, not_tags) = (form.get_all("tags"), form.get_all("not_tags"));
+    let tags = form.get_all("tags");
+    let not_tags = form.get_all("not_tags");
     let is_one_of = |field: &str, constraint: &str| {
         let mut wanted = form.get_all(constraint).into_iter();
         wanted.any(|wanted| host[field] == wanted)

@@ -102,7 +102,8 @@ pub(crate) fn create(state: &mut State, call: &Call, at: usize) -> HandlerResult
     let id_path = read_id_path(&mut fields).unwrap_or_default();
     check_numa_node(&mut fields);
     let text = |field: &str| fields.trimmed_text(field).unwrap_or_default().to_owned();
-    let (model, serial) = (text("model"), text("serial"));
+    let model = text("model");
+    let serial = text("serial");
     let has_model_and_serial = !model.is_empty() && !serial.is_empty();
     if id_path.is_empty() && !has_model_and_serial {
         fields.reject(

@@ -82,7 +82,8 @@ pub(super) fn group_response(node: &Node, id: u64) -> HandlerResult {
 
 pub(crate) fn delete(state: &mut State, call: &Call, at: usize, noun: &str) -> HandlerResult {
     let group = find_group(&state.nodes[at], call, noun)?;
-    let (id, is_volume_group) = (group.id, group.kind == GroupKind::VolumeGroup);
+    let id = group.id;
+    let is_volume_group = group.kind == GroupKind::VolumeGroup;
     let storage = &mut state.nodes[at].storage;
     if is_volume_group && storage.virtual_devices(id).next().is_some() {
         let message = "This volume group has logical volumes; it cannot be deleted.";
@@ -279,7 +280,8 @@ fn member_changes(
         let mut parts = view.storage.members_with_sizes(Membership::Group(group));
         parts.any(|(own, _, _)| own == volume)
     };
-    let (mut added, mut removed) = (Vec::new(), Vec::new());
+    let mut added = Vec::new();
+    let mut removed = Vec::new();
     for place in [0, 1] {
         for (names, fstype) in kinds {
             let name = names[place];
@@ -297,7 +299,8 @@ pub(crate) fn update(state: &mut State, call: &Call, at: usize, noun: &str) -> H
     const MEMBER_FIELDS: [&str; 2] = ["block_devices", "partitions"];
     let node = &mut state.nodes[at];
     let group = find_group(node, call, noun)?;
-    let (id, mut kind) = (group.id, group.kind.clone());
+    let id = group.id;
+    let mut kind = group.kind.clone();
 
     let mut fields = FormValidator::new(&call.form)?;
     let kinds: &[([&str; 2], &'static str)] = match &kind {
@@ -443,7 +446,8 @@ pub(crate) fn create_datastore(state: &mut State, call: &Call, at: usize) -> Han
 pub(crate) fn create_logical_volume(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let node = &mut state.nodes[at];
     let group = find_group(node, call, "VolumeGroup")?;
-    let (id, name_of_group) = (group.id, group.name.clone());
+    let id = group.id;
+    let name_of_group = group.name.clone();
     let storage = &mut node.storage;
     let free = storage
         .group(id)

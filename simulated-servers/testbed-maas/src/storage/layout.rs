@@ -452,7 +452,8 @@ impl Storage {
             }
             // ESXi images do not follow the normal partition alignment and numbering.
             if let Some(partition) = added.and_then(|id| self.partition_mut(id)) {
-                (partition.index, partition.size) = (*index, *size);
+                partition.index = *index;
+                partition.size = *size;
             }
         }
 

@@ -525,10 +525,8 @@ impl Storage {
         sequences: &mut Sequences,
     ) -> Option<u64> {
         let found = self.device(device)?;
-        let (index, free) = (
-            self.next_partition_number(found),
-            size::max_partition_size(found, self.firmware),
-        );
+        let index = self.next_partition_number(found);
+        let free = size::max_partition_size(found, self.firmware);
 
         let device = self.device_mut(device)?;
         let partition = Partition {
@@ -576,7 +574,8 @@ impl Storage {
             return;
         }
 
-        let (name, size) = (found.name.clone(), self.group_size(found));
+        let name = found.name.clone();
+        let size = self.group_size(found);
         let block_size = match found.kind {
             GroupKind::Vmfs => 1024,
             // A bcache inherits the block size of its backing device.
@@ -588,7 +587,9 @@ impl Storage {
             |device| matches!(device.backing, DeviceBacking::Group { group: of, .. } if of == group),
         );
         if let Some(device) = virtual_devices {
-            (device.name, device.size, device.block_size) = (name, size, block_size);
+            device.name = name;
+            device.size = size;
+            device.block_size = block_size;
             return;
         }
 

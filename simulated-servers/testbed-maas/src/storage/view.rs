@@ -278,7 +278,8 @@ impl<'a> StorageView<'a> {
     /// A RAID, volume group, bcache or datastore.
     pub(crate) fn render_group(&self, group: &DeviceGroup) -> Value {
         let id = group.id;
-        let (of, size) = (Membership::Group(id), self.storage.group_size(group));
+        let of = Membership::Group(id);
+        let size = self.storage.group_size(group);
         let virtual_devices = || {
             let virtual_devices = self.storage.virtual_devices(id);
             virtual_devices

@@ -35,7 +35,8 @@ pub(crate) fn combine_patches(earlier: &mut Value, patch: &Value) {
 /// Updates `managedFields` before a patch is applied: the client becomes the only manager of each value that it
 /// changes.
 pub(super) fn record_manager(object: &mut Value, manager: &str, patch: &Value) {
-    let (mut released, mut claimed) = (json!({}), json!({}));
+    let mut released = json!({});
+    let mut claimed = json!({});
     collect_changed_fields(object, patch, &mut released, &mut claimed);
     let mut entries = object["metadata"]["managedFields"]
         .as_array()
@@ -64,7 +65,8 @@ fn collect_changed_fields(
     for (name, value) in patch.as_object().into_iter().flatten() {
         let key = format!("f:{name}");
         if value.is_object() {
-            (released[&key], claimed[&key]) = (json!({}), json!({}));
+            released[&key] = json!({});
+            claimed[&key] = json!({});
             collect_changed_fields(
                 &object[name],
                 value,

@@ -115,7 +115,8 @@ impl Cluster {
 
     /// Returns why a disruption budget forbids evicting a pod in this namespace.
     pub(super) fn budget_violation(&self, namespace: &str) -> Option<String> {
-        let (needed, running) = (self.min_available, self.count_running_web_pods());
+        let needed = self.min_available;
+        let running = self.count_running_web_pods();
         // A minimum of 0 stands for no budget.
         (namespace == SHOP_NAMESPACE && needed > 0 && running <= needed).then(|| {
             format!(

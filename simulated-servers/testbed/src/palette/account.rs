@@ -32,17 +32,16 @@ pub(crate) struct Account {
 
 impl Account {
     fn from_request(state: &mut State, region: &Region, call: &Call) -> Result<Self, ApiError> {
-        let (metadata, spec) = (&call.body["metadata"], &call.body["spec"]);
+        let metadata = &call.body["metadata"];
+        let spec = &call.body["spec"];
         let name = string_field(metadata, "name");
         if name.is_empty() {
             return Err(ApiError::invalid("metadata.name: is required"));
         }
         let gateway = metadata["annotations"]["overlordUid"].as_str();
         state.ensure_gateway_running(gateway.filter(|uid| !uid.is_empty()))?;
-        let (endpoint, api_key) = (
-            string_field(spec, "apiEndpoint"),
-            string_field(spec, "apiKey"),
-        );
+        let endpoint = string_field(spec, "apiEndpoint");
+        let api_key = string_field(spec, "apiKey");
         let user = verify_maas_api_key(state, region, endpoint, api_key)?;
         Ok(Self {
             uid: state.uids.next(),
@@ -285,7 +284,8 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerR
 /// Handles `DELETE /v1/cloudaccounts/maas/{uid}`.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
     let account = state.account(call.path_param("uid"))?;
-    let (uid, name) = (account.uid.clone(), account.name.clone());
+    let uid = account.uid.clone();
+    let name = account.name.clone();
     let users = state
         .clusters
         .iter()
@@ -315,10 +315,8 @@ pub(crate) fn list_maas_resources(
     state.ensure_gateway_running(account.gateway())?;
 
     // A read must not change the UIDs of later objects.
-    let (origin, nonce) = (
-        std::sync::Arc::clone(&state.origin),
-        state.references.next(),
-    );
+    let origin = std::sync::Arc::clone(&state.origin);
+    let nonce = state.references.next();
     let maas = RegionClient::new(region, &origin, &account.endpoint, &account.api_key, nonce);
     let resource = match what {
         "azs" => "zones/",

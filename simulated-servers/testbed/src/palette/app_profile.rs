@@ -49,7 +49,8 @@ pub(crate) fn normalize_tiers(
 
 /// Handles `POST /v1/appProfiles/{uid}/tiers`, `PUT` and `DELETE …/{tierUid}`.
 pub(crate) fn change_tiers(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, tier_uid) = (call.path_param("uid"), call.path_param("tierUid"));
+    let uid = call.path_param("uid");
+    let tier_uid = call.path_param("tierUid");
     let fresh_uid = match tier_uid {
         "" => state.uids.next(),
         uid => uid.to_owned(),

@@ -47,7 +47,8 @@ impl State {
 }
 
 fn record_json(state: &State, record: &AuditRecord) -> Value {
-    let (action, kind) = (record.action, &record.kind);
+    let action = record.action;
+    let kind = &record.kind;
     let name = state.resource_name(&record.resource).unwrap_or_default();
     let user = json!({"uid": record.user, "org": super::tenant::ORGANIZATION_NAME});
     json!({
@@ -63,7 +64,8 @@ fn record_json(state: &State, record: &AuditRecord) -> Value {
 /// `GET /v1/audits`, the newest first
 pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let time = |name: &str| call.query_param(name)?.parse::<jiff::Timestamp>().ok();
-    let (start, end) = (time("startTime"), time("endTime"));
+    let start = time("startTime");
+    let end = time("endTime");
     let is = |name: &str, found: &str| call.query_param(name).is_none_or(|wanted| wanted == found);
     let found = state.audits.iter().rev().filter(|record| {
         start.is_none_or(|at| record.at_ms >= at.as_millisecond())

@@ -156,7 +156,8 @@ struct FilterCondition<'a> {
 
 impl<'a> FilterCondition<'a> {
     fn from_expression(text: &'a str) -> Result<Self, ApiError> {
-        let (list, newer) = (text.split_once("_in_"), text.split_once('>'));
+        let list = text.split_once("_in_");
+        let newer = text.split_once('>');
         let is_newer = list.is_none() && newer.is_some();
         let Some((path, values)) = list.or(newer).or_else(|| text.split_once('=')) else {
             return Err(ApiError::invalid(format!(

@@ -265,10 +265,8 @@ impl<'s> Controllers<'s> {
         }
 
         let (surge, _) = pool.max_surge_and_unavailable();
-        let (node_count, outdated) = (
-            pool.count_nodes(|_| true),
-            pool.count_nodes(|node| pool.is_outdated(node)),
-        );
+        let node_count = pool.count_nodes(|_| true);
+        let outdated = pool.count_nodes(|node| pool.is_outdated(node));
         let most = pool.spec.size + if outdated > 0 { surge } else { 0 };
         if node_count < most {
             self.create_nodes(cluster, pool, 1);
@@ -478,7 +476,8 @@ impl<'s> Controllers<'s> {
     /// any host has room.
     fn try_compose_vm(&mut self, cluster: &Cluster, pool: &Pool<'_>, node: &str) -> bool {
         let spec = &pool.spec;
-        let (cores, memory) = (u64::from(spec.min_cpu), u64::from(spec.min_mem_mib));
+        let cores = u64::from(spec.min_cpu);
+        let memory = u64::from(spec.min_mem_mib);
         let disk = u64::from(spec.min_disk_gb.max(VIRTUAL_DISK_GB)) * 1_000_000_000;
 
         let hosts = self.vm_hosts.iter_mut().filter(|host| {

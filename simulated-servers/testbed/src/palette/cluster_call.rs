@@ -224,7 +224,8 @@ fn cluster_from_request(state: &mut State, call: &Call) -> Result<Cluster, ApiEr
 
     let policy =
         |name: &str| Some(spec["policies"][name].clone()).filter(|policy| !policy.is_null());
-    let (backup, scan) = (policy("backupPolicy"), policy("scanPolicy"));
+    let backup = policy("backupPolicy");
+    let scan = policy("scanPolicy");
     if let Some(backup) = &backup {
         super::cluster_feature::check_backup_location(state, backup)?;
     }
@@ -301,7 +302,8 @@ pub(crate) fn apply_deferred_profiles(state: &mut State, call: &Call) -> Handler
 /// Handles `PATCH /v1/spectroclusters/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
     let rules = state.rules;
-    let (now_ms, renames) = (state.now_ms, state.rules.renames_clusters);
+    let now_ms = state.now_ms;
+    let renames = state.rules.renames_clusters;
     let metadata = &call.body["metadata"];
     let name = string_field(metadata, "name");
     let is_renamed = !name.is_empty() && name != state.cluster(call.path_param("uid"))?.name;
@@ -331,11 +333,9 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
 
 /// `DELETE /v1/spectroclusters/{uid}`: deletes a cluster, aborts its provisioning, or forces a stuck deletion.
 pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
-    let (now_ms, uid, is_forced) = (
-        state.now_ms,
-        call.path_param("uid"),
-        call.query_flag("forceDelete"),
-    );
+    let now_ms = state.now_ms;
+    let uid = call.path_param("uid");
+    let is_forced = call.query_flag("forceDelete");
     let status = state.rules.early_force_delete;
     let cluster = state.cluster_mut(uid)?;
     let too_early = |message: String| {

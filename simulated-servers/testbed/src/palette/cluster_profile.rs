@@ -363,7 +363,8 @@ pub(crate) fn list_profile_updates(state: &State, call: &Call) -> HandlerResult 
 /// `PATCH /v1/spectroclusters/{uid}/packRefs`: applies the published updates with the request's values. For a gateway,
 /// this also approves the repave.
 pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
+    let uid = call.path_param("uid");
+    let now_ms = state.now_ms;
     let cluster = state.cluster(uid)?;
     cluster.ensure_updatable()?;
     if let Some(notice) = call.query_param("notify")
@@ -404,7 +405,8 @@ pub(crate) fn apply_updates(state: &mut State, call: &Call) -> HandlerResult {
 /// `PATCH /v1/spectroclusters/clusterTemplates/{uid}/clusters/upgrade`: updates clusters to their current template.
 /// Default: all running clusters that use the template.
 pub(crate) fn apply_template(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
+    let uid = call.path_param("uid");
+    let now_ms = state.now_ms;
     let template = state
         .objects_of_kind("clusterTemplate")
         .find(|template| template.uid == uid)

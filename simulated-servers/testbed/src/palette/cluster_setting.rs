@@ -73,10 +73,8 @@ fn resource_list_name(call: &Call) -> &'static str {
 
 /// Returns the API representation of a resource.
 fn resource_json(state: &State, cluster: &Cluster, list: &str, resource: &Value) -> Value {
-    let (name, uid) = (
-        string_field(&resource["metadata"], "name"),
-        string_field(&resource["metadata"], "uid"),
-    );
+    let name = string_field(&resource["metadata"], "name");
+    let uid = string_field(&resource["metadata"], "uid");
     let project = cluster.project.as_deref();
     let mut json = json!({
         "metadata": state.resource_metadata_json(project, name, uid, cluster.created_ms, cluster.modified_ms),
@@ -94,10 +92,8 @@ fn resource_json(state: &State, cluster: &Cluster, list: &str, resource: &Value)
 
 /// Handles `GET /v1/spectroclusters/{uid}/config/namespaces` and `…/rbacs`.
 pub(crate) fn list_resources(state: &State, call: &Call) -> HandlerResult {
-    let (cluster, list) = (
-        state.cluster(call.path_param("uid"))?,
-        resource_list_name(call),
-    );
+    let cluster = state.cluster(call.path_param("uid"))?;
+    let list = resource_list_name(call);
     let all = cluster.resources.get(list).into_iter().flatten();
     let all: Vec<Value> = all
         .map(|resource| resource_json(state, cluster, list, resource))
@@ -124,11 +120,9 @@ fn resource_uid(call: &Call) -> &str {
 
 /// Handles `GET /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`.
 pub(crate) fn get_resource(state: &State, call: &Call) -> HandlerResult {
-    let (cluster, list, uid) = (
-        state.cluster(call.path_param("uid"))?,
-        resource_list_name(call),
-        resource_uid(call),
-    );
+    let cluster = state.cluster(call.path_param("uid"))?;
+    let list = resource_list_name(call);
+    let uid = resource_uid(call);
     let mut all = cluster.resources.get(list).into_iter().flatten();
     let found = all.find(|resource| resource["metadata"]["uid"] == uid);
     let found = found.ok_or_else(|| ApiError::not_found(list, uid))?;
@@ -137,7 +131,8 @@ pub(crate) fn get_resource(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}` and `…/rbacs/{rbacUid}`.
 pub(crate) fn replace_resource(state: &mut State, call: &Call) -> HandlerResult {
-    let (list, uid) = (resource_list_name(call), resource_uid(call));
+    let list = resource_list_name(call);
+    let uid = resource_uid(call);
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
     let mut all = cluster.resources.get_mut(list).into_iter().flatten();

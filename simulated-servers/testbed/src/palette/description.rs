@@ -101,7 +101,8 @@ impl Entry<'_> {
     }
 
     fn set_fields(&self, schema: &mut Schema) -> Result<(), String> {
-        let (mut properties, mut required) = (Map::new(), Vec::new());
+        let mut properties = Map::new();
+        let mut required = Vec::new();
         for field in &self.children {
             let name = field.key.trim_end_matches('!');
             if name != field.key {

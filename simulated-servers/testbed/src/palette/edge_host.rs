@@ -69,7 +69,8 @@ impl EdgeHost {
 impl State {
     /// Returns the edge hosts as machines. Each host's resource pool is named after the machine pool that lists it.
     pub(crate) fn edge_machines(&mut self) -> Vec<MachineSummary> {
-        let (now_ms, objects) = (self.now_ms, &self.objects);
+        let now_ms = self.now_ms;
+        let objects = &self.objects;
         self.edge_hosts.retain(|uid, host| {
             host.finish_due_transition(now_ms);
             objects.iter().any(|object| object.uid == *uid)
@@ -147,7 +148,8 @@ pub(crate) fn complete_registration(
         machine.system_id.clone_from(&host.uid);
         machine.hostname.clone_from(&host.uid);
         machine.power_state = "on".to_owned();
-        (machine.cpu_count, machine.memory_mib) = (8, 16384);
+        machine.cpu_count = 8;
+        machine.memory_mib = 16384;
         machine.ip_addresses = free.into_iter().collect();
         fresh.start_transition("New", now_ms + PAIRING_MS, "Ready");
         fresh

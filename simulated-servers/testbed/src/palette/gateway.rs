@@ -70,7 +70,8 @@ const CLUSTER_UID_DELAY_MS: i64 = 120_000;
 
 /// Adds the built-in gateway, with its account and single-node cluster.
 pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
-    let (uid, cluster_uid) = (state.uids.next(), state.uids.next());
+    let uid = state.uids.next();
+    let cluster_uid = state.uids.next();
     let account_uid = account::create_default(state, &uid, BUILTIN_NAME);
     state.gateways.push(Gateway {
         uid: uid.clone(),
@@ -96,7 +97,8 @@ pub(crate) fn add_builtins(state: &mut State, machines: &[MachineSummary]) {
     cluster.account_uid = account_uid;
     cluster.created_ms = long_ago;
     cluster.provisioned_ms = Some(long_ago);
-    (cluster.is_started, cluster.is_initialized) = (true, true);
+    cluster.is_started = true;
+    cluster.is_initialized = true;
     cluster.is_dormant = true;
 
     if let Some(host) = host {
@@ -417,7 +419,8 @@ pub(crate) fn create_pairing_code(state: &mut State, call: &Call) -> HandlerResu
 /// Handles `GET /v1/overlords/maas/manifest`.
 pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult {
     let code = call.query_param("pairingCode").unwrap_or_default();
-    let (origin, now_ms) = (state.origin.clone(), state.now_ms);
+    let origin = state.origin.clone();
+    let now_ms = state.now_ms;
     let is_applied = state.rules.applies_manifests;
     let mut template = include_str!("gateway-manifest.yaml").to_owned();
     if state.rules.omits_manifest_uid {
@@ -454,10 +457,8 @@ fn check_account(state: &mut State, region: &Region, account: &Value) -> Result<
     if account.is_null() {
         return Err(ApiError::invalid("account: is required"));
     }
-    let (endpoint, key) = (
-        string_field(account, "apiEndpoint"),
-        string_field(account, "apiKey"),
-    );
+    let endpoint = string_field(account, "apiEndpoint");
+    let key = string_field(account, "apiKey");
     account::verify_maas_api_key(state, region, endpoint, key)
 }
 
@@ -678,10 +679,8 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `POST /v1/overlords/migrate`.
 pub(crate) fn migrate(state: &mut State, call: &Call) -> HandlerResult {
-    let (source, target) = (
-        string_field(&call.body, "sourceUid"),
-        string_field(&call.body, "targetUid"),
-    );
+    let source = string_field(&call.body, "sourceUid");
+    let target = string_field(&call.body, "targetUid");
     if source == target {
         return Err(ApiError::invalid("targetUid: must differ from sourceUid"));
     }

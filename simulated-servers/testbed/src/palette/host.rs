@@ -93,7 +93,8 @@ impl State {
     /// Points each API server's DNS record in MAAS to its control plane machines. Like the provider, this never deletes
     /// the record.
     fn update_api_dns_records(&mut self, region: &Region) {
-        let (now_ms, nodes) = (self.now_ms, &self.nodes);
+        let now_ms = self.now_ms;
+        let nodes = &self.nodes;
         for cluster in &mut self.clusters {
             let is_in_maas = cluster.cloud_type() == "maas" && cluster.orphans.is_empty();
             if !cluster.is_started || cluster.is_dormant || !is_in_maas {
@@ -265,7 +266,8 @@ impl State {
                 };
 
                 let machine = by_id.get(node.system_id.as_str()).copied();
-                let (was_ready, was_status) = (node.is_ready(), node.machine_status.clone());
+                let was_ready = node.is_ready();
+                let was_status = node.machine_status.clone();
                 let due_ms = node.advance_to(machine, cluster.is_initialized, now_ms);
                 next_ms = [next_ms, due_ms].into_iter().flatten().min();
                 if founders && node.is_ready() && !cluster.is_initialized {
@@ -317,7 +319,8 @@ impl State {
             });
             let is_ready_but_not_deployed = node.is_ready() && status != "Deployed";
             if status != node.machine_status || is_ready_but_not_deployed {
-                let (name, seen) = (&node.hostname, node.instance_state());
+                let name = &node.hostname;
+                let seen = node.instance_state();
                 found.push(format!(
                     "machine '{name}' is {seen} in Palette and {status} in MAAS"
                 ));
@@ -336,7 +339,8 @@ impl State {
                     || self.nodes.iter().any(|node| node.owns_machine(machine))
             });
             if !is_known {
-                let (name, status) = (&machine.hostname, &machine.status);
+                let name = &machine.hostname;
+                let status = &machine.status;
                 found.push(format!(
                     "machine '{name}' is {status} in MAAS, but its cluster has no node for it"
                 ));

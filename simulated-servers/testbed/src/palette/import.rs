@@ -56,9 +56,11 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `GET /v1/spectroclusters/{uid}/import/manifest`.
 pub(crate) fn download_manifest(state: &mut State, call: &Call) -> HandlerResult {
-    let (origin, now_ms) = (state.origin.clone(), state.now_ms);
+    let origin = state.origin.clone();
+    let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.path_param("uid"))?;
-    let (name, uid) = (cluster.name.clone(), cluster.uid.clone());
+    let name = cluster.name.clone();
+    let uid = cluster.uid.clone();
     let Some(import) = &mut cluster.import else {
         return Err(super::reply::ApiError::forbidden_by_rule(
             "ClusterNotImported",

@@ -35,7 +35,8 @@ fn pool_addresses(pool: &Value) -> Result<Vec<Ipv4Addr>, ApiError> {
         return Ok(subnet.hosts().take(MAX_LISTED_ADDRESSES as usize).collect());
     }
 
-    let (start, end) = (u32::from(field("start")?), u32::from(field("end")?));
+    let start = u32::from(field("start")?);
+    let end = u32::from(field("end")?);
     if end < start {
         return Err(ApiError::invalid(
             "spec.pool.end: must not be lower than spec.pool.start",

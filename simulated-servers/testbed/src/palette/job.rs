@@ -136,7 +136,8 @@ pub(crate) fn backup_statuses_json(
 
     backups
         .map(|job| {
-            let (config, state_name) = (&job.config, job.state_name(state));
+            let config = &job.config;
+let state_name = job.state_name(state);
             let location = string_field(config, "backupLocationUid");
             let hours = config["durationInHours"].as_i64().unwrap_or(0);
             let restores = state.clusters.iter().flat_map(|target| {
@@ -168,7 +169,8 @@ pub(crate) fn backup_statuses_json(
 
 /// Handles `DELETE /v1/spectroclusters/{uid}/features/backup/{backupName}/request/{requestUid}`.
 pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
-    let (name, request) = (call.path_param("backupName"), call.path_param("requestUid"));
+    let name = call.path_param("backupName");
+    let request = call.path_param("requestUid");
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     let is_match = |job: &Job| {
         job.task == JobKind::Backup && job.request_uid == request && backup_name(job) == name
@@ -182,10 +184,8 @@ pub(crate) fn delete_backup(state: &mut State, call: &Call) -> HandlerResult {
 /// `POST /v1/spectroclusters/{uid}/features/restore/onDemand`: restores a backup of the cluster in the path, possibly
 /// into another cluster.
 pub(crate) fn start_restore(state: &mut State, call: &Call) -> HandlerResult {
-    let (name, request) = (
-        string_field(&call.body, "backupName"),
-        string_field(&call.body, "backupRequestUid"),
-    );
+    let name = string_field(&call.body, "backupName");
+    let request = string_field(&call.body, "backupRequestUid");
     let source = state.cluster(call.path_param("uid"))?;
     let mut backups = source.jobs.iter().filter(|job| job.task == JobKind::Backup);
     let backup = backups
@@ -255,7 +255,8 @@ fn scan_json(state: &State, cluster: &Cluster, job: &Job) -> Value {
     let name = SCAN_NAMES.iter().find(|(task, _)| *task == job.task);
     let name = name.map_or("", |(_, name)| name);
     let mut times = json!({"startTime": format_time(job.started_ms)});
-    let (mut reports, mut message) = (json!({}), "");
+    let mut reports = json!({});
+    let mut message = "";
     if job.is_done(state) {
         times["endTime"] = format_time(job.ends_ms()).into();
         reports = scan_report_json(state, cluster, job);

@@ -18,7 +18,8 @@ pub(crate) fn get_kubeconfig(state: &State, call: &Call) -> HandlerResult {
     if !cluster.has_kubeconfig() {
         return Err(ApiError::not_found("kubeconfig", &cluster.uid));
     }
-    let (name, token) = (&cluster.name, cluster.bearer_token(user));
+    let name = &cluster.name;
+    let token = cluster.bearer_token(user);
     let server = format!("{}/kubernetes/{}", state.origin, cluster.uid);
     let authority = state.authority.as_ref().map_or_else(String::new, |pem| {
         let pem = STANDARD.encode(pem.as_bytes());

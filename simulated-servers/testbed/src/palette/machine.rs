@@ -179,7 +179,8 @@ pub(crate) fn set_maintenance_mode(state: &mut State, call: &Call) -> HandlerRes
             call.path_param("configUid"),
         ));
     }
-    let (at, now_ms) = (node_index(state, call)?, state.now_ms);
+    let at = node_index(state, call)?;
+    let now_ms = state.now_ms;
     let is_on = call.body["action"] == "cordon";
     let node = &mut state.nodes[at];
     if node.is_in_maintenance() != is_on {
@@ -205,7 +206,8 @@ pub(crate) fn replace_node(state: &mut State, call: &Call) -> HandlerResult {
     } else {
         node.revision = Some(Node::REPLACE_REVISION.to_owned());
     }
-    let (uid, now_ms) = (state.nodes[at].cluster.clone(), state.now_ms);
+    let uid = state.nodes[at].cluster.clone();
+    let now_ms = state.now_ms;
     let message = format!("node '{}' will be replaced", state.nodes[at].hostname);
     let cluster = state.cluster_mut(&uid)?;
     cluster.is_dormant = false;

@@ -371,7 +371,8 @@ impl Palette {
         let mut state = self.lock_state();
         // The lock keeps an old cluster from allocating a machine in the new region.
         inner.region.reset();
-        let (planner, authority) = (state.planner, state.authority.take());
+        let planner = state.planner;
+        let authority = state.authority.take();
         *state = State::new(
             inner.seed,
             inner.clock.now_millis(),
@@ -455,7 +456,8 @@ impl Palette {
     /// Sets the state of the gateway. While it is not running, new clusters stay Pending and deletions do not proceed.
     pub fn set_gateway_state(&self, gateway: GatewayState) {
         if let Some(first) = self.lock_state().gateways.first_mut() {
-            (first.injected, first.injected_until_ms) = (gateway, None);
+            first.injected = gateway;
+            first.injected_until_ms = None;
         }
         self.inner.changed.give();
     }

@@ -386,7 +386,8 @@ fn validate_object(
 }
 
 fn handle_item(state: &mut State, kind: &Kind, part: &str, call: &Call) -> HandlerResult {
-    let (uid, method) = (call.path_param(kind.key), call.operation.method);
+    let uid = call.path_param(kind.key);
+    let method = call.operation.method;
     let place = state
         .objects
         .iter()

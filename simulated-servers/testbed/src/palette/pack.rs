@@ -485,7 +485,8 @@ pub(crate) fn search(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `GET /v1/packs/{packName}/registries/{registryUid}`.
 pub(crate) fn get_registry_pack(state: &State, call: &Call) -> HandlerResult {
-    let (name, registry) = (call.path_param("packName"), call.path_param("registryUid"));
+    let name = call.path_param("packName");
+    let registry = call.path_param("registryUid");
     let mut offers = state.available_packs().into_iter();
     let found = offers.find(|offer| offer.registry.uid == registry && offer.name() == name);
     let found = found.ok_or_else(|| {

@@ -34,7 +34,8 @@ impl Pool {
         place: &str,
         rules: Rules,
     ) -> Result<Self, ApiError> {
-        let (config, cloud) = (&body["poolConfig"], &body["cloudConfig"]);
+        let config = &body["poolConfig"];
+        let cloud = &body["cloudConfig"];
         let wrong = |message: String| {
             ApiError::new(400, "InvalidMachinePoolConfig", format!("{place}{message}"))
         };
@@ -162,7 +163,8 @@ impl Pool {
                     })?;
                     Ok::<_, String>(value)
                 };
-                let (max_surge, max_unavailable) = (part("maxSurge")?, part("maxUnavailable")?);
+                let max_surge = part("maxSurge")?;
+                let max_unavailable = part("maxUnavailable")?;
                 if max_surge.is_zero() && max_unavailable.is_zero() {
                     return Err(
                         "poolConfig.updateStrategy: maxSurge and maxUnavailable cannot both be 0"
@@ -456,7 +458,8 @@ pub(crate) fn get_cloud_config(state: &State, call: &Call) -> HandlerResult {
 
 /// Handles `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
-    let (now_ms, rules) = (state.now_ms, state.rules);
+    let now_ms = state.now_ms;
+    let rules = state.rules;
     let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     cluster.ensure_updatable()?;
     if cluster.is_gateway && rules.gateway_resize == GatewayResize::CloudConfig {
@@ -493,7 +496,8 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     }
 
     let is_changed = fresh.node_template_digest() != old.node_template_digest();
-    let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
+    let cluster_uid = cluster.uid.clone();
+    let mut pools = cluster.pools.clone();
     pools[at] = fresh.clone();
     validate_cluster_pools(state, &cluster_uid, &pools)?;
 
@@ -529,7 +533,8 @@ pub(crate) fn create(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
     let cluster = state.cluster_of_config(call.path_param("configUid"))?;
     cluster.ensure_updatable()?;
-    let (cluster_uid, mut pools) = (cluster.uid.clone(), cluster.pools.clone());
+    let cluster_uid = cluster.uid.clone();
+    let mut pools = cluster.pools.clone();
     let pool = Pool::from_request_json(&call.body, "", state.rules)?;
     pool.check_zones(state.rules)?;
     pools.push(pool);

@@ -46,7 +46,8 @@ fn version_or_default(spec: &Value) -> &str {
 
 /// Builds a profile from a `v1ClusterProfileEntity` or from the similar import format.
 fn build_profile(state: &mut State, call: &Call, wanted: &Value) -> Result<Profile, ApiError> {
-    let (metadata, spec) = (&wanted["metadata"], &wanted["spec"]);
+    let metadata = &wanted["metadata"];
+    let spec = &wanted["spec"];
     let name = string_field(metadata, "name");
     if name.is_empty() {
         return Err(ApiError::invalid("metadata.name: is required"));
@@ -115,7 +116,8 @@ pub(crate) fn validate_import(state: &mut State, call: &Call) -> HandlerResult {
     ensure_validation_route(state.rules)?;
 
     let uids = state.uids.clone();
-    let (mut export, known) = (call.body.clone(), state.imported_packs.len());
+    let mut export = call.body.clone();
+    let known = state.imported_packs.len();
     state.import_packs(&mut export);
     let built = build_profile(state, call, &export);
     state.imported_packs.truncate(known);
@@ -241,7 +243,8 @@ pub(crate) fn get_profile(state: &State, call: &Call) -> HandlerResult {
 pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     let uid = call.path_param("uid");
     let known = state.profile(uid)?;
-    let (kind, name) = (known.kind.clone(), known.name.clone());
+    let kind = known.kind.clone();
+    let name = known.name.clone();
     let version = string_field(&call.body["spec"], "version").to_owned();
     if !version.is_empty() && version != known.version {
         check_version(state, call, &name, &version)?;
@@ -259,10 +262,8 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
 
 /// Handles `PATCH /v1/clusterprofiles/{uid}/metadata`.
 pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
-    let (metadata, version) = (
-        &call.body["metadata"],
-        string_field(&call.body["spec"], "version"),
-    );
+    let metadata = &call.body["metadata"];
+    let version = string_field(&call.body["spec"], "version");
     let known = state.profile(call.path_param("uid"))?;
     let name = match string_field(metadata, "name") {
         "" => known.name.clone(),
@@ -277,7 +278,8 @@ pub(crate) fn update_metadata(state: &mut State, call: &Call) -> HandlerResult {
         check_version(state, call, &name, &version)?;
     }
     let profile = state.profile_mut(call.path_param("uid"))?;
-    (profile.name, profile.version) = (name, version);
+    profile.name = name;
+    profile.version = version;
     super::object::merge_fields(&mut profile.metadata, metadata);
     Ok(Reply::no_content())
 }
@@ -310,7 +312,8 @@ fn remove_unused_profile(state: &mut State, uid: &str) -> Result<(), ApiError> {
 
 /// Handles `DELETE /v1/clusterprofiles/bulk`.
 pub(crate) fn bulk_delete(state: &mut State, call: &Call) -> HandlerResult {
-    let (mut deleted, mut failures) = (0, Vec::new());
+    let mut deleted = 0;
+    let mut failures = Vec::new();
     for uid in array_items(&call.body["uids"])
         .iter()
         .filter_map(Value::as_str)
@@ -343,7 +346,8 @@ pub(crate) fn clone_profile(state: &mut State, call: &Call) -> HandlerResult {
         project: project.clone(),
         ..call.clone()
     };
-    let (name, version) = (string_field(wanted, "name"), version_or_default(wanted));
+    let name = string_field(wanted, "name");
+    let version = version_or_default(wanted);
     check_version(state, &call, name, version)?;
     let uid = state.uids.next();
     state.profiles.push(Profile {

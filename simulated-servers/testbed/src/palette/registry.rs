@@ -51,7 +51,8 @@ fn find_registry<'s>(state: &'s State, call: &Call) -> Result<&'s Object, ApiErr
 
 /// Handles `POST /v1/registries/…/{uid}/sync`.
 pub(crate) fn synchronise(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (find_registry(state, call)?.uid.clone(), state.now_ms);
+    let uid = find_registry(state, call)?.uid.clone();
+    let now_ms = state.now_ms;
     for registry in state
         .objects
         .iter_mut()

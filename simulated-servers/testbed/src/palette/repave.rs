@@ -67,7 +67,8 @@ fn repaving_pack_changes(from: Option<&Profile>, to: Option<&Profile>) -> Vec<Pa
                 .and_then(|profile| profile.pack_for_layer(layer))
                 .cloned()
         };
-        let (before, after) = (part(from), part(to));
+        let before = part(from);
+        let after = part(to);
         (before != after).then(|| PackChange {
             from: pack(from),
             to: pack(to),
@@ -140,11 +141,9 @@ impl Cluster {
                 .and_then(|profile| profile.pack_for_layer("k8s")?.tag.parse().ok())
         };
 
-        let (old, old_version, old_infra) = (
-            revision_of(self),
-            version_of(self),
-            self.infra_profile().cloned(),
-        );
+        let old = revision_of(self);
+        let old_version = version_of(self);
+        let old_infra = self.infra_profile().cloned();
         let (held, version) = self
             .repave
             .approved

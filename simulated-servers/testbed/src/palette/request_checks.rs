@@ -57,7 +57,8 @@ pub(crate) fn handle_request(
 }
 
 fn validate_request(state: &mut State, parts: &Parts, body: &Bytes) -> Result<Call, ApiError> {
-    let (method, path) = (parts.method.as_str(), parts.uri.path());
+    let method = parts.method.as_str();
+    let path = parts.uri.path();
     let published = Spec::published();
     let found = published.route(method, path);
     let mut others = spec::unsimulated_operations();

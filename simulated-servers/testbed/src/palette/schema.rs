@@ -173,7 +173,8 @@ impl Validator<'_> {
             }
         }
 
-        let (known, others) = (&schema["properties"], &schema["additionalProperties"]);
+        let known = &schema["properties"];
+        let others = &schema["additionalProperties"];
         for (name, value) in fields {
             match known.get(name) {
                 Some(_) if value.is_null() => {}
@@ -194,7 +195,8 @@ impl Validator<'_> {
     }
 
     fn validate_range(&mut self, place: &str, schema: &Value, number: Option<f64>) {
-        let (least, most) = (schema["minimum"].as_f64(), schema["maximum"].as_f64());
+        let least = schema["minimum"].as_f64();
+        let most = schema["maximum"].as_f64();
         let is_least_out = schema["exclusiveMinimum"] == true && number == least;
         if least.is_some_and(|least| number < Some(least) || is_least_out) {
             self.add_violation(place, BELOW_MINIMUM_CODE, "is too small");

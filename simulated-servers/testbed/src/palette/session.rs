@@ -86,7 +86,8 @@ impl State {
     /// Expires all sessions.
     pub(crate) fn end_sessions(&mut self) {
         for session in &mut self.sessions.all {
-            (session.expires_ms, session.expires_s) = (0, 0);
+            session.expires_ms = 0;
+            session.expires_s = 0;
         }
     }
 

@@ -249,8 +249,10 @@ pub(crate) fn match_path_template(
         return None;
     }
 
-    let (mut template, mut path) = (template.split('/'), path.split('/'));
-    let (mut literal, mut parameters) = (Vec::new(), BTreeMap::new());
+    let mut template = template.split('/');
+    let mut path = path.split('/');
+    let mut literal = Vec::new();
+    let mut parameters = BTreeMap::new();
     loop {
         match (template.next(), path.next()) {
             (None, None) => return Some((literal, parameters)),

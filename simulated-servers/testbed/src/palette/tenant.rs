@@ -142,7 +142,8 @@ pub(crate) fn list_active_resources(state: &State, call: &Call) -> HandlerResult
 
 /// `PUT /v1/projects/{uid}/alerts/{component}`: an empty channel list removes the alert.
 pub(crate) fn set_alert(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, component) = (call.path_param("uid"), call.path_param("component"));
+    let uid = call.path_param("uid");
+    let component = call.path_param("component");
     let mut channels = array_items(&call.body["channels"]).to_vec();
     for channel in &mut channels {
         channel["uid"] = state.uids.next().into();
@@ -182,7 +183,8 @@ impl State {
 
 /// `DELETE /v1/projects/{uid}`: with `cleanupProjectResources`, also deletes the project's resources.
 pub(crate) fn delete_project(state: &mut State, call: &Call) -> HandlerResult {
-    let (uid, now_ms) = (call.path_param("uid"), state.now_ms);
+    let uid = call.path_param("uid");
+    let now_ms = state.now_ms;
     if call.query_flag("cleanupProjectResources") {
         let clusters = state.clusters.iter_mut();
         for cluster in clusters.filter(|cluster| cluster.project.as_deref() == Some(uid)) {

@@ -87,7 +87,8 @@ impl State {
             .iter_mut()
             .filter(|gateway| gateway.uid == gateway_uid)
         {
-            (gateway.injected, gateway.injected_until_ms) = (injected, until_ms);
+            gateway.injected = injected;
+            gateway.injected_until_ms = until_ms;
         }
     }
 }

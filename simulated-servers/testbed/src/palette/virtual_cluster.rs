@@ -77,10 +77,8 @@ pub(crate) fn check_application(
     call: &Call,
     application: &mut Object,
 ) -> Result<(), ApiError> {
-    let (profile, target) = (
-        string_field(&call.body["spec"]["profile"], "appProfileUid"),
-        &call.body["spec"]["config"]["targetSpec"],
-    );
+    let profile = string_field(&call.body["spec"]["profile"], "appProfileUid");
+    let target = &call.body["spec"]["config"]["targetSpec"];
     let known = state
         .objects_of_kind("appprofile")
         .find(|known| known.uid == profile);

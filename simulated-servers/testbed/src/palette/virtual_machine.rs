@@ -9,7 +9,8 @@ use super::state::{State, array_items, string_field};
 /// Returns the index of the requested VM, by namespace and name. The vendor's provider detects a deleted VM by the
 /// exact error message.
 fn vm_index(machines: &[Value], call: &Call) -> Result<usize, ApiError> {
-    let (name, namespace) = (call.path_param("vmName"), call.query_param("namespace"));
+    let name = call.path_param("vmName");
+    let namespace = call.query_param("namespace");
     let is_match = |machine: &Value| {
         let metadata = &machine["metadata"];
         metadata["name"] == name && metadata["namespace"] == namespace.unwrap_or("default")
@@ -34,7 +35,8 @@ fn set_status(machine: &mut Value, status: &str) {
 
 /// Adds a VM to the request's cluster.
 fn add_vm_to_cluster(state: &mut State, call: &Call, mut machine: Value) -> HandlerResult {
-    let (uid, now) = (state.uids.next(), state.formatted_now());
+    let uid = state.uids.next();
+    let now = state.formatted_now();
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     cluster.ensure_updatable()?;
 

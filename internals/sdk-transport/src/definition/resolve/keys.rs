@@ -29,7 +29,7 @@ pub(super) fn visit_keys(
     value: &mut Value,
     visit: &mut dyn FnMut(&'static Field, &mut Value),
 ) {
-    let (kind, value) = (field.kind.required().0, value);
+    let kind = field.kind.required().0;
     match value {
         Value::Array(values) => values
             .iter_mut()

@@ -71,10 +71,8 @@ pub(super) fn tag_names(record: &Record, object: &Value) -> Vec<String> {
     let Some((parent, tag)) = record.tag else {
         return Vec::new();
     };
-    let (parent, tag) = (
-        to_parameter_text(&object[parent]),
-        to_parameter_text(&object[tag]),
-    );
+    let parent = to_parameter_text(&object[parent]);
+    let tag = to_parameter_text(&object[tag]);
     let names = object_names(object).map(|name| format!("{parent}/{name}"));
     let mut tags: Vec<String> = names.collect();
     tags.insert(0, format!("{parent}/{tag}"));
@@ -162,7 +160,8 @@ pub(super) fn has_unlisted_names<A: Api>(record: &'static Record, parent: Parent
 /// Finds the call that lists objects of this type. If no parent is specified, the objects are read from the list of
 /// their parents.
 fn find_list_call<A: Api>(record: &'static Record, args: &Map<String, Value>) -> Option<ListCall> {
-    let (mut others, mut via_parent) = (None, None);
+    let mut others = None;
+    let mut via_parent = None;
     for block in A::BLOCKS {
         let Some(keys) = select_keys(handle_keys::<A>(block.class), args) else {
             continue;

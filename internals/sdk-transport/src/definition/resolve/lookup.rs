@@ -193,7 +193,8 @@ impl Unknown {
         };
         let record = self.field.of.first()?();
         self.field.of.iter().all(is_unlisted).then(|| {
-            let (name, kind) = (&self.name, record.name);
+            let name = &self.name;
+            let kind = record.name;
             let message =
                 format!("\"{name}\" is not an ID, and this call cannot find a {kind} by name");
             Error::invalid_input(message).with_hint("pass the object's ID")

@@ -102,7 +102,8 @@ pub(super) fn reject_name_like_id<A: Api>(
     name: &str,
     key: &Value,
 ) -> Result<(), Error> {
-    let (key, is_deletion) = (to_parameter_text(key), is_deletion(definition));
+    let key = to_parameter_text(key);
+    let is_deletion = is_deletion(definition);
     let is_plain_name = is_sent_as_name(field, name);
     if key == name || is_plain_name || is_usual_name::<A>(field, name) && !is_deletion {
         return Ok(());
@@ -202,7 +203,8 @@ impl NameResolver {
             return Ok(false);
         };
 
-        let (definition, class) = (self.definition, self.class);
+        let definition = self.definition;
+        let class = self.class;
         let mut is_changed = false;
         for mut ids in unconfirmed {
             ids.texts

@@ -146,7 +146,8 @@ pub(crate) fn check_machine(machine: &Member, username: &str) -> Option<Problem>
 }
 
 async fn read_claims(ctx: &Context, machines: &[Member]) -> Result<Claims, Error> {
-    let (mut listed, mut claims) = (Claims::default(), Claims::default());
+    let mut listed = Claims::default();
+    let mut claims = Claims::default();
     if let Some(clusters) = &ctx.clusters {
         clusters.add_claims(&mut listed).await;
     }
@@ -197,17 +198,16 @@ pub(crate) async fn check_holders(
     machines: Vec<Member>,
     options: &AdoptOptions,
 ) -> Result<(Vec<Member>, Vec<Problem>), Error> {
-    let (username, claims) = (
-        ctx.identity.username().await?,
-        read_claims(ctx, &machines).await?,
-    );
+    let username = ctx.identity.username().await?;
+    let claims = read_claims(ctx, &machines).await?;
     let ids = machines
         .iter()
         .map(|machine| machine.system_id.clone())
         .collect();
     let without_agent = ids_with_agent_name(&ctx.maas, &ids, "").await?;
 
-    let (mut free, mut problems) = (Vec::new(), Vec::new());
+    let mut free = Vec::new();
+    let mut problems = Vec::new();
     for machine in machines {
         if let Some(problem) = check_machine(&machine, &username) {
             problems.push(problem);

@@ -160,10 +160,8 @@ async fn plan_disown(
 /// Accepts every machine that still has a record of the pools, whatever its status. That includes a machine that is no
 /// longer a member, such as a Broken one, which would otherwise return when it is marked fixed.
 fn check_member(machine: &Member, snapshot: &Snapshot, caller: &Caller) -> Result<(), Error> {
-    let (name, failure) = (
-        &snapshot.name,
-        format!("cannot disown {}", machine.hostname),
-    );
+    let name = &snapshot.name;
+    let failure = format!("cannot disown {}", machine.hostname);
 
     let is_annotated = machine
         .assignment

@@ -279,7 +279,8 @@ impl<'a> TargetPool<'a> {
 
     /// Describes how a machine differs from one that the pool would deploy.
     fn mismatch(&self, machine: &Member) -> Option<String> {
-        let (image, os) = (&self.template.image, &machine.osystem);
+        let image = &self.template.image;
+        let os = &machine.osystem;
         let has_other_os = image
             .split_once('/')
             .is_some_and(|(wanted, _)| !os.is_empty() && wanted != os);
@@ -421,7 +422,8 @@ impl<'a> TargetPool<'a> {
             ))
         }));
 
-        let (name, size) = (&self.template.name, self.template.size);
+        let name = &self.template.name;
+        let size = self.template.size;
         let is_staying = |member: &&Member| {
             !member.removed.is_set() && !RELEASE_STATUSES.contains(&member.status)
         };

@@ -161,7 +161,8 @@ impl PoolsPreview {
                 .filter_map(|action| action.node()),
         );
 
-        let (mut totals, paces) = ([0; 3], Pace::of_pools(&self.plan));
+        let mut totals = [0; 3];
+        let paces = Pace::of_pools(&self.plan);
         for (name, mut pool) in machine_moves(&self.plan) {
             // An interrupted run has begun these deployments. They still replace or add a machine.
             let deployed = BTreeSet::from_iter(
@@ -181,10 +182,8 @@ impl PoolsPreview {
                 .splice(0..0, unfinished.map(|resource| &*resource.uid));
 
             let swapped = pool.leaving.len().min(pool.joining.len());
-            let ((old, removed), (new, added)) = (
-                pool.leaving.split_at(swapped),
-                pool.joining.split_at(swapped),
-            );
+            let (old, removed) = pool.leaving.split_at(swapped);
+            let (new, added) = pool.joining.split_at(swapped);
             let replaced = swapped + pool.redeployed.len();
             totals = [
                 totals[0] + added.len(),

@@ -147,7 +147,8 @@ fn summarize_repairs_or_fail(
     if desired.manager.is_none()
         && let Some(mut problem) = too_many_unhealthy_warnings(&repairs.latest).pop()
     {
-        (problem.code, problem.severity) = (STUCK.to_owned(), Severity::Error);
+        problem.code = STUCK.to_owned();
+        problem.severity = Severity::Error;
         return Err(problems_to_error(&[problem]));
     }
 

@@ -100,7 +100,8 @@ impl UnhealthyMachine {
 
 impl fmt::Display for UnhealthyMachine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (problem, next) = (self.describe_problem(), self.describe_next_step());
+        let problem = self.describe_problem();
+        let next = self.describe_next_step();
         write_escaped!(
             f,
             "{} ({}): {problem}; next step: {next}",

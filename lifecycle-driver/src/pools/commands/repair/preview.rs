@@ -116,7 +116,8 @@ fn power_cut_warning(ctx: &Context, plan: &MachinePlan, snapshot: &Snapshot) -> 
 }
 
 fn describe_plan(plan: &MachinePlan, snapshot: &Snapshot) -> Option<UnhealthyMachine> {
-    let (input, decision) = (&plan.input, &plan.decision);
+    let input = &plan.input;
+    let decision = &plan.decision;
     let is_requested =
         input.requested_ms.is_some() || matches!(input.label, Label::Restart | Label::Replace);
     let retiring = snapshot.retiring.get(&input.system_id);
@@ -143,7 +144,8 @@ fn early_auto_remediation_warning(snapshot: &Snapshot, repairs: &Repairs) -> Opt
             .any(|machine| machine.requested_ms.is_some() || machine.label == Label::Restart);
         first_preempted_step(&input.policy, has_request, timeout_s, can_suspend)
     })?;
-    let (name, timeout) = (&snapshot.name, duration_text(timeout_s));
+    let name = &snapshot.name;
+    let timeout = duration_text(timeout_s);
     let message = format!(
         "the health check of \"{name}\" replaces a machine after {timeout}, before repair step `{step}` can finish"
     );

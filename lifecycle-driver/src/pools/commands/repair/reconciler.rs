@@ -32,7 +32,8 @@ impl Reconciler for RepairReconciler<'_> {
     type Step = Infallible;
 
     async fn observe(&mut self, _: &Reporter) -> Result<Box<Snapshot>, Error> {
-        let (ctx, desired) = (self.ctx, &mut self.desired);
+        let ctx = self.ctx;
+        let desired = &mut self.desired;
         let mut snapshot = self.observer.observe(ctx, desired).await?;
         if desired.manager.is_some() {
             desired.spec.workers = snapshot.cluster.to_pool_specs();

@@ -162,7 +162,8 @@ pub struct ServicedPools {
 
 impl fmt::Display for ServicedPools {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (time, machines) = (duration_text(self.duration_s), self.machines.join(", "));
+        let time = duration_text(self.duration_s);
+        let machines = self.machines.join(", ");
         match &*self.machines {
             [] => write_escaped!(f, "{}: no machines needed service", self.name),
             _ => write_escaped!(f, "{}: serviced {machines} in {time}", self.name),

@@ -163,7 +163,8 @@ impl ServicePlanner<'_> {
             ));
         }
 
-        let (cluster, has_tests) = (&snapshot.cluster, !job.tests.is_empty());
+        let cluster = &snapshot.cluster;
+        let has_tests = !job.tests.is_empty();
         if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
             blockers.push(restart_blocked_error(
                 reason.clone(),
@@ -298,7 +299,9 @@ impl ServicePlanner<'_> {
     }
 
     async fn check_drains(&self, preview: &mut ServicePreview) -> Result<(), Error> {
-        let (desired, snapshot, cluster) = (self.desired, self.snapshot, &self.snapshot.cluster);
+        let desired = self.desired;
+        let snapshot = self.snapshot;
+        let cluster = &self.snapshot.cluster;
         let ServicePreview {
             machines: leaving,
             warnings,

@@ -239,7 +239,8 @@ impl<'a> ServiceRun<'a> {
         plan: &MachinePlan,
         snapshot: &Snapshot,
     ) -> Option<Exit> {
-        let (decision, hostname) = (&plan.decision, &plan.hostname);
+        let decision = &plan.decision;
+        let hostname = &plan.hostname;
         let id = &plan.input.system_id;
         let job = &mut self.jobs[index];
         job.has_step = decision.incident.service_attempt().is_some();

@@ -54,7 +54,9 @@ impl Drains {
 
     /// Reports the Nodes that a user has cordoned or whose machine is uncertain, and forgets those that are gone.
     pub(crate) fn track_nodes(&mut self, tick: Tick<'_>, reported: &mut ReportOnce) {
-        let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
+        let desired = tick.desired;
+        let snapshot = tick.snapshot;
+        let report = tick.report;
         let Some(workers) = &snapshot.workers else {
             return;
         };
@@ -87,7 +89,8 @@ impl Drains {
         plan: &NodePlan,
         own: &ControllerId,
     ) -> Result<(), Error> {
-        let (snapshot, report) = (tick.snapshot, tick.report);
+        let snapshot = tick.snapshot;
+        let report = tick.report;
         let Some(workers) = &snapshot.workers else {
             return Ok(());
         };
@@ -134,7 +137,9 @@ impl Drains {
         plan: &NodePlan,
         reported: &mut ReportOnce,
     ) -> Result<bool, Error> {
-        let (desired, snapshot, report) = (tick.desired, tick.snapshot, tick.report);
+        let desired = tick.desired;
+        let snapshot = tick.snapshot;
+        let report = tick.report;
         let Some(workers) = &snapshot.workers else {
             return Ok(false);
         };

@@ -162,7 +162,8 @@ async fn update_scale_down(
 ) -> Result<(), Error> {
     let is_disabled = stage == RestartStage::Prepare;
     for node in nodes_for_restart(workers, system_id, stage)? {
-        let (path, name) = ("/api/v1/nodes", &node.metadata.name);
+        let path = "/api/v1/nodes";
+        let name = &node.metadata.name;
         let node = workers.api.find_node(name).await?;
         let Some(annotations) =
             node.and_then(|node| autoscaler_annotations(&node.metadata, is_disabled))

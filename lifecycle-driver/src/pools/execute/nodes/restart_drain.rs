@@ -25,7 +25,8 @@ pub(crate) async fn advance_restart_drain(
     observed: &RestartDrain<'_>,
     since_ms: Millis,
 ) -> Result<Option<DrainWait>, Error> {
-    let (workers, worker) = (observed.workers, &observed.worker);
+    let workers = observed.workers;
+    let worker = &observed.worker;
     let is_overdue = observed.now_ms.saturating_sub(since_ms) >= observed.deadline_ms;
     if !observed.has_pods_to_evict() {
         // A volume that stays attached does not cancel the restart.

@@ -59,7 +59,8 @@ pub(crate) async fn prepare_release(
         save_list(ctx, &list).await?;
     }
 
-    let (tag, system_id) = (&protection.tag, machine.system_id.clone());
+    let tag = &protection.tag;
+    let system_id = machine.system_id.clone();
     match (needs_tag, machine.has_pool_tag(tag)) {
         (true, false) => add_to_pool_tag(ctx, tag, &[system_id]).await?,
         (false, true) => remove_from_tag(ctx, tag, vec![system_id]).await?,

@@ -50,7 +50,8 @@ pub(crate) async fn hide_before_allocation(
     let handle = ctx.maas.machine(&machine.system_id);
     let machine = Member::parse(handle.get().await?);
     if machine.status != NodeStatus::Ready {
-        let (name, status) = (&machine.hostname, &machine.status_name);
+        let name = &machine.hostname;
+        let status = &machine.status_name;
         let message = format!("cannot allocate {name}: its status changed to {status}");
         return Err(Error::new(ErrorKind::StateConflict, message));
     }
@@ -291,7 +292,8 @@ pub(crate) fn exposed_disks_warning(machine: &Member, list: &DiskList) -> Option
     if disks.is_empty() {
         return None;
     }
-    let (name, status) = (&*machine.hostname, &machine.status_name);
+    let name = &*machine.hostname;
+    let status = &machine.status_name;
     let message = format!("cannot hide {disks} of {name} from its next deployment");
     let hint = match (machine.status, &machine.owner) {
         (NodeStatus::Allocated | NodeStatus::Deploying | NodeStatus::Deployed, Some(owner)) => {

@@ -52,7 +52,8 @@ pub(crate) async fn finish_all_releases(
     spec: &ClusterSpec,
     snapshot: &mut Snapshot,
 ) -> Result<(Vec<String>, Vec<Problem>), Error> {
-    let (mut changed, mut warnings) = (Vec::new(), Vec::new());
+    let mut changed = Vec::new();
+    let mut warnings = Vec::new();
     for pool in spec
         .pools()
         .filter(|pool| protections.tagged_pools.contains(&pool.id))

@@ -148,9 +148,15 @@ impl ActionTarget {
     }
 
     async fn execute(&mut self, action: Action) -> Result<Outcome, Error> {
-        let (ctx, machine, report, name) = (&self.ctx, &self.machine, &self.report, self.name());
-        let (desired, id, label) = (&self.desired, &machine.system_id, self.label());
-        let (guard, is_first_try) = (Guard::new(ctx), self.memory.transient_errors == 0);
+        let ctx = &self.ctx;
+        let machine = &self.machine;
+        let report = &self.report;
+        let name = self.name();
+        let desired = &self.desired;
+        let id = &machine.system_id;
+        let label = self.label();
+        let guard = Guard::new(ctx);
+        let is_first_try = self.memory.transient_errors == 0;
 
         match action {
             Action::TakeOutOfService { drain } => {
@@ -366,7 +372,8 @@ impl ActionTarget {
 
         let started_ms = self.ctx.now_ms();
         loop {
-            let (id, name) = (&self.machine.system_id, &self.intent.document);
+            let id = &self.machine.system_id;
+            let name = &self.intent.document;
             let mut snapshot = read_snapshot(&self.ctx, name).await?;
             observe_pause_tag(&self.ctx, &mut snapshot).await?;
             let Some(machine) = snapshot
@@ -440,7 +447,9 @@ impl ActionTarget {
     }
 
     async fn return_to_service(&mut self, remove_label: bool) -> Result<Outcome, Error> {
-        let (ctx, desired, machine) = (&self.ctx, &self.desired, &self.machine);
+        let ctx = &self.ctx;
+        let desired = &self.desired;
+        let machine = &self.machine;
         let step = self.attempt.as_ref().map(|attempt| attempt.step);
         if matches!(step, Some(Step::Redeploy | Step::Replace)) {
             return Ok(Outcome::Done);
@@ -480,7 +489,9 @@ impl ActionTarget {
     }
 
     async fn remove_from_pool(&self) -> Result<(), Error> {
-        let (ctx, machine, name) = (&self.ctx, &self.machine, &self.intent.document);
+        let ctx = &self.ctx;
+        let machine = &self.machine;
+        let name = &self.intent.document;
         // MAAS cannot release a machine in the status Failed testing.
         self.override_failed_tests().await?;
         let Some(manager) = &self.desired.manager else {

@@ -28,7 +28,8 @@ pub(crate) async fn store_incident(
 ) -> Result<bool, Error> {
     let incident = &plan.decision.incident;
     let reason: String = plan.reason().chars().take(MAX_REASON_CHARS).collect();
-    let (ctx, is_managed) = (tick.ctx, tick.desired.manager.is_some());
+    let ctx = tick.ctx;
+    let is_managed = tick.desired.manager.is_some();
     // The workers of a cluster have no owner annotation, so their ownership is not checked.
     let current = if is_managed {
         none_if_not_found(read_member(ctx, &machine.system_id).await)?
@@ -82,7 +83,8 @@ pub(crate) async fn store_incident(
 
 /// Dates a new claim at its write, so that its settling time is not shortened by the requests since the decision.
 fn timestamp_new_repair_claim(incident: &Incident, machine: &Member, now_ms: Millis) -> Incident {
-    let (mut incident, stored) = (incident.clone(), machine.incident.attempt.as_ref());
+    let mut incident = incident.clone();
+    let stored = machine.incident.attempt.as_ref();
     let stored_claim_ms = stored.as_ref().map(|stored| stored.claimed_ms);
     let is_new = |attempt: &&mut Attempt| stored_claim_ms != Some(attempt.claimed_ms);
     if let Some(attempt) = incident.attempt.as_mut().filter(is_new) {

@@ -148,9 +148,13 @@ fn start_action(tick: Tick<'_>, repairs: &mut Repairs, index: usize) {
 
 impl Progress {
     async fn report_changes(&mut self, tick: Tick<'_>, plan: &MachinePlan, has_policy: bool) {
-        let (report, name, pool, reason) = (tick.report, &plan.hostname, &plan.pool, plan.reason());
+        let report = tick.report;
+        let name = &plan.hostname;
+        let pool = &plan.pool;
+        let reason = plan.reason();
         let label = machine_label(name, pool);
-        let (before, after) = (&plan.input.incident, &plan.decision.incident);
+        let before = &plan.input.incident;
+        let after = &plan.decision.incident;
 
         // The ready checks of machine pools report their own failures.
         let is_reported = tick.desired.document.is_some() && plan.input.power != Power::Off;
@@ -238,7 +242,9 @@ impl Progress {
 
     /// Reports a blocker once. If it blocks a label's request, the node gets an event too, and the label stays.
     async fn report_blocker(&mut self, tick: Tick<'_>, plan: &MachinePlan) {
-        let (report, name, decision) = (tick.report, &plan.hostname, &plan.decision);
+        let report = tick.report;
+        let name = &plan.hostname;
+        let decision = &plan.decision;
         let blocker = decision.blocker.as_ref();
         let Some(blocker) = blocker.filter(|blocker| **blocker != Blocker::NoPolicy) else {
             self.blockers.remove(name);

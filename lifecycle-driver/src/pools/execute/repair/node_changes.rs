@@ -37,8 +37,10 @@ pub(crate) async fn remove_fence(tick: Tick<'_>, plan: &MachinePlan) -> Result<(
 
 /// Reports the change of phase in a decision that has been stored.
 pub(crate) async fn report_transition(tick: Tick<'_>, plan: &MachinePlan) {
-    let (before, after) = (&plan.input.incident, &plan.decision.incident);
-    let (id, name) = (&plan.input.system_id, &plan.hostname);
+    let before = &plan.input.incident;
+    let after = &plan.decision.incident;
+    let id = &plan.input.system_id;
+    let name = &plan.hostname;
     if phase(before) == Some(&Phase::Fencing) && phase(after) != phase(before) {
         warn_of_stuck_workloads(
             tick,

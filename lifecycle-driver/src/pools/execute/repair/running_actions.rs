@@ -159,7 +159,8 @@ impl Actions {
                 target.report.report_poll_failure(&error);
             } else {
                 if target.attempt.is_none() {
-                    let (name, reason) = (target.name(), error.message());
+                    let name = target.name();
+                    let reason = error.message();
                     let message = format!("cannot finish the repair of {name}: {reason}");
                     let warning = Problem::warning(STUCK, message).hint("check the machine's BMC");
                     target.report.warn(warning.with_arg(arg::MACHINE, name));

@@ -43,7 +43,8 @@ impl Ambiguity {
     }
 
     pub(crate) fn hint(&self) -> String {
-        let (hostname, system_id) = (&self.hostname, &self.system_id);
+        let hostname = &self.hostname;
+        let system_id = &self.system_id;
         format!(
             "delete stale nodes with `kubectl delete node`, or give only the node of {hostname} the provider ID maas:///ZONE/{system_id}"
         )
@@ -55,7 +56,8 @@ impl Ambiguity {
     }
 
     pub(crate) fn to_warning(&self) -> Problem {
-        let (hostname, reason) = (&*self.hostname, self.reason());
+        let hostname = &*self.hostname;
+        let reason = self.reason();
         let message = format!("{hostname} will not be drained, restarted or released: {reason}");
         let warning = Problem::warning(LEFT_ALONE, message).hint(self.hint());
         warning

@@ -254,7 +254,8 @@ impl NodeMatches {
         let machines = Vec::from_iter(snapshot.machines().iter().chain(outside));
 
         let mut matched = Self::default();
-        let (mut hosts, mut protected) = (BTreeMap::new(), BTreeSet::new());
+        let mut hosts = BTreeMap::new();
+        let mut protected = BTreeSet::new();
         for (system_id, found) in match_nodes(&machines, &nodes) {
             match found {
                 Match::Node(position) if snapshot.machine(&system_id).is_some() => {
@@ -309,8 +310,10 @@ impl NodeMatches {
         let mismatch = missing.iter().find_map(|machine| {
             let mut others = self.others.iter().chain(&self.protected);
             let node = others.find(|node| is_named_after(node, machine))?;
-            let (name, identity) = (&node.metadata.name, describe_identity(node));
-            let (hostname, id) = (&machine.hostname, &machine.system_id);
+            let name = &node.metadata.name;
+            let identity = describe_identity(node);
+            let hostname = &machine.hostname;
+            let id = &machine.system_id;
             Some(format!(
                 "node {name} has {identity} and does not run on machine {hostname} ({id})"
             ))

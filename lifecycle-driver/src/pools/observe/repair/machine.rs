@@ -218,7 +218,8 @@ impl<'a> MemberObserver<'a> {
     }
 
     pub(crate) fn to_input(&self, machine: &Member, policy: &Policy) -> repair::Machine {
-        let (snapshot, id) = (self.snapshot, &*machine.system_id);
+        let snapshot = self.snapshot;
+        let id = &*machine.system_id;
         let node = snapshot
             .workers
             .as_ref()
@@ -309,7 +310,8 @@ impl<'a> MemberObserver<'a> {
 
     fn find_reason_not_to_repair(&self, machine: &Member) -> Option<Blocker> {
         use NodeStatus::{Deployed, FailedTesting, Testing};
-        let (snapshot, id) = (self.snapshot, &machine.system_id);
+        let snapshot = self.snapshot;
+        let id = &machine.system_id;
         let worker = snapshot.cluster.find_worker(id);
         let is_in_service = snapshot.pool_membership_state(machine) == Membership::InService;
         Some(if machine.locked {

@@ -50,7 +50,8 @@ impl Retirements {
             };
             found.retain(|_, intent| intent.document == snapshot.name);
             found.append(&mut self.tracked);
-            (self.tracked, self.next_search_ms) = (found, snapshot.at_ms + SEARCH_INTERVAL_MS);
+            self.tracked = found;
+            self.next_search_ms = snapshot.at_ms + SEARCH_INTERVAL_MS;
         }
 
         let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);

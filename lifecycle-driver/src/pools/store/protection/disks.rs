@@ -192,7 +192,8 @@ fn ambiguous_disks_error(
     new: &[BlockDevice],
 ) -> Error {
     let missing: Vec<&str> = missing.iter().map(|name| &***name).collect();
-    let (missing, id) = (missing.join(", "), &machine.system_id);
+    let missing = missing.join(", ");
+    let id = &machine.system_id;
     let hint = format!(
         "check that `keep_disks` matches the current disk names in MAAS, then delete the entry for {id} from the comment of tag \"{tag}\" or from the machine's description"
     );

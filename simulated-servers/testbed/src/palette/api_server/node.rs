@@ -9,7 +9,8 @@ use crate::maas::Region;
 
 /// Derives a UID in the Kubernetes format.
 fn derive_kubernetes_uid(what: &str) -> String {
-    let (first, second) = (digest(what), digest(&format!("{what}/")));
+    let first = digest(what);
+    let second = digest(&format!("{what}/"));
     format!(
         "{}-{}-4{}-a{}-{}",
         &first[..8],

@@ -348,7 +348,8 @@ fn has_other_addresses(machine: &Member, node: &Node) -> bool {
     if may_run_kubelet(machine) && lacks_auto_address(machine) {
         return false;
     }
-    let (of_machine, of_node) = (machine_addresses(machine), node_addresses(node));
+    let of_machine = machine_addresses(machine);
+    let of_node = node_addresses(node);
     !of_machine.is_empty() && !of_node.is_empty() && of_machine.is_disjoint(&of_node)
 }
 

@@ -23,7 +23,8 @@ impl SystemUuid {
             return None;
         }
         let value = u128::from_str_radix(&digits, 16).ok()?;
-        let (uuid, bytes) = (Self::from_either_order(value), value.to_be_bytes());
+        let uuid = Self::from_either_order(value);
+        let bytes = value.to_be_bytes();
         let is_filler = bytes.iter().all(|byte| *byte == bytes[0]);
         let is_placeholder = PLACEHOLDERS.map(Self::from_either_order).contains(&uuid);
         (!is_filler && !is_placeholder).then_some(uuid)
