@@ -56,7 +56,9 @@ use crate::output::shell_exports_and_hooks::Shell;
 #[must_use]
 pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
     argument_masking::register_secrets_for_masking(&arguments);
-    let typed = Vec::from_iter(std::iter::once(OsString::from("palette-maas")).chain(arguments));
+    let typed: Vec<_> = std::iter::once(OsString::from("palette-maas"))
+        .chain(arguments)
+        .collect();
     let words = aliases::expand_top_level_aliases(typed.clone());
     let (mut arguments, is_dry_run, mut servers) = match parse_arguments(&words) {
         Ok(parsed) => parsed,

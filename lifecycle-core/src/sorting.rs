@@ -29,7 +29,7 @@ fn swaps_that_sort(len: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Ve
         return swaps;
     }
 
-    let mut sources = Vec::from_iter(0..len);
+    let mut sources: Vec<_> = (0..len).collect();
     sources.sort_by(|a, b| compare(*a, *b));
 
     // Follow each cycle of the permutation. A finished position becomes its own source.

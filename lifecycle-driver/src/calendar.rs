@@ -25,12 +25,12 @@ impl<'a> Calendar<'a> {
     /// Returns the recent openings, and enough future ones to give each of `machines` a week. Overlaps are merged.
     pub(crate) fn openings(self, now_ms: Millis, machines: usize) -> Vec<Opening> {
         let days = PAST_DAYS + 7 * (machines.min(MAX_WEEKS) + 3);
-        let mut openings = Vec::from_iter(
-            self.0
-                .iter()
-                .filter_map(|window| occurrences(window, now_ms, days))
-                .flatten(),
-        );
+        let mut openings: Vec<_> = self
+            .0
+            .iter()
+            .filter_map(|window| occurrences(window, now_ms, days))
+            .flatten()
+            .collect();
         openings.sort_by_key(|opening| opening.start_ms);
         openings.dedup_by(|next, earlier| {
             let overlaps = next.start_ms <= earlier.end_ms;

@@ -112,7 +112,7 @@ pub fn with_addons(document: &ClusterDocument, file: &str) -> Result<ClusterDocu
 /// # Errors
 /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for invalid YAML.
 pub fn objects_of(text: &str, file: &str) -> Result<Vec<Value>, Error> {
-    let objects = read_trees(text).map(|trees| Vec::from_iter(trees.iter().map(Node::to_json)));
+    let objects = read_trees(text).map(|trees| trees.iter().map(Node::to_json).collect::<Vec<_>>());
     if let Some(kind) = ForeignFile::detect(text) {
         let message = format!(
             "{file} is {}, not a Kubernetes manifest",

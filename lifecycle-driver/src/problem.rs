@@ -168,7 +168,7 @@ impl Problem {
             self.position = positions.locate(&self.path);
         }
         if self.hint == SHORTAGE_HINT && self.path.starts_with('/') {
-            let field = match Vec::from_iter(self.path.split('/'))[1..] {
+            let field = match self.path.split('/').collect::<Vec<_>>()[1..] {
                 ["size" | "machines", ..] => "`machines`".to_owned(),
                 ["control_plane", ..] => "control_plane.machines".to_owned(),
                 [list @ ("workers" | "pools"), index, ..] => format!("{list}[{index}].machines"),

@@ -114,11 +114,14 @@ async fn read_location(
     nodes: &[ObservedNode],
     record: DnsRecord,
 ) -> Result<Location, Error> {
-    let ids = Vec::from_iter(nodes.iter().filter_map(|node| node.system_id.clone()));
+    let ids: Vec<_> = nodes
+        .iter()
+        .filter_map(|node| node.system_id.clone())
+        .collect();
     let unidentified = nodes
         .iter()
         .filter(|node| node.system_id.is_none() && !node.name.is_empty());
-    let names = Vec::from_iter(unidentified.map(|node| node.name.clone()));
+    let names: Vec<_> = unidentified.map(|node| node.name.clone()).collect();
     let mut machines = list_machines_by_filter(MachineFilter::system_id, &ids, maas).await?;
     machines.extend(list_machines_by_filter(MachineFilter::hostname, &names, maas).await?);
 
@@ -148,8 +151,11 @@ async fn read_location(
 fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord) -> Location {
     let mut matched = nodes.to_vec();
     match_nodes(
-        &mut Vec::from_iter(&mut matched),
-        &Vec::from_iter(machines.iter().map(MachineIdentity::from)),
+        &mut (&mut matched).into_iter().collect::<Vec<_>>(),
+        &machines
+            .iter()
+            .map(MachineIdentity::from)
+            .collect::<Vec<_>>(),
     );
     let pairs = nodes.iter().zip(&matched).filter_map(|(node, matched)| {
         let machine = machines
@@ -157,7 +163,7 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
             .find(|machine| Some(&machine.system_id) == matched.system_id.as_ref())?;
         Some((node, machine))
     });
-    let pairs = Vec::from_iter(pairs);
+    let pairs: Vec<_> = pairs.collect();
 
     let is_providers = |machine: &MachineSummary| machine.swap_size == Some(PROVIDER_SWAP_SIZE);
     let has_known_id = pairs.iter().any(|(node, machine)| {

@@ -15,11 +15,10 @@ const DIRECTIONS: [&str; 10] = [
 
 /// The zones that name a place, each in lowercase and as it is written.
 static PLACES: LazyLock<Vec<(String, String)>> = LazyLock::new(|| {
-    let names = Vec::from_iter(
-        TimeZoneDatabase::bundled()
-            .available()
-            .map(|name| name.to_string()),
-    );
+    let names: Vec<_> = TimeZoneDatabase::bundled()
+        .available()
+        .map(|name| name.to_string())
+        .collect();
     let places = names
         .into_iter()
         .filter(|name| name.contains('/') && !name.starts_with("Etc/"));

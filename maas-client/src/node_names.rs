@@ -72,7 +72,10 @@ pub(crate) async fn look_up_hostnames(
     client: &Client,
     names: &[String],
 ) -> Result<Vec<Named>, Error> {
-    let mut hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
+    let mut hosts: Vec<_> = names
+        .iter()
+        .map(|name| strip_domain(name).to_owned())
+        .collect();
     hosts.retain(|host| !host.trim().is_empty() && !host.contains(','));
     let nodes =
         list_matching_nodes(client, &hosts, |hosts| MachineFilter::new().hostname(hosts)).await?;
@@ -86,11 +89,11 @@ pub(crate) async fn look_up_hostnames(
             exact: node.fqdn.clone(),
         })
     });
-    let mut named = Vec::from_iter(named);
+    let mut named: Vec<_> = named.collect();
 
     // A node's system ID cannot be taken over by giving it to another node as a hostname.
     let ids = named.iter().map(|found| found.name.clone());
-    let ids = Vec::from_iter(ids.filter(|name| may_be_system_id(name)));
+    let ids: Vec<_> = ids.filter(|name| may_be_system_id(name)).collect();
     let identified =
         list_matching_nodes(client, &ids, |ids| MachineFilter::new().system_id(ids)).await?;
     named.retain(|found| identified.iter().all(|node| node.system_id != found.name));
@@ -107,8 +110,15 @@ pub async fn find_machines(
     names: &[String],
 ) -> Result<Vec<Option<Machine>>, Error> {
     let list = async |filter: MachineFilter| client.machines().list(&filter).await?.complete();
-    let hosts = Vec::from_iter(names.iter().map(|name| strip_domain(name).to_owned()));
-    let ids = Vec::from_iter(names.iter().filter(|name| may_be_system_id(name)).cloned());
+    let hosts: Vec<_> = names
+        .iter()
+        .map(|name| strip_domain(name).to_owned())
+        .collect();
+    let ids: Vec<_> = names
+        .iter()
+        .filter(|name| may_be_system_id(name))
+        .cloned()
+        .collect();
     let mut machines = Vec::new();
     for hosts in url_batches(&hosts) {
         machines.extend(list(MachineFilter::new().hostname(hosts.to_vec())).await?);
@@ -128,11 +138,10 @@ fn select_machine<'a>(machines: &'a [Machine], name: &str) -> Result<Option<&'a 
     if let Some(machine) = machines.iter().find(|machine| machine.system_id == name) {
         return Ok(Some(machine));
     }
-    let named = Vec::from_iter(
-        machines
-            .iter()
-            .filter(|machine| matches_name(&machine.hostname, &machine.fqdn, name)),
-    );
+    let named: Vec<_> = machines
+        .iter()
+        .filter(|machine| matches_name(&machine.hostname, &machine.fqdn, name))
+        .collect();
     match *named {
         [] | [_] => Ok(named.first().copied()),
         _ => Err(ambiguous(

@@ -133,7 +133,10 @@ impl Tags {
         let named = missing.take_hostnames();
         if !named.is_empty() {
             let ids_among = |names: &BTreeSet<&str>| {
-                let ids = Vec::from_iter(names.iter().filter_map(|name| named.get(*name).cloned()));
+                let ids: Vec<_> = names
+                    .iter()
+                    .filter_map(|name| named.get(*name).cloned())
+                    .collect();
                 (!ids.is_empty()).then_some(ids)
             };
             let rest = UpdateTagNodes {

@@ -14,7 +14,11 @@ pub(crate) fn check_gateway_unused(clusters: &[ClusterSummary]) -> Result<(), Er
         return Ok(());
     }
 
-    let names = Vec::from_iter(clusters.iter().map(|cluster| &*cluster.metadata.name)).join(", ");
+    let names = clusters
+        .iter()
+        .map(|cluster| &*cluster.metadata.name)
+        .collect::<Vec<_>>()
+        .join(", ");
     let message = format!("cannot delete the gateway while clusters use it: {names}");
     Err(Error::new(ErrorKind::StateConflict, message)
         .with_rule(GATEWAY_IN_USE)

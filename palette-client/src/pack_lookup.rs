@@ -70,7 +70,11 @@ impl Client {
         }
 
         if found.len() > 1 {
-            let names = Vec::from_iter(found.iter().map(|(name, _)| *name)).join(", ");
+            let names = found
+                .iter()
+                .map(|(name, _)| *name)
+                .collect::<Vec<_>>()
+                .join(", ");
             let registries = self.registries().list().await?.complete()?;
             found.retain(|(_, pack)| {
                 registries

@@ -97,7 +97,7 @@ impl TargetEndpoints {
 
     fn describe_endpoints(&self) -> String {
         let projects = self.projects.iter().map(|project| format!(" {project}"));
-        let project = Vec::from_iter(projects).join(" and");
+        let project = projects.collect::<Vec<_>>().join(" and");
         let palette = self
             .palette
             .iter()

@@ -43,7 +43,7 @@ pub(crate) fn reject_inapplicable_options<'a>(
     let kinds = documents
         .into_iter()
         .map(|document| document.map_or(DocumentKind::Cluster, |read| read.kind().into()));
-    reject_options_of_other_kinds(options, &Vec::from_iter(kinds))
+    reject_options_of_other_kinds(options, &kinds.collect::<Vec<_>>())
 }
 
 /// Fails if an option was given but applies to none of `kinds`.

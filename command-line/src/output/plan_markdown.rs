@@ -41,13 +41,13 @@ pub(crate) fn format_comment(
             Ok(view) => format_plan(&view.shortened(*steps, *items)),
             Err((name, error)) => format_failure(name, error),
         });
-        Vec::from_iter(texts).join("\n")
+        texts.collect::<Vec<_>>().join("\n")
     });
     let combined = |items| {
-        let views = Vec::from_iter(plans.iter().flatten().copied().cloned());
+        let views: Vec<_> = plans.iter().flatten().copied().cloned().collect();
         let failures = plans.iter().filter_map(|plan| plan.err());
 
-        format_plan(&PlanView::combined(&views, &Vec::from_iter(failures)).shortened(0, items))
+        format_plan(&PlanView::combined(&views, &failures.collect::<Vec<_>>()).shortened(0, items))
     };
     let mut texts = separate
         .chain([500, 100, 20, 1].into_iter().map(combined))

@@ -49,7 +49,7 @@ pub(crate) fn print_plans_with_estimate<T: Serialize + Display>(
         Err(error) => Some(Err((&*preview.heading, error))),
     });
     let text = if is_markdown {
-        plan_markdown::format_comment(&Vec::from_iter(plans), &totals)
+        plan_markdown::format_comment(&plans.collect::<Vec<_>>(), &totals)
     } else {
         let texts = plans.map(|plan| match plan {
             Ok(view) => Layout::of_stdout().format(&view.lines()),

@@ -26,9 +26,11 @@ pub(super) fn terminal_width(stream: &Term) -> Option<usize> {
 /// Wraps messages and reports. Never use it for data, such as YAML.
 pub(super) fn wrap_for(stream: &Term, text: String) -> String {
     match terminal_width(stream) {
-        Some(width) => {
-            Vec::from_iter(text.split('\n').map(|line| wrap_line(line, width))).join("\n")
-        }
+        Some(width) => text
+            .split('\n')
+            .map(|line| wrap_line(line, width))
+            .collect::<Vec<_>>()
+            .join("\n"),
         None => text,
     }
 }

@@ -51,7 +51,7 @@ pub(crate) fn locate(text: &str, error: &Error, check: Check) -> Place {
     // The reported position is at the invalid token, or shortly after it.
     let reported = reported_offset(text, error);
     let read = tokens(text).take_while(|token| token.start <= reported);
-    let ends = Vec::from_iter(read.map(|token| token.end));
+    let ends: Vec<_> = read.map(|token| token.end).collect();
     let shorter = ends.iter().rev().skip(1).take_while(|end| repeats(**end));
     let end = shorter.last().or(ends.last()).copied().unwrap_or_default();
 

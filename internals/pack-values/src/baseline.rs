@@ -64,7 +64,7 @@ impl fmt::Display for Deviations {
             .0
             .iter()
             .map(|(path, value)| format!("{path:08x}{value:08x}"));
-        f.write_str(&Vec::from_iter(pairs).join(" "))
+        f.write_str(&pairs.collect::<Vec<_>>().join(" "))
     }
 }
 
@@ -147,7 +147,7 @@ impl<'a> Baseline<'a> {
             None if (1..path.0.len()).any(|length| recorded(length).is_some()) => value.is_none(),
             None => match (path.find_value(&self.defaults.root), value) {
                 (Some(Value::Map(default)), Some(Value::Map(map))) => {
-                    let keys = BTreeSet::from_iter(default.keys().chain(map.keys()));
+                    let keys: BTreeSet<_> = default.keys().chain(map.keys()).collect();
                     keys.into_iter()
                         .all(|key| self.had_value_at(&path.join(key), map.get(key)))
                 }
@@ -165,7 +165,11 @@ struct ThreeWayMerge<'a> {
 
 impl ThreeWayMerge<'_> {
     fn merge_maps(&mut self, parent: &Path, current: &Map, update: &Map) -> Map {
-        let keys = BTreeSet::from_iter(current.keys().chain(update.keys())).into_iter();
+        let keys = current
+            .keys()
+            .chain(update.keys())
+            .collect::<BTreeSet<_>>()
+            .into_iter();
         let entries = keys.filter_map(|key| {
             let merged = match current.get(key) {
                 Some(value) if self.fixed.contains(&key.as_str()) => value.clone(),

@@ -34,13 +34,12 @@ impl Path {
     #[must_use]
     pub fn list(paths: &[Self]) -> String {
         const MAX_LISTED_PATHS: usize = 5;
-        let listed = Vec::from_iter(
-            paths
-                .iter()
-                .take(MAX_LISTED_PATHS)
-                .map(|path| format!("`{path}`")),
-        )
-        .join(", ");
+        let listed = paths
+            .iter()
+            .take(MAX_LISTED_PATHS)
+            .map(|path| format!("`{path}`"))
+            .collect::<Vec<_>>()
+            .join(", ");
         match paths.len().saturating_sub(MAX_LISTED_PATHS) {
             0 => listed,
             others => format!("{listed} and {others} more"),
@@ -88,7 +87,7 @@ impl fmt::Display for Path {
                 key
             }
         });
-        f.write_str(&Vec::from_iter(keys).join("."))
+        f.write_str(&keys.collect::<Vec<_>>().join("."))
     }
 }
 
@@ -171,7 +170,11 @@ pub(crate) fn diff_leaves(old: &Map, new: &Map) -> Vec<Change> {
 fn diff_maps(parent: &Path, old: &Map, new: &Map, granularity: Granularity) -> Vec<Change> {
     let empty = Map::new();
     let splits = |map: &Map| granularity == Granularity::Leaves && !map.is_empty();
-    let keys = BTreeSet::from_iter(old.keys().chain(new.keys())).into_iter();
+    let keys = old
+        .keys()
+        .chain(new.keys())
+        .collect::<BTreeSet<_>>()
+        .into_iter();
     let changes = keys
         .filter(|key| old.get(*key) != new.get(*key))
         .flat_map(|key| {
@@ -205,7 +208,7 @@ pub(crate) fn mask_password_fragments(changes: &mut [Change]) {
         }
     }
     written.retain(|parent, entries| may_split_password(parent, entries.iter().copied()));
-    let parents = BTreeSet::from_iter(written.into_keys());
+    let parents: BTreeSet<_> = written.into_keys().collect();
 
     for change in changes.iter_mut().filter(|change| change.adds_null()) {
         if let Some((key, parent)) = change.path.0.split_last_mut()

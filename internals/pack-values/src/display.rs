@@ -102,7 +102,7 @@ fn format_entries(keys: &[String], items: &[Value]) -> Vec<String> {
 
 /// Shows a program and its leading options. Any other argument may be a password.
 fn format_command(line: &str) -> String {
-    let mut words = Vec::from_iter(line.split_whitespace());
+    let mut words: Vec<_> = line.split_whitespace().collect();
     if !words.first().is_some_and(|word| is_plain_name(word)) {
         return HIDDEN.to_owned();
     }

@@ -163,7 +163,10 @@ pub fn changed_credentials(old: &str, new: &str) -> Vec<String> {
         let key = change.path.0.last();
         differing_credentials([change.old, change.new].map(|value| {
             let mut taken = Vec::new();
-            secrets::take_credentials(&mut Map::from_iter(key.cloned().zip(value)), &mut taken);
+            secrets::take_credentials(
+                &mut key.cloned().zip(value).collect::<Map<_, _>>(),
+                &mut taken,
+            );
             taken
         }))
     });

@@ -51,7 +51,9 @@ pub(crate) fn restore_placeholders(text: &str, unescape: impl Fn(String) -> Stri
         let pairs = (0..digits.len())
             .step_by(2)
             .filter_map(|at| digits.get(at..at + 2));
-        let bytes = Vec::from_iter(pairs.filter_map(|pair| u8::from_str_radix(pair, 16).ok()));
+        let bytes: Vec<_> = pairs
+            .filter_map(|pair| u8::from_str_radix(pair, 16).ok())
+            .collect();
         restored.push_str(&unescape(String::from_utf8_lossy(&bytes).into_owned()));
         restored.push_str(rest);
     }

@@ -128,7 +128,7 @@ impl<'a> Reader<'a> {
         }
         let bases = match map.remove("<<") {
             Some(Value::List(bases)) => bases,
-            base => Vec::from_iter(base),
+            base => base.collect::<Vec<_>>(),
         };
         for (key, value) in bases.iter().filter_map(Value::as_map).flatten() {
             map.entry(key.clone()).or_insert_with(|| value.clone());

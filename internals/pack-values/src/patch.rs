@@ -99,7 +99,7 @@ fn adds_nothing(value: &Value) -> bool {
 }
 
 fn add_missing(items: &mut Vec<Value>, added: Vec<Value>) {
-    let mut present = BTreeSet::from_iter(items.clone());
+    let mut present: BTreeSet<_> = items.clone().collect();
     items.extend(
         added
             .into_iter()
@@ -117,7 +117,7 @@ fn is_extension(old: &[Value], new: &[Value]) -> bool {
 /// Returns `None` if JSON cannot express a value. The caller must check the result, because null has two meanings.
 pub(crate) fn overrides_between(old: &Map, new: &Map) -> Option<Overrides> {
     let removed = old.keys().filter(|key| !new.contains_key(*key));
-    let mut patch = Patch::from_iter(removed.map(|key| (key.clone(), Json::Null)));
+    let mut patch: Patch = removed.map(|key| (key.clone(), Json::Null)).collect();
     let mut append = Patch::new();
 
     for (key, value) in new

@@ -52,11 +52,10 @@ impl Preset<'_> {
             None => selected.push((self.group, self.name)),
         }
 
-        let pairs = Vec::from_iter(
-            selected
-                .iter()
-                .map(|(group, name)| format!("{group}:{name}")),
-        );
+        let pairs: Vec<_> = selected
+            .iter()
+            .map(|(group, name)| format!("{group}:{name}"))
+            .collect();
         let comment = format!("{SELECTION_COMMENT} {}", pairs.join(","))
             .replace(crate::value::needs_escape, " ");
         match text

@@ -82,13 +82,12 @@ impl Review {
     }
 
     fn compare_lists(&mut self, path: Path, old: &[Value], new: &[Value]) {
-        let kept = BTreeSet::from_iter(new);
+        let kept: BTreeSet<_> = new.collect();
         let entries = old.iter().zip(name_entries(&path.0, old));
-        let names = Vec::from_iter(
-            entries
-                .filter(|(name, _)| !kept.contains(name))
-                .map(|(_, name)| name),
-        );
+        let names: Vec<_> = entries
+            .filter(|(name, _)| !kept.contains(name))
+            .map(|(_, name)| name)
+            .collect();
         if !names.is_empty() {
             self.dropped_entries.push(DroppedEntries { path, names });
         }

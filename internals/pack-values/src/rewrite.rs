@@ -23,13 +23,15 @@ pub(crate) fn rewrite_to_match(values: &Values<'_>, target: &Map) -> Result<Stri
 /// Finds the first change that cannot be made, by bisection.
 fn find_unsafe_edit(values: &Values<'_>, target: &Map) -> Path {
     let mut changes = diff_subtrees(&values.root, target);
-    let safe_count = Vec::from_iter(1..changes.len()).partition_point(|count| {
-        let mut partial = values.root.clone();
-        for change in &changes[..*count] {
-            change.path.set(&mut partial, change.new.as_ref());
-        }
-        try_rewrite(values, &partial).is_some()
-    });
+    let safe_count = (1..changes.len())
+        .collect::<Vec<_>>()
+        .partition_point(|count| {
+            let mut partial = values.root.clone();
+            for change in &changes[..*count] {
+                change.path.set(&mut partial, change.new.as_ref());
+            }
+            try_rewrite(values, &partial).is_some()
+        });
     changes.swap_remove(safe_count).path
 }
 
@@ -118,11 +120,10 @@ impl<'a> Editor<'a> {
                 },
             ) => self.edit_map(node, entries, current, target),
             _ => {
-                let lines = String::from_iter(
-                    target
-                        .iter()
-                        .map(|(key, value)| block_entry(key, value, "")),
-                );
+                let lines: String = target
+                    .iter()
+                    .map(|(key, value)| block_entry(key, value, ""))
+                    .collect();
                 self.insert_lines(self.text.len(), &lines, "");
             }
         }
@@ -133,23 +134,26 @@ impl<'a> Editor<'a> {
     }
 
     fn edit_map(&mut self, node: &Node, entries: &[Entry], current: &Map, target: &Map) {
-        let last_index = BTreeMap::from_iter(
-            entries
-                .iter()
-                .enumerate()
-                .map(|(index, entry)| (&entry.key, index)),
-        );
-        let edits = Vec::from_iter(entries.iter().enumerate().map(|(index, entry)| {
-            let edit = match (current.get(&entry.key), target.get(&entry.key)) {
-                (old, new) if old == new => EntryEdit::Keep,
-                (Some(old), Some(new)) if last_index[&entry.key] == index => {
-                    EntryEdit::Set(old, new)
-                }
-                // The earlier entries of a duplicate key go too, because parsers disagree on which one counts.
-                _ => EntryEdit::Remove,
-            };
-            (entry, edit)
-        }));
+        let last_index: BTreeMap<_, _> = entries
+            .iter()
+            .enumerate()
+            .map(|(index, entry)| (&entry.key, index))
+            .collect();
+        let edits: Vec<_> = entries
+            .iter()
+            .enumerate()
+            .map(|(index, entry)| {
+                let edit = match (current.get(&entry.key), target.get(&entry.key)) {
+                    (old, new) if old == new => EntryEdit::Keep,
+                    (Some(old), Some(new)) if last_index[&entry.key] == index => {
+                        EntryEdit::Set(old, new)
+                    }
+                    // The earlier entries of a duplicate key go too, because parsers disagree on which one counts.
+                    _ => EntryEdit::Remove,
+                };
+                (entry, edit)
+            })
+            .collect();
         let added = target.iter().filter(|(key, value)| {
             !last_index.contains_key(key) && current.get(*key) != Some(value)
         });
@@ -174,7 +178,9 @@ impl<'a> Editor<'a> {
                 }
             }
         }
-        let lines = String::from_iter(added.map(|(key, entry)| block_entry(key, entry, indent)));
+        let lines: String = added
+            .map(|(key, entry)| block_entry(key, entry, indent))
+            .collect();
         self.insert_lines(node.end, &lines, indent);
     }
 
@@ -206,7 +212,7 @@ impl<'a> Editor<'a> {
         }
 
         if is_empty {
-            self.replace(end..node.end - 1, &Vec::from_iter(added).join(", "));
+            self.replace(end..node.end - 1, &added.collect::<Vec<_>>().join(", "));
         } else {
             added.for_each(|entry| self.insert(end, &format!(", {entry}")));
         }
@@ -249,7 +255,9 @@ impl<'a> Editor<'a> {
                         self.indent_at(next_token(self.text, next_line(self.text, entry.key_end)));
                     self.insert_lines(
                         end,
-                        &String::from_iter(added.map(|item| block_item(item, indent))),
+                        &added
+                            .map(|item| block_item(item, indent))
+                            .collect::<String>(),
                         indent,
                     );
                 }

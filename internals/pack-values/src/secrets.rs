@@ -219,5 +219,5 @@ pub fn split_credentials(text: &str) -> (String, Vec<String>) {
         }
         _ => line,
     });
-    (Vec::from_iter(lines).join("\n"), taken)
+    (lines.collect::<Vec<_>>().join("\n"), taken)
 }

@@ -135,13 +135,16 @@ impl Value {
             Self::Literal(text) => text.clone(),
             Self::Text(text) => quote(text),
             Self::List(items) => {
-                format!("[{}]", Vec::from_iter(items.iter().map(format)).join(", "))
+                format!(
+                    "[{}]",
+                    items.iter().map(format).collect::<Vec<_>>().join(", ")
+                )
             }
             Self::Map(map) => {
                 let entries = map
                     .iter()
                     .map(|(key, value)| format!("{}: {}", quote(key), format(value)));
-                format!("{{{}}}", Vec::from_iter(entries).join(", "))
+                format!("{{{}}}", entries.collect::<Vec<_>>().join(", "))
             }
         }
     }

@@ -194,7 +194,7 @@ fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
 fn edit_distance(name: &str, known: &str) -> usize {
     const MAX_COMPARED_CHARS: usize = 256;
     strsim::damerau_levenshtein(
-        &String::from_iter(name.chars().take(MAX_COMPARED_CHARS)),
+        &name.chars().take(MAX_COMPARED_CHARS).collect::<String>(),
         known,
     )
 }

@@ -167,7 +167,11 @@ fn parse_url(text: &str) -> Option<Url> {
     }
 
     let encode = |text: &str| {
-        percent_encode(&Vec::from_iter(percent_decode_str(text)), NON_ALPHANUMERIC).to_string()
+        percent_encode(
+            &percent_decode_str(text).collect::<Vec<_>>(),
+            NON_ALPHANUMERIC,
+        )
+        .to_string()
     };
     let (user, password) = credentials.split_once(':').unzip();
     url.set_username(&encode(user.unwrap_or(credentials)))

@@ -202,7 +202,11 @@ pub fn shell_words(words: &[impl AsRef<str>]) -> String {
             format!("'{}'", word.replace('\'', r"'\''"))
         }
     };
-    Vec::from_iter(words.iter().map(|word| quote(word.as_ref()))).join(" ")
+    words
+        .iter()
+        .map(|word| quote(word.as_ref()))
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 /// Writes the text of the current front end, or else the default text. Control characters are escaped.

@@ -261,7 +261,7 @@ pub fn format_problem<P: Platform>(data: &[u8]) -> Option<&'static str> {
         .iter()
         .copied()
         .filter(|byte| !byte.is_ascii_whitespace());
-    Some(match STANDARD.decode(Vec::from_iter(unwrapped)) {
+    Some(match STANDARD.decode(unwrapped.collect::<Vec<_>>()) {
         Ok(inner) if has_known_format(&inner) => {
             "is already base64-encoded, so cloud-init will ignore it; pass the decoded text"
         }

@@ -18,7 +18,7 @@ const MAX_CYCLE_LENGTH: usize = 24;
 
 fn join_shortened(items: impl ExactSizeIterator<Item = String>) -> String {
     let omitted = items.len().saturating_sub(MAX_LISTED_ITEMS);
-    let listed = Vec::from_iter(items.take(MAX_LISTED_ITEMS)).join(", ");
+    let listed = items.take(MAX_LISTED_ITEMS).collect::<Vec<_>>().join(", ");
     match omitted {
         0 => listed,
         _ => format!("{listed} and {omitted} more"),
@@ -245,13 +245,17 @@ impl Plan {
 
         // With many pools, a cycle may continue in the next pool.
         let has_many_pools = self.pools.len() > MAX_LISTED_ITEMS;
-        let shapes = Vec::from_iter(self.steps.iter().map(|step| {
-            let actions = step.actions.iter().map(|action| {
-                let pool = if has_many_pools { None } else { action.pool() };
-                (action.verb.name(), pool)
-            });
-            BTreeSet::from_iter(actions)
-        }));
+        let shapes: Vec<_> = self
+            .steps
+            .iter()
+            .map(|step| {
+                let actions = step.actions.iter().map(|action| {
+                    let pool = if has_many_pools { None } else { action.pool() };
+                    (action.verb.name(), pool)
+                });
+                actions.collect::<BTreeSet<_>>()
+            })
+            .collect();
 
         let mut index = 0;
         while index < shapes.len() {

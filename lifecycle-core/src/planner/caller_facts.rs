@@ -84,7 +84,10 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
         return;
     }
 
-    let subjects = BTreeSet::from_iter(deferred.iter().map(|(at, node, _)| at.node_path(node.id)));
+    let subjects: BTreeSet<_> = deferred
+        .iter()
+        .map(|(at, node, _)| at.node_path(node.id))
+        .collect();
     out.explain.retain(|explanation| {
         explanation.verdict != Verdict::Did || !subjects.contains(&explanation.subject)
     });

@@ -109,12 +109,12 @@ fn availability_trackers(w: &World, planner: Planner) -> BTreeMap<String, PoolAv
         let key = cluster_pool_key(&n.cluster, &n.pool);
         *joined.entry(key).or_default() += 1;
     }
-    let backends = BTreeMap::from_iter(
-        w.desired
-            .clusters
-            .iter()
-            .map(|cluster| (&cluster.id, cluster.managed_by)),
-    );
+    let backends: BTreeMap<_, _> = w
+        .desired
+        .clusters
+        .iter()
+        .map(|cluster| (&cluster.id, cluster.managed_by))
+        .collect();
     let pools = w.desired.pools().map(|(id, pool)| {
         let key = cluster_pool_key(id, &pool.id);
         let reached = w.memory.pools.get(&key).and_then(|m| m.reached);

@@ -84,11 +84,10 @@ pub fn preview_update(world: &World, target: ClusterSpec, is_cancelled: IsCancel
         .clusters
         .iter()
         .flat_map(|cluster| &cluster.workers);
-    let removed = Vec::from_iter(
-        present
-            .filter(|pool| target.pool(&pool.id).is_none())
-            .cloned(),
-    );
+    let removed: Vec<_> = present
+        .filter(|pool| target.pool(&pool.id).is_none())
+        .cloned()
+        .collect();
     if !removed.is_empty() && target.managed_by.follows_cluster_api() {
         let mut before = target.clone();
         before.workers.extend(removed);
@@ -294,13 +293,13 @@ impl PreviewInputs {
 
     /// Removes the maintenance windows if the change is blocked anyway, so that the wait does not hide the blocker.
     fn ignore_windows_if_blocked(&mut self, is_cancelled: IsCancelled<'_>) {
-        let windows = Vec::from_iter(
-            self.world
-                .desired
-                .clusters
-                .iter_mut()
-                .map(|cluster| cluster.maintenance_windows.take()),
-        );
+        let windows: Vec<_> = self
+            .world
+            .desired
+            .clusters
+            .iter_mut()
+            .map(|cluster| cluster.maintenance_windows.take())
+            .collect();
         if self.refused.is_empty()
             && windows.iter().any(Option::is_some)
             && self

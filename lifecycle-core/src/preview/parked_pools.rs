@@ -58,8 +58,9 @@ pub(super) fn idle_pools(
         .machines
         .iter()
         .filter(|machine| machine.status.is_returning());
-    let releasing =
-        BTreeSet::from_iter(returning.filter_map(|machine| machine.owner.as_ref()?.pool.as_ref()));
+    let releasing: BTreeSet<_> = returning
+        .filter_map(|machine| machine.owner.as_ref()?.pool.as_ref())
+        .collect();
 
     let idle = cluster.workers().iter().filter(|pool| {
         let rollout = fleet

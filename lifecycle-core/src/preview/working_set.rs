@@ -292,21 +292,20 @@ impl WorkingSet {
                 .all(|node| node.system_id().is_some_and(|id| idle.contains_key(id)))
         });
 
-        let referenced = BTreeSet::from_iter(
-            world
-                .observed
-                .nodes
-                .iter()
-                .filter_map(|node| node.system_id.as_ref()),
-        );
+        let referenced: BTreeSet<_> = world
+            .observed
+            .nodes
+            .iter()
+            .filter_map(|node| node.system_id.as_ref())
+            .collect();
         let free = fleet.index.ready.iter().filter(|machine| {
             is_free(&fleet, &world.memory, machine)
                 && has_no_history(&fleet, machine)
                 && !referenced.contains(&machine.system_id)
         });
-        let free = BTreeMap::from_iter(
-            free.filter_map(|machine| self.groups.of_machine.get_key_value(&machine.system_id)),
-        );
+        let free: BTreeMap<_, _> = free
+            .filter_map(|machine| self.groups.of_machine.get_key_value(&machine.system_id))
+            .collect();
         drop(fleet);
 
         let observed = &mut world.observed;
@@ -315,9 +314,9 @@ impl WorkingSet {
             entry.is_some_and(|(_, cluster, id)| (cluster, id) == (&node.cluster, &node.id))
         };
         let nodes = observed.nodes.extract_if(.., is_idle);
-        let mut nodes = BTreeMap::from_iter(
-            nodes.filter_map(|node| Some((node.system_id.clone()?, Box::new(node)))),
-        );
+        let mut nodes: BTreeMap<_, _> = nodes
+            .filter_map(|node| Some((node.system_id.clone()?, Box::new(node))))
+            .collect();
 
         for machine in core::mem::take(&mut observed.machines) {
             let id = &machine.system_id;
@@ -356,7 +355,7 @@ impl WorkingSet {
             .desired
             .pools()
             .map(|(cluster, pool)| cluster_pool_key(cluster, &pool.id));
-        let pools = BTreeSet::from_iter(pools.chain(survey.removed_pools.iter().cloned()));
+        let pools: BTreeSet<_> = pools.chain(survey.removed_pools.iter().cloned()).collect();
 
         let observed = &mut world.observed;
         self.omitted.clear();
@@ -390,11 +389,10 @@ impl WorkingSet {
             }
         }
 
-        let kinds = BTreeSet::from_iter(
-            pools
-                .iter()
-                .filter_map(|key| self.groups.kinds.get(key).copied()),
-        );
+        let kinds: BTreeSet<_> = pools
+            .iter()
+            .filter_map(|key| self.groups.kinds.get(key).copied())
+            .collect();
         self.free.retain(|group, machines| {
             if self.parked.node_count() == 0
                 || !self.groups.machines[*group].fits.is_disjoint(&kinds)

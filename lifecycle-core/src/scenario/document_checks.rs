@@ -62,7 +62,9 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
             if after.managed_by == ManagedBy::ClusterApi =>
         {
             let versions = before.kubernetes_version.zip(after.kubernetes_version);
-            Vec::from_iter(versions.and_then(|(from, to)| check_cluster_api_version(from, to)))
+            versions
+                .and_then(|(from, to)| check_cluster_api_version(from, to))
+                .collect::<Vec<_>>()
         }
         (WorldSource::Pools(before), WorldSource::Pools(after)) => {
             let pools = before
@@ -133,11 +135,10 @@ pub(super) fn count_intermediate_versions(before: &WorldSource, after: &WorldSou
 
 fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
-    let deploying = BTreeSet::from_iter(
-        actions
-            .filter(|action| matches!(action.verb, Verb::Deploy { .. }))
-            .filter_map(|action| action.pool()),
-    );
+    let deploying: BTreeSet<_> = actions
+        .filter(|action| matches!(action.verb, Verb::Deploy { .. }))
+        .filter_map(|action| action.pool())
+        .collect();
 
     for (index, pool) in document.pools.iter().enumerate() {
         // `user_data` without a line break is the path of a file that has not been read.
@@ -182,18 +183,19 @@ fn add_replacement_causes(
             .nodes
             .iter()
             .filter(|node| node.pool == old.name);
-        let deployments = BTreeSet::from_iter(nodes.map(|node| Deployment {
-            revision: node.revision.clone(),
-            image: old.image.clone(),
-            in_memory: old.in_memory,
-            zone: node.zone.clone().unwrap_or_default(),
-        }));
+        let deployments: BTreeSet<_> = nodes
+            .map(|node| Deployment {
+                revision: node.revision.clone(),
+                image: old.image.clone(),
+                in_memory: old.in_memory,
+                zone: node.zone.clone().unwrap_or_default(),
+            })
+            .collect();
 
-        let causes = BTreeSet::from_iter(
-            deployments
-                .iter()
-                .flat_map(|deployment| replacement_causes(new, texts.get(&new.name), deployment)),
-        );
+        let causes: BTreeSet<_> = deployments
+            .iter()
+            .flat_map(|deployment| replacement_causes(new, texts.get(&new.name), deployment))
+            .collect();
         figures.replaced_because =
             (!causes.is_empty()).then(|| causes.into_iter().map(str::to_owned).collect());
     }

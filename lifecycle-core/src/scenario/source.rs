@@ -143,18 +143,21 @@ fn align_cluster_specs(
 
     let mut causes = rebuilds.iter().flat_map(|rebuild| &rebuild.because);
     let note = "Assumes that the change to `cluster_profile` affects the OS or Kubernetes pack. Other packs are updated without replacing nodes.";
-    Vec::from_iter(
-        causes
-            .any(|path| path.starts_with("/cluster_profile"))
-            .then(|| note.to_owned()),
-    )
+    causes
+        .any(|path| path.starts_with("/cluster_profile"))
+        .then(|| note.to_owned())
+        .collect()
 }
 
 /// Returns `after` with the text of `before` wherever a list means the same. `apply` does this for Cluster API, which
 /// compares lists literally.
 fn with_equivalent_lists_of(after: &ClusterDocument, before: &ClusterDocument) -> ClusterDocument {
     let keep = |new: &mut Vec<String>, old: &Vec<String>, normalize: fn(&str) -> String| {
-        let set = |list: &[String]| BTreeSet::from_iter(list.iter().map(|entry| normalize(entry)));
+        let set = |list: &[String]| {
+            list.iter()
+                .map(|entry| normalize(entry))
+                .collect::<BTreeSet<_>>()
+        };
         if set(new) == set(old) {
             new.clone_from(old);
         }

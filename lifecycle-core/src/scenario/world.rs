@@ -86,7 +86,12 @@ pub(super) fn world_before_change(
     add_nodes(&mut world, &placed, &hardware);
     world.desired.clusters.push(current.clone());
 
-    for id in BTreeSet::from_iter(current.pcg_id.iter().chain(&target.pcg_id)) {
+    for id in current
+        .pcg_id
+        .iter()
+        .chain(&target.pcg_id)
+        .collect::<BTreeSet<_>>()
+    {
         // The gateway's node is not in the world, so its pool would otherwise claim one of the spare machines.
         let pool = PoolSpec {
             tags: vec![GATEWAY_TAG.to_owned()],
@@ -162,7 +167,7 @@ impl MachineFactory<'_> {
     fn build_machine(&self, pool: &PoolSpec, index: usize) -> Machine {
         let zone = pool.azs.get(index % pool.azs.len().max(1));
         let most = |of: fn(&PoolSpec) -> u32| self.0.iter().map(|pool| of(pool)).max().unwrap_or(0);
-        let tags = BTreeSet::from_iter(self.0.iter().flat_map(|pool| &pool.tags));
+        let tags: BTreeSet<_> = self.0.iter().flat_map(|pool| &pool.tags).collect();
         Machine {
             cpu: most(|pool| pool.min_cpu),
             mem_mib: most(|pool| pool.min_mem_mib),
@@ -184,12 +189,11 @@ fn with_numbered_name(machine: Machine, prefix: &str, number: usize) -> Machine 
 
 /// Makes each zone's MachineDeployment a pool of its own.
 fn split_by_zone(cluster: &ClusterSpec) -> ClusterSpec {
-    let mut workers = Vec::from_iter(
-        cluster
-            .workers
-            .iter()
-            .flat_map(|pool| pool.split_into_deployments(cluster.managed_by)),
-    );
+    let mut workers: Vec<_> = cluster
+        .workers
+        .iter()
+        .flat_map(|pool| pool.split_into_deployments(cluster.managed_by))
+        .collect();
     for pool in workers
         .iter_mut()
         .filter(|pool| pool.has_deployment_per_zone(cluster.managed_by))

@@ -55,7 +55,10 @@ impl MaintenanceWindow {
         let half = [("am", 0), ("pm", 12)]
             .into_iter()
             .find_map(|(suffix, hours)| Some((text.strip_suffix(suffix)?.trim_end(), hours)));
-        let parts = Vec::from_iter(half.map_or(&*text, |(digits, _)| digits).split(':'));
+        let parts: Vec<_> = half
+            .map_or(&*text, |(digits, _)| digits)
+            .split(':')
+            .collect();
         let mut time = [0; 3];
         for (index, part) in parts.iter().enumerate() {
             let is_number =

@@ -205,14 +205,16 @@ impl ProfileDocument {
             ("packs", self.packs.len()),
         ];
         let empty = lengths.into_iter().filter(|(_, length)| *length == 0);
-        let mut findings = Vec::from_iter(empty.map(|(field, _)| {
-            Finding::new(
-                Code::Required,
-                format!("/{field}"),
-                format!("`{field}` is empty"),
-            )
-            .hint(format!("add a value after `{field}:`"))
-        }));
+        let mut findings: Vec<_> = empty
+            .map(|(field, _)| {
+                Finding::new(
+                    Code::Required,
+                    format!("/{field}"),
+                    format!("`{field}` is empty"),
+                )
+                .hint(format!("add a value after `{field}:`"))
+            })
+            .collect();
 
         findings.extend(duplicate_name_findings(
             "/packs",
@@ -265,12 +267,14 @@ fn duplicate_name_findings<'a>(
 ) -> Vec<Finding> {
     let mut seen = BTreeSet::new();
     let repeated = names.enumerate().filter(|(_, name)| !seen.insert(*name));
-    Vec::from_iter(repeated.map(|(index, name)| {
-        Finding::new(
-            Code::DuplicateField,
-            format!("{list}/{index}/name"),
-            format!("\"{name}\" is listed twice"),
-        )
-        .hint("remove or rename one of the two")
-    }))
+    repeated
+        .map(|(index, name)| {
+            Finding::new(
+                Code::DuplicateField,
+                format!("{list}/{index}/name"),
+                format!("\"{name}\" is listed twice"),
+            )
+            .hint("remove or rename one of the two")
+        })
+        .collect()
 }

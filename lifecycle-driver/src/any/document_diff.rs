@@ -149,7 +149,7 @@ fn describe_patch_diff(diff: &FieldDiff) -> Option<(String, String)> {
     let (_, path) = in_pack
         .split_once('/')
         .filter(|(field, _)| PACK_EDITS.contains(field))?;
-    let keys = Vec::from_iter(path.split('/').map(unescape_pointer));
+    let keys: Vec<_> = path.split('/').map(unescape_pointer).collect();
     let [old, new] = [&diff.current, &diff.desired].map(|value| match value {
         Value::Null => "(not set)".to_owned(),
         Value::String(text) => {
@@ -158,7 +158,10 @@ fn describe_patch_diff(diff: &FieldDiff) -> Option<(String, String)> {
         _ => "(a map)".to_owned(),
     });
 
-    let shown_keys = Vec::from_iter(keys.iter().map(|key| pack_values::redact_key(key)));
+    let shown_keys: Vec<_> = keys
+        .iter()
+        .map(|key| pack_values::redact_key(key))
+        .collect();
     let field = unescape_pointer(diff.path.strip_suffix(path)?.trim_start_matches('/'));
     Some((field + &shown_keys.join("/"), format!("{old} → {new}")))
 }

@@ -125,13 +125,12 @@ fn shared_user_data_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<F
     let (Ok(before), Ok(after)) = (before.pools(), after.pools()) else {
         return Vec::new();
     };
-    let earlier = BTreeMap::from_iter(
-        before
-            .document
-            .pools
-            .iter()
-            .map(|pool| (&pool.name, before.user_data_path(pool))),
-    );
+    let earlier: BTreeMap<_, _> = before
+        .document
+        .pools
+        .iter()
+        .map(|pool| (&pool.name, before.user_data_path(pool)))
+        .collect();
     let mut reported = BTreeSet::new();
     let warnings = after.document.pools.iter().enumerate().filter_map(|(index, pool)| {
 let path = after.user_data_path(pool)?;
@@ -281,9 +280,9 @@ display_as_plan!(OfflinePreview);
 /// Converts the engine's paths, which refer to a cluster's workers, to paths in a machine pools document.
 fn point_to_pool_fields(plan: &mut Plan, document: &PoolsDocument) {
     let pools = document.pools.iter().enumerate();
-    let indexes = BTreeMap::from_iter(
-        pools.map(|(index, pool)| (cluster_pool_key(&document.name, &pool.name), index)),
-    );
+    let indexes: BTreeMap<_, _> = pools
+        .map(|(index, pool)| (cluster_pool_key(&document.name, &pool.name), index))
+        .collect();
     for finding in plan.blockers.iter_mut().chain(&mut plan.risks) {
         if let Some(rest) = finding.path.strip_prefix("/workers/") {
             finding.path = format!("/pools/{rest}");

@@ -40,7 +40,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
     };
 
     let mut in_other_regions = BTreeSet::new();
-    let clusters = BTreeSet::from_iter(machines.iter().map(namespace_and_cluster));
+    let clusters: BTreeSet<_> = machines.iter().map(namespace_and_cluster).collect();
     for (namespace, cluster) in clusters {
         if is_in_other_region(context, namespace, cluster).await {
             in_other_regions.insert((namespace, cluster));

@@ -128,7 +128,7 @@ pub(super) async fn simulate_rollout(
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
 
     let outdated = observed.outdated_nodes();
-    let by_name = BTreeMap::from_iter(status.nodes.iter().map(|node| (&node.name, node)));
+    let by_name: BTreeMap<_, _> = status.nodes.iter().map(|node| (&node.name, node)).collect();
     for node in &mut world.observed.nodes {
         if let Some(seen) = by_name.get(&node.id)
             && let Some(zone) = observed.deployment_zone(&seen.uid)
@@ -201,11 +201,13 @@ fn observed_cluster_spec(
             .deployments
             .iter()
             .filter(|deployment| pool_name(deployment) == pool.id);
-        let zones = Vec::from_iter(deployments.map(|deployment| {
-            deployment
-                .str_at("/spec/template/spec/failureDomain")
-                .to_owned()
-        }));
+        let zones: Vec<_> = deployments
+            .map(|deployment| {
+                deployment
+                    .str_at("/spec/template/spec/failureDomain")
+                    .to_owned()
+            })
+            .collect();
         if !zones.is_empty() && zones.iter().all(|zone| !zone.is_empty()) {
             pool.azs = zones;
         }

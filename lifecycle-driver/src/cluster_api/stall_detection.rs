@@ -131,7 +131,11 @@ fn extract_maas_error_text(message: &str) -> String {
         .split_once("message: ")
         .map_or(message, |parts| parts.1);
     let text = match serde_json::from_str::<BTreeMap<String, Vec<String>>>(text) {
-        Ok(by_field) => Vec::from_iter(by_field.into_values().flatten()).join("; "),
+        Ok(by_field) => by_field
+            .into_values()
+            .flatten()
+            .collect::<Vec<_>>()
+            .join("; "),
         Err(_) => flatten_message(text),
     };
     text.trim_end_matches('.').to_owned()

@@ -102,7 +102,7 @@ pub(super) fn strip_markdown_fence(text: &str) -> Cow<'_, str> {
         return Cow::Borrowed(text);
     }
     let blank_fence = |line| if is_fence(&line) { "" } else { line };
-    Cow::Owned(Vec::from_iter(text.lines().map(blank_fence)).join("\n"))
+    Cow::Owned(text.lines().map(blank_fence).collect::<Vec<_>>().join("\n"))
 }
 
 type Detector = fn(Line<'_>) -> Option<Cause>;

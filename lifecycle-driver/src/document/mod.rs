@@ -109,7 +109,7 @@ fn read_document<D>(text: &str, read: Read<D>) -> Result<(D, Positions), Documen
 /// Puts one finding on each line of the message, and all of them under `problems` in the details.
 impl From<DocumentError> for Error {
     fn from(error: DocumentError) -> Self {
-        let mut problems = Vec::from_iter(error.findings.iter().cloned().map(Problem::from));
+        let mut problems: Vec<_> = error.findings.iter().cloned().map(Problem::from).collect();
         problems
             .iter_mut()
             .for_each(|problem| problem.set_file(&error.file));

@@ -86,7 +86,7 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
 
     let decode_utf16 = |from: fn([u8; 2]) -> u16| {
         let to_unit = |pair: &[u8]| from([pair[0], pair.get(1).copied().unwrap_or_default()]);
-        String::from_utf16(&Vec::from_iter(bytes[2..].chunks(2).map(to_unit))).ok()
+        String::from_utf16(&bytes[2..].chunks(2).map(to_unit).collect::<Vec<_>>()).ok()
     };
     let text = match bytes {
         [0xff, 0xfe, ..] => decode_utf16(u16::from_le_bytes),

@@ -144,7 +144,7 @@ pub(super) fn order_documents(documents: &[DocumentArg]) -> Result<String, Error
     let ordered = DocumentSet::new(documents)?.into_iter();
     let ordered = ordered
         .map(|document| json!({"index": indices[&identity(&document)], "kind": document.kind()}));
-    to_json(&Vec::from_iter(ordered))
+    to_json(&ordered.collect::<Vec<_>>())
 }
 
 pub(super) async fn run_query(

@@ -121,14 +121,17 @@ impl Claims {
 
     /// Claims the machine of each node that can be identified.
     pub(crate) fn match_nodes(&mut self, machines: &[Machine]) {
-        let mut nodes = Vec::from_iter(
-            self.clusters
-                .iter_mut()
-                .flat_map(|cluster| &mut cluster.nodes),
-        );
+        let mut nodes: Vec<_> = self
+            .clusters
+            .iter_mut()
+            .flat_map(|cluster| &mut cluster.nodes)
+            .collect();
         match_nodes(
             &mut nodes,
-            &Vec::from_iter(machines.iter().map(MachineIdentity::from)),
+            &machines
+                .iter()
+                .map(MachineIdentity::from)
+                .collect::<Vec<_>>(),
         );
         for cluster in &self.clusters {
             for node in &cluster.nodes {

@@ -64,7 +64,13 @@ pub struct HeldMachine {
 
 impl fmt::Display for HeldMachine {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let name = Vec::from_iter(self.holder_name.iter().chain(&self.pool).cloned()).join("/");
+        let name = self
+            .holder_name
+            .iter()
+            .chain(&self.pool)
+            .cloned()
+            .collect::<Vec<_>>()
+            .join("/");
         let holder = format!("{} {name}", self.holder);
         write_escaped!(
             f,

@@ -103,7 +103,7 @@ pub(crate) async fn add_provider_claims(
                 .flat_map(|address| &address.ip)
                 .any(|ip| machine.ip_addresses.contains(ip))
         };
-        let machines = Vec::from_iter(machines.iter().filter(is_target));
+        let machines: Vec<_> = machines.iter().filter(is_target).collect();
         if machines.is_empty() || machines.iter().any(|machine| claims.of(machine).is_some()) {
             continue;
         }
@@ -148,11 +148,10 @@ pub(crate) async fn add_provider_claims(
         return Ok(());
     }
 
-    let workers = Vec::from_iter(
-        machines
-            .iter()
-            .filter(|machine| has_provider_swap_size(machine) && claims.of(machine).is_none()),
-    );
+    let workers: Vec<_> = machines
+        .iter()
+        .filter(|machine| has_provider_swap_size(machine) && claims.of(machine).is_none())
+        .collect();
     let compared = control_planes
         .iter()
         .map(|plane| &plane.machines[0])
@@ -167,11 +166,10 @@ pub(crate) async fn add_provider_claims(
     };
 
     for worker in workers {
-        let planes = Vec::from_iter(
-            control_planes
-                .iter()
-                .filter(|plane| allocator(plane.machines[0]) == allocator(worker)),
-        );
+        let planes: Vec<_> = control_planes
+            .iter()
+            .filter(|plane| allocator(plane.machines[0]) == allocator(worker))
+            .collect();
         let claim = claim_worker(maas, worker, &planes).await?;
         claims
             .by_system_id

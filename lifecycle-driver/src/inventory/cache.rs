@@ -62,7 +62,7 @@ pub(crate) fn restrict_filter(
     let Some(ids) = only else {
         return vec![filter];
     };
-    let ids = Vec::from_iter(ids.iter().cloned());
+    let ids: Vec<_> = ids.iter().cloned().collect();
     ids.chunks(MAX_FILTER_VALUES)
         .map(|ids| filter.clone().system_id(ids.to_vec()))
         .collect()
@@ -80,12 +80,11 @@ pub(crate) fn merge_machines<M: Borrow<Machine>>(
     };
 
     // If a machine is listed twice, its first entry counts.
-    let mut fresh = BTreeMap::from_iter(
-        response
-            .into_iter()
-            .rev()
-            .map(|machine| (machine.borrow().system_id.clone(), machine)),
-    );
+    let mut fresh: BTreeMap<_, _> = response
+        .into_iter()
+        .rev()
+        .map(|machine| (machine.borrow().system_id.clone(), machine))
+        .collect();
     list.retain_mut(
         |machine| match fresh.remove(&M::borrow(machine).system_id) {
             Some(now) => {

@@ -41,7 +41,7 @@ pub(crate) fn predict_moves(
         machine.status == MachineStatus::Ready && !machine.locked
             || moves.released.contains(&machine.system_id)
     };
-    let mut free = Vec::from_iter(machines.iter().filter(is_free));
+    let mut free: Vec<_> = machines.iter().filter(is_free).collect();
     free.sort_by_key(|machine| {
         (
             u64::from(machine.cpu) * 1024 + u64::from(machine.mem_mib),
@@ -82,7 +82,7 @@ fn leaving_nodes<'n>(
     plan: &SavedPlan,
     nodes: &'n [ObservedNode],
 ) -> Vec<&'n ObservedNode> {
-    let listed = BTreeSet::from_iter(plan.lost.iter().map(|resource| &resource.uid));
+    let listed: BTreeSet<_> = plan.lost.iter().map(|resource| &resource.uid).collect();
     let (mut leaving, others): (Vec<_>, Vec<_>) =
         nodes.iter().partition(|node| listed.contains(&node.uid));
 
@@ -91,8 +91,11 @@ fn leaving_nodes<'n>(
             let mut names = pool.remove_first.iter();
             names.any(|name| name.split('.').next() == Some(&node.name))
         };
-        let mut candidates =
-            Vec::from_iter(others.iter().copied().filter(|node| node.pool == pool.name));
+        let mut candidates: Vec<_> = others
+            .iter()
+            .copied()
+            .filter(|node| node.pool == pool.name)
+            .collect();
         candidates.sort_by_key(|node| !is_named(node));
         candidates.truncate(
             plan.chosen

@@ -168,7 +168,7 @@ impl Forecast {
                     .as_ref()
                     .is_some_and(|pool| names.contains(&pool.name))
         };
-        let mut machines = Vec::from_iter(lists.machines.iter().filter(is_wanted).cloned());
+        let mut machines: Vec<_> = lists.machines.iter().filter(is_wanted).cloned().collect();
         if let Some(effects) = self.effects() {
             for machine in &mut machines {
                 effects.apply_to(machine);

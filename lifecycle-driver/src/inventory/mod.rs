@@ -339,7 +339,10 @@ async fn list_resource_pool_machines(
     cache: &MachineListCache,
     forecast: &Forecast,
 ) -> Result<Vec<maas_client::Machine>, Error> {
-    let mut wanted = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    let mut wanted: BTreeSet<_> = spec
+        .pools()
+        .map(|pool| pool.resource_pool.clone())
+        .collect();
     // MAAS rejects the whole request if one resource pool is unknown. An empty name means any resource pool.
     wanted.retain(|pool| pool.is_empty() || known_pools.contains(pool));
     if wanted.is_empty() {
@@ -355,7 +358,7 @@ async fn list_resource_pool_machines(
     let filter = if wanted.contains("") {
         MachineFilter::new()
     } else {
-        MachineFilter::new().pool(Vec::from_iter(wanted))
+        MachineFilter::new().pool(wanted.collect::<Vec<_>>())
     };
     cache.list(maas, filter).await
 }

@@ -44,7 +44,7 @@ fn describe_reserved_machines(
     let sent = least_sent_constraints(pool, managed_by);
 
     // A pool that selects a reserving tag asks for those machines.
-    let named = Vec::from_iter(pool.tags.iter().map(String::as_str));
+    let named: Vec<_> = pool.tags.iter().map(String::as_str).collect();
     let matching = machines.iter().filter(|machine| machine.fits(&sent));
     let described = matching
         .filter(|machine| may_be_allocated(machine))

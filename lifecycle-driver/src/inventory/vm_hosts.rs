@@ -255,11 +255,10 @@ impl Guests {
         let guests = system_ids
             .into_iter()
             .filter_map(|host_id| self.0.get(host_id));
-        let guests = Vec::from_iter(
-            guests
-                .flatten()
-                .map(|(guest, host)| format!("{guest} on {host}")),
-        );
+        let guests: Vec<_> = guests
+            .flatten()
+            .map(|(guest, host)| format!("{guest} on {host}"))
+            .collect();
         let error =
             Error::refused(VM_HOST_IN_USE, message).with_evidence("running VMs", guests.join(", "));
         (!guests.is_empty()).then_some(error)

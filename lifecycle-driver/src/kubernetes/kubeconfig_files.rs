@@ -111,10 +111,10 @@ impl KubeconfigFiles {
 
     /// Returns the name of the only context. The current one of several may be a cluster that the user does not mean.
     pub(super) fn only_context(&self) -> Result<String, Error> {
-        let names = Vec::from_iter(
-            self.entries_of_kind("context")
-                .filter_map(|(_, entry)| non_empty_string(entry, "name")),
-        );
+        let names: Vec<_> = self
+            .entries_of_kind("context")
+            .filter_map(|(_, entry)| non_empty_string(entry, "name"))
+            .collect();
         if let [name] = &*names {
             return Ok(name.clone());
         }

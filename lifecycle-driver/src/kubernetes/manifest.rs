@@ -16,7 +16,7 @@ const ESCAPED_IN_NAMES: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').
 
 /// Returns the objects of a manifest, with namespaces and CRDs first. `None` unless it consists of named objects.
 pub(crate) fn parse_objects(text: &str) -> Option<Vec<Value>> {
-    let lines = Vec::from_iter(text.lines());
+    let lines: Vec<_> = text.lines().collect();
     let mut objects = Vec::new();
     for mut tree in read_trees(text).ok()? {
         read_octal_numbers(&mut tree, &lines);

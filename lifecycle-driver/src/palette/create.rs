@@ -458,7 +458,9 @@ async fn send_create_cluster(
         .profiles
         .iter()
         .flat_map(|profiles| &profiles.resolved);
-    let copies = Vec::from_iter(profiles.map(|resolved| published_copy(&resolved.profile)));
+    let copies: Vec<_> = profiles
+        .map(|resolved| published_copy(&resolved.profile))
+        .collect();
     options
         .annotations
         .extend(context.palette.baselines_annotation(&copies).await?);

@@ -47,12 +47,11 @@ pub(super) async fn validate_new_cluster(
     account_uid: Option<&str>,
     inventory: &PaletteInventory,
 ) -> Vec<Problem> {
-    let profiles = Vec::from_iter(
-        inventory
-            .profiles
-            .iter()
-            .flat_map(|profiles| &profiles.resolved),
-    );
+    let profiles: Vec<_> = inventory
+        .profiles
+        .iter()
+        .flat_map(|profiles| &profiles.resolved)
+        .collect();
     // Palette does not know a planned profile. `apply` checks the cluster again after it has published the profile.
     if profiles.iter().any(|resolved| resolved.is_planned) {
         return Vec::new();

@@ -154,12 +154,11 @@ fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
     let mut omitted = Vec::new();
     let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
     let mut add = |owner: &str, fields: &[(bool, &str)]| {
-        let names = Vec::from_iter(
-            fields
-                .iter()
-                .filter(|(is_set, _)| *is_set)
-                .map(|(_, name)| *name),
-        );
+        let names: Vec<_> = fields
+            .iter()
+            .filter(|(is_set, _)| *is_set)
+            .map(|(_, name)| *name)
+            .collect();
         if !names.is_empty() {
             omitted.push(format!(
                 "the document omits these settings of {owner}: {}",

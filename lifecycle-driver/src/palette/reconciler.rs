@@ -132,7 +132,7 @@ impl<'a> UpdateReconciler<'a> {
             unchanged_pools: if diff.resumes_approved_repave() {
                 BTreeSet::new()
             } else {
-                BTreeSet::from_iter(diff.stored.pool_names())
+                diff.stored.pool_names().collect::<BTreeSet<_>>()
             },
             ..Self::from_parts(context, source, watch, goal, status, permit)
         }

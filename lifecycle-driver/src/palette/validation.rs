@@ -61,12 +61,15 @@ impl<'a> Validation<'a> {
         locate: impl Fn(&str) -> Option<String>,
     ) -> Vec<Problem> {
         match response {
-            Ok(found) => Vec::from_iter(found.iter().map(|rejection| {
-                let problem = self
-                    .rejection(&rejection.code, &rejection.message)
-                    .with_evidence("concerns", &rejection.subject);
-                problem.with_path(locate(&rejection.subject).unwrap_or_default())
-            })),
+            Ok(found) => found
+                .iter()
+                .map(|rejection| {
+                    let problem = self
+                        .rejection(&rejection.code, &rejection.message)
+                        .with_evidence("concerns", &rejection.subject);
+                    problem.with_path(locate(&rejection.subject).unwrap_or_default())
+                })
+                .collect::<Vec<_>>(),
             // Another run has just created it, which the create request handles.
             Err(error) if is_name_taken(&error) => Vec::new(),
             Err(error) if is_rejection(&error) => {

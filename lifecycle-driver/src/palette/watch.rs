@@ -414,27 +414,30 @@ impl NodeMachines {
         nodes: &mut [ObservedNode],
     ) -> Result<Vec<MachineSummary>, Error> {
         let key = |node: &ObservedNode| (node.uid.clone(), node.name.clone());
-        let mut nodes = Vec::from_iter(nodes.iter_mut().filter(|node| !node.name.is_empty()));
+        let mut nodes: Vec<_> = nodes
+            .iter_mut()
+            .filter(|node| !node.name.is_empty())
+            .collect();
         for node in &mut nodes {
             self.hostnames.insert(node.name.clone());
             let known = self.system_ids.get(&key(node)).cloned();
             node.system_id = node.system_id.take().or(known);
         }
-        let names = Vec::from_iter(self.hostnames.iter().cloned());
+        let names: Vec<_> = self.hostnames.iter().cloned().collect();
         let mut found = list_machines_by_filter(MachineFilter::hostname, &names, maas).await?;
         match_nodes(
             &mut nodes,
-            &Vec::from_iter(found.iter().map(MachineIdentity::from)),
+            &found.iter().map(MachineIdentity::from).collect::<Vec<_>>(),
         );
 
         // MAAS cannot filter by address, so the whole region is read, but only once for each node.
         let lost = nodes
             .iter()
             .filter(|node| node.system_id.is_none() && !node.addresses.is_empty());
-        let lost = Vec::from_iter(
-            lost.map(|node| node.uid.clone())
-                .filter(|uid| !self.searched.contains(uid)),
-        );
+        let lost: Vec<_> = lost
+            .map(|node| node.uid.clone())
+            .filter(|uid| !self.searched.contains(uid))
+            .collect();
         if !lost.is_empty() {
             let all = maas
                 .machines()
@@ -444,7 +447,7 @@ impl NodeMachines {
             all.retain(|machine| machine.owner.is_some() || machine.status == NodeStatus::Deployed);
             match_nodes(
                 &mut nodes,
-                &Vec::from_iter(all.iter().map(MachineIdentity::from)),
+                &all.iter().map(MachineIdentity::from).collect::<Vec<_>>(),
             );
             self.searched.extend(lost);
         }
@@ -456,13 +459,16 @@ impl NodeMachines {
         }
 
         found.retain(|machine| self.pools.contains_key(&machine.system_id));
-        let listed = BTreeSet::from_iter(found.iter().map(|machine| machine.system_id.clone()));
-        let unlisted = Vec::from_iter(
-            self.pools
-                .keys()
-                .filter(|id| !listed.contains(*id))
-                .cloned(),
-        );
+        let listed: BTreeSet<_> = found
+            .iter()
+            .map(|machine| machine.system_id.clone())
+            .collect();
+        let unlisted: Vec<_> = self
+            .pools
+            .keys()
+            .filter(|id| !listed.contains(*id))
+            .cloned()
+            .collect();
         let renamed = list_machines_by_filter(MachineFilter::system_id, &unlisted, maas).await?;
         self.hostnames
             .extend(renamed.iter().map(|machine| machine.hostname.clone()));

@@ -320,9 +320,9 @@ impl FieldDiff {
         };
         let only = |sign: &str, items: &[Value], others: &[Value]| {
             let items = items.iter().filter(|item| !others.contains(item));
-            Vec::from_iter(
-                items.map(|item| format!("{sign}{}", elide_middle(&format_value(item, "")))),
-            )
+            items
+                .map(|item| format!("{sign}{}", elide_middle(&format_value(item, ""))))
+                .collect::<Vec<_>>()
         };
         let removed = only("", before, after);
         let added = only("", after, before);
@@ -359,9 +359,11 @@ fn format_value(value: &Value, default: &str) -> String {
         Value::String(text) if text.is_empty() => default.to_owned(),
         Value::String(text) => text.clone(),
         Value::Array(items) if items.is_empty() => default.to_owned(),
-        Value::Array(items) => {
-            Vec::from_iter(items.iter().map(|item| format_value(item, default))).join(", ")
-        }
+        Value::Array(items) => items
+            .iter()
+            .map(|item| format_value(item, default))
+            .collect::<Vec<_>>()
+            .join(", "),
         other => other.to_string(),
     }
 }

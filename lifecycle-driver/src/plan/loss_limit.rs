@@ -223,9 +223,9 @@ fn check_total(
     }
 
     let losing = documents.values().filter(|document| document.lost > 0);
-    let parts = Vec::from_iter(
-        losing.map(|document| format!("{} in \"{}\"", document.lost, document.name)),
-    );
+    let parts: Vec<_> = losing
+        .map(|document| format!("{} in \"{}\"", document.lost, document.name))
+        .collect();
     let in_use = format_count(in_use as usize, "in-use machine");
     let message = format!("the documents together would release or redeploy {lost} of {in_use}");
     let error = Error::refused(TOO_MANY_LOST, message).with_evidence(
@@ -348,7 +348,7 @@ impl ClusterLosses {
             }
 
             let nodes = zones.iter().flat_map(|zone| &zone.replaced_nodes).cloned();
-            let nodes = BTreeSet::from_iter(nodes);
+            let nodes: BTreeSet<_> = nodes.collect();
             let replaced = self.requested.entry(name.to_owned());
             let replaced = replaced.or_insert_with(|| ReplacedNodes {
                 first: nodes.clone(),

@@ -359,7 +359,7 @@ impl PlanView {
         };
         let title = format!("{} {}", self.kind, self.name);
         let line = Line::new(LineKind::Heading, &title, "", &endpoints);
-        Vec::from_iter(self.intro.is_none().then_some(line))
+        self.intro.is_none().then_some(line).collect()
     }
 
     fn change_lines(&self) -> Vec<Line> {
@@ -434,7 +434,7 @@ impl PlanView {
     pub fn totals(&self) -> Vec<Line> {
         let totals = format!("{}. {}", self.summary, self.estimate);
         let totals = Line::new(LineKind::Heading, "Plan:", " ", totals.trim_end());
-        let mut lines = Vec::from_iter((!self.summary.is_empty()).then_some(totals));
+        let mut lines: Vec<_> = (!self.summary.is_empty()).then_some(totals).collect();
         if self.is_serial {
             lines.push(Line::plain(
                 "To replace several machines at once, raise the pool's `max_parallel`.",

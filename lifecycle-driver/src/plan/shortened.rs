@@ -47,7 +47,9 @@ impl PlanView {
             .map(|(count, noun)| (count, noun.to_owned()))
             .chain(problems)
             .filter(|(count, _)| *count > 0);
-        let omitted = Vec::from_iter(omitted.map(|(count, noun)| format_count(count, &noun)));
+        let omitted: Vec<_> = omitted
+            .map(|(count, noun)| format_count(count, &noun))
+            .collect();
 
         if !omitted.is_empty() {
             view.notes.push(format!(

@@ -44,7 +44,7 @@ pub(crate) fn with_remarks(
     text: &str,
     remarks: impl IntoIterator<Item = Option<String>>,
 ) -> String {
-    match Vec::from_iter(remarks.into_iter().flatten()).join(", ") {
+    match remarks.into_iter().flatten().collect::<Vec<_>>().join(", ") {
         remarks if remarks.is_empty() => text.to_owned(),
         remarks => format!("{text} ({remarks})"),
     }

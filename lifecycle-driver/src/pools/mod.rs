@@ -402,7 +402,7 @@ impl PoolDriver {
         name: &'a str,
         machines: impl IntoIterator<Item = impl Into<String>>,
     ) -> BoxFuture<'a, Result<DisownPreview, Error>> {
-        let machines = Vec::from_iter(machines.into_iter().map(Into::into));
+        let machines: Vec<_> = machines.into_iter().map(Into::into).collect();
         Box::pin(async move { preview_disown(&self.context, name, &machines).await })
     }
 
@@ -416,7 +416,7 @@ impl PoolDriver {
         name: &'a str,
         machines: impl IntoIterator<Item = impl Into<String>>,
     ) -> BoxFuture<'a, Result<DisownedMachines, Error>> {
-        let machines = Vec::from_iter(machines.into_iter().map(Into::into));
+        let machines: Vec<_> = machines.into_iter().map(Into::into).collect();
         Box::pin(async move { disown_machines(&self.context, name, &machines).await })
     }
 

@@ -78,7 +78,7 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     if !problems.is_empty() {
         return Check::new(NAME, "not found", problems);
     }
-    let arches = Vec::from_iter(arches).join(", ");
+    let arches = arches.collect::<Vec<_>>().join(", ");
     Check::passed(NAME, format!("{wanted} for {arches}"))
 }
 
@@ -230,7 +230,7 @@ pub(crate) fn check_machines(
             capacity.pool, capacity.need, capacity.fitting
         )
     });
-    Check::new(NAME, Vec::from_iter(pools).join("; "), problems)
+    Check::new(NAME, pools.collect::<Vec<_>>().join("; "), problems)
 }
 
 pub(crate) fn undeployable_warnings(inventory: &MaasInventory) -> impl Iterator<Item = Problem> {
@@ -299,8 +299,8 @@ pub(crate) fn ignored_constraint_warnings(
             |machine: &&Machine| machine.disk_gb.first().copied().unwrap_or(0) < pool.min_disk_gb;
         let is_other =
             |machine: &&Machine| pool.arch.as_ref().is_some_and(|arch| *arch != machine.arch);
-        let small = Vec::from_iter(fitting.clone().filter(is_small));
-        let other = Vec::from_iter(fitting.filter(is_other));
+        let small: Vec<_> = fitting.clone().filter(is_small).collect();
+        let other: Vec<_> = fitting.filter(is_other).collect();
 
         for (field, machines) in [("min_disk_gb", small), ("arch", other)] {
             let machines = match &*machines {

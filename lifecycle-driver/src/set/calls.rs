@@ -240,7 +240,10 @@ fn to_outcome(
     }
 
     failures.retain(|(_, error)| error.code() != NOT_STARTED);
-    let names = Vec::from_iter(failures.iter().map(|(document, _)| document.heading()));
+    let names: Vec<_> = failures
+        .iter()
+        .map(|(document, _)| document.heading())
+        .collect();
     let Some((_, error)) = failures.into_iter().next() else {
         let duration_s = report.duration_s();
         return Ok(SetOutcome {

@@ -159,6 +159,6 @@ pub(super) fn refuse_blocked_deletions(
             .and_then(|proposal| proposal.admit(limits, Consent::NONE))
             .err()
     });
-    let names = Vec::from_iter(targets.iter().map(|target| &*target.name));
+    let names: Vec<_> = targets.iter().map(|target| &*target.name).collect();
     refuse_all(&names, refusals.collect(), "deleted")
 }

@@ -102,7 +102,7 @@ impl DocumentSet {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if two documents describe the same resource.
     pub fn new(documents: impl IntoIterator<Item: Into<AnyDocument>>) -> Result<Self, Error> {
-        let mut documents = Vec::from_iter(documents.into_iter().map(Into::into));
+        let mut documents: Vec<_> = documents.into_iter().map(Into::into).collect();
         reject_duplicates(&documents)?;
 
         documents.sort_by_key(|document| match document.kind() {

@@ -125,7 +125,10 @@ impl DeletionReviewer for EventForwarder<'_> {
 }
 
 fn nothing_to_delete_error(missing: &[DeletionTarget]) -> Error {
-    let names = Vec::from_iter(missing.iter().map(|resource| resource.name.clone()));
+    let names: Vec<_> = missing
+        .iter()
+        .map(|resource| resource.name.clone())
+        .collect();
     Error::new(
         ErrorKind::NotFound,
         "none of the resources in the documents exists",

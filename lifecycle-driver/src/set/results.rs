@@ -57,7 +57,7 @@ impl fmt::Display for SetCheck {
                 checks.trim_end()
             )
         });
-        f.write_str(&Vec::from_iter(texts).join("\n\n"))
+        f.write_str(&texts.collect::<Vec<_>>().join("\n\n"))
     }
 }
 
@@ -339,6 +339,6 @@ impl fmt::Display for SetOutcome {
                 document.deleted_profile.as_ref().map(ToString::to_string),
             ]
         });
-        f.write_str(&Vec::from_iter(texts.flatten()).join("\n"))
+        f.write_str(&texts.flatten().collect::<Vec<_>>().join("\n"))
     }
 }

@@ -145,9 +145,15 @@ impl SetPlan {
         existing: &[DeletionTarget],
         missing: &[DeletionTarget],
     ) -> Result<Vec<SavedPlan>, Error> {
-        let mismatch =
-            || self.mismatch_error(&Vec::from_iter(existing.iter().map(|target| &*target.name)));
-        let mut unused = Vec::from_iter(&self.plans);
+        let mismatch = || {
+            self.mismatch_error(
+                &existing
+                    .iter()
+                    .map(|target| &*target.name)
+                    .collect::<Vec<_>>(),
+            )
+        };
+        let mut unused: Vec<_> = (&self.plans).into_iter().collect();
 
         let mut plans = Vec::new();
         for target in existing {
@@ -166,7 +172,12 @@ impl SetPlan {
     }
 
     fn mismatch_error(&self, names: &[&str]) -> Error {
-        let planned = Vec::from_iter(self.plans.iter().map(|plan| &*plan.name)).join("\", \"");
+        let planned = self
+            .plans
+            .iter()
+            .map(|plan| &*plan.name)
+            .collect::<Vec<_>>()
+            .join("\", \"");
         let reason = match &*names.join("\", \"") {
             _ if self.plans.is_empty() => "the file contains no plan".to_owned(),
             "" if self

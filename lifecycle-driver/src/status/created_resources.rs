@@ -262,11 +262,10 @@ impl Created {
 
     /// Calls [`put`](Self::put) for many distinct resources, in one pass.
     pub(crate) fn put_all(&mut self, resources: Vec<Resource>) {
-        let keys = BTreeSet::from_iter(
-            resources
-                .iter()
-                .map(|resource| (resource.kind, &*resource.name)),
-        );
+        let keys: BTreeSet<_> = resources
+            .iter()
+            .map(|resource| (resource.kind, &*resource.name))
+            .collect();
         self.0
             .retain(|resource| !keys.contains(&(resource.kind, &*resource.name)));
         self.0.extend(resources);

@@ -220,13 +220,12 @@ impl Status {
             }
         }
 
-        let old_machines = BTreeMap::from_iter(
-            before
-                .machines
-                .iter()
-                .rev()
-                .map(|machine| (&machine.system_id, machine)),
-        );
+        let old_machines: BTreeMap<_, _> = before
+            .machines
+            .iter()
+            .rev()
+            .map(|machine| (&machine.system_id, machine))
+            .collect();
         for machine in &self.machines {
             let known = old_machines.get(&machine.system_id);
             if known.is_none_or(|m| m.label != machine.label) {
@@ -248,7 +247,12 @@ impl Status {
             zone: node.zone.clone(),
         };
         let [old_nodes, new_nodes] = [before, self].map(|status| {
-            BTreeMap::from_iter(status.nodes.iter().rev().map(|node| (&node.uid, node)))
+            status
+                .nodes
+                .iter()
+                .rev()
+                .map(|node| (&node.uid, node))
+                .collect::<BTreeMap<_, _>>()
         });
 
         // A machine can be reused between two snapshots, so report removed nodes first.

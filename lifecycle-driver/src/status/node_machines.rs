@@ -78,7 +78,10 @@ pub(crate) fn match_nodes(nodes: &mut [&mut ObservedNode], machines: &[MachineId
         let named = namesakes(node).into_iter().flatten();
         node.system_id = only_id(named.filter(|machine| !machine.contradicts_addresses_of(node)));
     }
-    let taken = BTreeSet::from_iter(nodes.iter().filter_map(|node| node.system_id.clone()));
+    let taken: BTreeSet<_> = nodes
+        .iter()
+        .filter_map(|node| node.system_id.clone())
+        .collect();
     for node in nodes.iter_mut().filter(|node| node.system_id.is_none()) {
         // If its machine was redeployed, a dead node still lists an address that another machine may have by now.
         if node.ready || namesakes(node).is_none() {

@@ -92,7 +92,7 @@ impl EngineInput<'_> {
             let by_machine = named
                 .clone()
                 .map(|node| (node.system_id.as_ref().unwrap_or(&node.name), node));
-            let by_machine = BTreeMap::from_iter(by_machine);
+            let by_machine: BTreeMap<_, _> = by_machine.collect();
             for machine in &mut observed.machines {
                 let node = [&machine.system_id, &machine.hostname]
                     .into_iter()
@@ -120,16 +120,18 @@ impl EngineInput<'_> {
 /// Only the document's resource pools are listed, but the engine also needs the machines of nodes that are in another
 /// one. These get no resource pool or hardware, so the plan never allocates them again.
 fn add_unlisted_node_machines(machines: &mut Vec<Machine>, status: &Status) {
-    let listed = BTreeSet::from_iter(machines.iter().map(|machine| &machine.system_id));
+    let listed: BTreeSet<_> = machines.iter().map(|machine| &machine.system_id).collect();
     let unlisted = status
         .unreleased_machines()
         .filter(|machine| !listed.contains(&machine.system_id));
-    let unlisted = Vec::from_iter(unlisted.map(|machine| Machine {
-        system_id: machine.system_id.clone(),
-        hostname: machine.hostname.clone(),
-        status: machine.status,
-        ..Machine::default()
-    }));
+    let unlisted: Vec<_> = unlisted
+        .map(|machine| Machine {
+            system_id: machine.system_id.clone(),
+            hostname: machine.hostname.clone(),
+            status: machine.status,
+            ..Machine::default()
+        })
+        .collect();
     machines.extend(unlisted);
 }
 

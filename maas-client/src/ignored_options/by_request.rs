@@ -160,7 +160,11 @@ fn check_bridge_settings(form: &Form) {
 /// MAAS reads only the last `destinations` field, and splits it at commas (`forms/clone.py`).
 fn join_destinations(form: &mut Form) {
     if let Some(Value::Array(system_ids)) = form.get("destinations") {
-        let joined = Vec::from_iter(system_ids.iter().filter_map(Value::as_str)).join(",");
+        let joined = system_ids
+            .iter()
+            .filter_map(Value::as_str)
+            .collect::<Vec<_>>()
+            .join(",");
         form.insert("destinations".to_owned(), joined.into());
     }
 }

@@ -81,7 +81,7 @@ fn interface_has_value(
         "parent" | "parents" => {
             let all = node.interface_set.iter();
             let parents = all.filter(|other| interface.parents.contains(&other.name));
-            Value::from_iter(parents.map(|parent| parent.id))
+            parents.map(|parent| parent.id).collect::<Value>()
         }
         _ => json!(parameter(option)),
     };

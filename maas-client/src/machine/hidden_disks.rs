@@ -70,7 +70,7 @@ impl HiddenDisks {
 
     /// Returns a phrase such as `sdb, which pool "lab/db" keeps`.
     pub fn describe(&self) -> String {
-        let names = Vec::from_iter(self.kept.iter().cloned()).join(", ");
+        let names = self.kept.iter().cloned().collect::<Vec<_>>().join(", ");
         let pool = self
             .tag
             .trim_start_matches(RESERVING_TAG)

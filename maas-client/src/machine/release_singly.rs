@@ -68,7 +68,7 @@ pub(super) async fn release(
 
 /// Gets each machine once. Unlike a list, these requests tell another user's machine from an unknown machine.
 async fn get_distinct(api: &Machines, names: &[String]) -> Result<Vec<Machine>, Error> {
-    let requests = Vec::from_iter(names.iter().map(|name| api.get(name)));
+    let requests: Vec<_> = names.iter().map(|name| api.get(name)).collect();
     let responses = join_all(requests).await;
 
     let mut machines = Vec::new();
@@ -123,7 +123,10 @@ fn with_progress(error: Error, failed: &Machine, released: &[&Machine]) -> Error
         return error;
     }
 
-    let hostnames = Vec::from_iter(released.iter().map(|machine| machine.hostname.as_str()));
+    let hostnames: Vec<_> = released
+        .iter()
+        .map(|machine| machine.hostname.as_str())
+        .collect();
     error
         .with_evidence("already released", hostnames.join(", "))
         .with_retryable(false)

@@ -23,7 +23,9 @@ impl ClusterHandle {
         let response = self.client.call(Method::GET, &path, &[], None).await?;
         let packs = array_items(&response["profiles"])
             .flat_map(|profile| array_items(&profile["spec"]["packs"]));
-        let all = Vec::from_iter(packs.flat_map(|pack| array_items(&pack["spec"]["manifests"])));
+        let all: Vec<_> = packs
+            .flat_map(|pack| array_items(&pack["spec"]["manifests"]))
+            .collect();
 
         let manifests = pack.manifests.iter().map(|manifest| {
             let found = all

@@ -199,10 +199,9 @@ fn describe_pack_update(current: Option<&Pack>, pack: &Pack, values: &str) -> Ve
     let Some(current) = current else {
         return vec![format!("  + pack {name}  {version}")];
     };
-    let mut changes = Vec::from_iter(
-        (!current.has_version_of(pack))
-            .then(|| format!("{} → {version}", current.resolved_version())),
-    );
+    let mut changes: Vec<_> = (!current.has_version_of(pack))
+        .then(|| format!("{} → {version}", current.resolved_version()))
+        .collect();
     match (Values::parse(&current.values), Values::parse(values)) {
         (Ok(old), Ok(new)) => changes.extend(old.changes_to(&new).iter().map(ToString::to_string)),
         _ => changes.extend((current.values != values).then(|| "values".to_owned())),

@@ -192,10 +192,9 @@ impl PackUpdate<'_> {
 
     /// Reads Palette's own flags for overridden values and manifests, as a list of `v1PackConfigSpec`.
     async fn fetch_override_flags(&self) -> Result<Vec<Value>, Error> {
-        let pack = String::from_iter(url::form_urlencoded::byte_serialize(
-            self.current.name.as_bytes(),
-        ))
-        .replace('+', "%20");
+        let pack = url::form_urlencoded::byte_serialize(self.current.name.as_bytes())
+            .collect::<String>()
+            .replace('+', "%20");
         let path = format!(
             "/v1/spectroclusters/{}/profiles/{}/packs/{pack}/config",
             self.cluster.uid.resolve(&self.cluster.client).await?,

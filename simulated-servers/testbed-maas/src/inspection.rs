@@ -48,8 +48,8 @@ impl Region {
                 };
                 (key, object.clone())
             });
-            (kind.trim_end_matches('/'), Value::from_iter(objects))
+            (kind.trim_end_matches('/'), objects.collect::<Value>())
         });
-        Value::from_iter(kinds)
+        kinds.collect()
     }
 }

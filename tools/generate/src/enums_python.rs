@@ -98,8 +98,9 @@ fn add_enum<'a>(
     source: &str,
     members: impl Iterator<Item = (&'a str, &'a str)>,
 ) -> Result<(), String> {
-    let members =
-        Vec::from_iter(members.map(|(name, value)| (member_name(name), value.to_owned())));
+    let members: Vec<_> = members
+        .map(|(name, value)| (member_name(name), value.to_owned()))
+        .collect();
     if members.len() < 2 {
         return Ok(());
     }

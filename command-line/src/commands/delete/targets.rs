@@ -104,11 +104,10 @@ impl DeleteArguments {
             ("--force", self.force.is_some(), OptionScope::Clusters),
             self.backend.first_given_backend_flag(),
         ];
-        let kinds = Vec::from_iter(
-            requested
-                .iter()
-                .map(|operand| operand.kind.unwrap_or(DocumentKind::Cluster)),
-        );
+        let kinds: Vec<_> = requested
+            .iter()
+            .map(|operand| operand.kind.unwrap_or(DocumentKind::Cluster))
+            .collect();
         inapplicable_options::reject_options_of_other_kinds(&given, &kinds)?;
         if self.force.is_some() && kinds.iter().any(|kind| *kind != DocumentKind::Cluster) {
             let error = Error::invalid_input("`--force` applies only to clusters");

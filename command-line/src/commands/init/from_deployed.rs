@@ -72,7 +72,10 @@ pub(super) async fn run(
             .into());
     }
 
-    let pools = Vec::from_iter(pool_names(&groups, selection).into_iter().zip(&groups));
+    let pools: Vec<_> = pool_names(&groups, selection)
+        .into_iter()
+        .zip(&groups)
+        .collect();
     let mut text = format!("{HEADER}name: {}\n\npools:\n", quote_yaml(&name));
     text.extend(
         pools
@@ -155,7 +158,9 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
             .into_iter()
             .flatten()
             .flat_map(|part| part.split(|letter: char| !letter.is_ascii_alphanumeric()));
-        let mut name = Vec::from_iter(words.filter(|word| !word.is_empty()))
+        let mut name = words
+            .filter(|word| !word.is_empty())
+            .collect::<Vec<_>>()
             .join("-")
             .to_lowercase();
         if !name.starts_with(char::is_alphabetic) {
@@ -174,7 +179,11 @@ fn pool_names(groups: &BTreeMap<Group, Vec<&Machine>>, selection: &AdoptOptions)
 fn yaml_list<'a>(items: impl IntoIterator<Item = &'a String>) -> String {
     format!(
         "[{}]",
-        Vec::from_iter(items.into_iter().map(|item| quote_yaml(item))).join(", ")
+        items
+            .into_iter()
+            .map(|item| quote_yaml(item))
+            .collect::<Vec<_>>()
+            .join(", ")
     )
 }
 
@@ -184,12 +193,21 @@ fn render_pool(
     machines: &[&Machine],
     selection: &AdoptOptions,
 ) -> String {
-    let mut lines = Vec::from_iter(machines.chunks(8).map(|machines| {
-        format!(
-            "  # {}",
-            one_line(&Vec::from_iter(machines.iter().map(|machine| &*machine.hostname)).join(", "))
-        )
-    }));
+    let mut lines: Vec<_> = machines
+        .chunks(8)
+        .map(|machines| {
+            format!(
+                "  # {}",
+                one_line(
+                    &machines
+                        .iter()
+                        .map(|machine| &*machine.hostname)
+                        .collect::<Vec<_>>()
+                        .join(", ")
+                )
+            )
+        })
+        .collect();
 
     lines.extend([
         format!("  - name: {}", quote_yaml(name)),
@@ -208,7 +226,7 @@ fn render_pool(
     lines.extend(selection.tags.first().map(|_| {
         format!(
             "      tags: {}",
-            yaml_list(BTreeSet::from_iter(&selection.tags))
+            yaml_list((&selection.tags).into_iter().collect::<BTreeSet<_>>())
         )
     }));
     lines.extend(hardware_minimums(machines));
@@ -239,7 +257,7 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
     };
     let values = |of: fn(&Machine) -> u64| {
         let values = machines.iter().map(|machine| of(machine));
-        BTreeSet::from_iter(values.filter(|value| *value > 0))
+        values.filter(|value| *value > 0).collect::<BTreeSet<_>>()
     };
     let fields = [
         ("min_cpu", values(|machine| machine.cpu_count.into())),
@@ -259,8 +277,11 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
         }
     }
 
-    let architectures = BTreeSet::from_iter(machines.iter().map(|machine| &machine.architecture));
-    if let [arch] = *Vec::from_iter(architectures)
+    let architectures: BTreeSet<_> = machines
+        .iter()
+        .map(|machine| &machine.architecture)
+        .collect();
+    if let [arch] = *architectures.collect::<Vec<_>>()
         && !arch.is_empty()
     {
         lines.push(format!("      arch: {}", quote_yaml(arch)));
@@ -281,14 +302,16 @@ fn describe_data_disks(machines: &[&Machine]) -> String {
             .physicalblockdevice_set
             .iter()
             .filter(|disk| boot.is_none_or(|boot| boot.id != disk.id));
-        let disks = Vec::from_iter(disks.map(|disk| {
-            names.insert(&disk.name);
-            let limit = machine.check_kept_disk(disk).map_or(
-                ", cannot be kept: the OS or another storage device uses it",
-                |()| "",
-            );
-            format!("{} ({} GB{limit})", disk.name, disk.size / 1_000_000_000)
-        }));
+        let disks: Vec<_> = disks
+            .map(|disk| {
+                names.insert(&disk.name);
+                let limit = machine.check_kept_disk(disk).map_or(
+                    ", cannot be kept: the OS or another storage device uses it",
+                    |()| "",
+                );
+                format!("{} ({} GB{limit})", disk.name, disk.size / 1_000_000_000)
+            })
+            .collect();
         if !disks.is_empty() {
             let _ = writeln!(
                 comment,

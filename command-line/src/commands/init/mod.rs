@@ -277,7 +277,7 @@ fn render_commands(line: &str) -> String {
             Some(command) => sdk_transport::Suggestion::command(command.split(' ')).to_string(),
             None => part.to_owned(),
         });
-    Vec::from_iter(parts).join("`")
+    parts.collect::<Vec<_>>().join("`")
 }
 
 fn render_template_line(line: &str, values: &TemplateValues) -> String {

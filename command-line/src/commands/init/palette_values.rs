@@ -46,7 +46,10 @@ pub(super) async fn fetch_cluster_values(
         async { palette.tenant().gateways().list().await?.complete() },
     )?;
 
-    let mut profiles = Vec::from_iter(profiles.into_iter().map(|profile| profile.metadata.name));
+    let mut profiles: Vec<_> = profiles
+        .into_iter()
+        .map(|profile| profile.metadata.name)
+        .collect();
     profiles.dedup();
 
     // An account belongs to one gateway and one MAAS region.
@@ -91,7 +94,7 @@ pub(super) async fn fetch_cluster_values(
 
     Ok(TemplateValues::from([
         ("profile", profiles),
-        ("account", Vec::from_iter(account)),
+        ("account", account.collect::<Vec<_>>()),
         (
             "gateway",
             gateways
@@ -123,11 +126,14 @@ pub(super) async fn fetch_pack_versions(palette: &Client) -> Result<TemplateValu
             .versions(name, &registry.uid, &PackVersionFilter::new().cloud("maas"))
             .await?
             .tags;
-        let mut versions = Vec::from_iter(tags.into_iter().map(|tag| tag.version));
+        let mut versions: Vec<_> = tags.into_iter().map(|tag| tag.version).collect();
         versions.sort_by_cached_key(|version| {
-            Reverse(Vec::from_iter(
-                version.split('.').map(|number| number.parse::<u32>().ok()),
-            ))
+            Reverse(
+                version
+                    .split('.')
+                    .map(|number| number.parse::<u32>().ok())
+                    .collect::<Vec<_>>(),
+            )
         });
         versions.dedup();
         versions.truncate(MAX_LISTED_VERSIONS);

@@ -21,17 +21,16 @@ pub(super) fn resolve_arguments(
     calls: &Ident,
     index: usize,
 ) -> TokenStream {
-    let arguments = Vec::from_iter(
-        arguments
-            .iter()
-            .filter(|argument| argument.may_contain_names()),
-    );
+    let arguments: Vec<_> = arguments
+        .iter()
+        .filter(|argument| argument.may_contain_names())
+        .collect();
     if arguments.is_empty() {
         return TokenStream::new();
     }
 
-    let names = Vec::from_iter(arguments.iter().map(|argument| &argument.name));
-    let texts = Vec::from_iter(names.iter().map(ToString::to_string));
+    let names: Vec<_> = arguments.iter().map(|argument| &argument.name).collect();
+    let texts: Vec<_> = names.iter().map(ToString::to_string).collect();
     let (client, keys) = if is_client {
         (quote! { this }, None)
     } else {

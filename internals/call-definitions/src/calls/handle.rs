@@ -18,7 +18,7 @@ pub(super) fn struct_and_accessor(
     let names: Vec<_> = marks.keys.iter().map(|key| &key.name).collect();
     let kinds: Vec<_> = marks.keys.iter().map(|key| &key.kind).collect();
     let texts: Vec<_> = names.iter().map(ToString::to_string).collect();
-    let indexes = Vec::from_iter(0..names.len());
+    let indexes: Vec<_> = (0..names.len()).collect();
 
     let getters = names.iter().zip(&kinds).map(|(name, kind)| {
         let doc = format!(

@@ -437,11 +437,11 @@ fn may_update_now(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> bool
     }
 
     // A pool removes its surplus nodes even out of turn, because the updating pool may need their machines.
-    let first = Vec::from_iter(
-        out.turns
-            .iter()
-            .map(|index| at.cluster.pools[*index].spec.id.as_str()),
-    );
+    let first: Vec<_> = out
+        .turns
+        .iter()
+        .map(|index| at.cluster.pools[*index].spec.id.as_str())
+        .collect();
     let may_roll = pool.staying > pool.size || first.contains(&pool.spec.id.as_str());
     if !may_roll && !only_waits_for_machine(at, out) {
         let text = "waiting for the rolling update of {pools} to finish";
@@ -458,10 +458,9 @@ fn pools_allowed_to_update(
     out: &DecisionDraft<'_>,
 ) -> Vec<usize> {
     let cluster = &fleet.clusters[cluster_at];
-    let mut outdated = Vec::from_iter(
-        RuleContext::for_all_pools(fleet, cluster)
-            .filter(|context| !context.pool.is_cp && context.pool.outdated > 0),
-    );
+    let mut outdated: Vec<_> = RuleContext::for_all_pools(fleet, cluster)
+        .filter(|context| !context.pool.is_cp && context.pool.outdated > 0)
+        .collect();
     // A pool that waits for a window must not delay a repair in another pool.
     outdated.stable_sort_by_key(|context| {
         (

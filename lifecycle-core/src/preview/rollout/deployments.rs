@@ -19,11 +19,13 @@ pub(super) fn group_into_deployments<'w>(
     let specs = cluster
         .pools()
         .flat_map(|pool| pool.split_into_deployments(cluster.managed_by));
-    let mut deployments = Vec::from_iter(specs.map(|spec| Deployment {
-        spec,
-        nodes: Vec::new(),
-        is_removed: false,
-    }));
+    let mut deployments: Vec<_> = specs
+        .map(|spec| Deployment {
+            spec,
+            nodes: Vec::new(),
+            is_removed: false,
+        })
+        .collect();
 
     for node in world
         .observed

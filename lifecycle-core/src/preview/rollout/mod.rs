@@ -350,7 +350,7 @@ impl Cluster {
                 .nodes
                 .iter()
                 .filter(|(_, node)| !matches!(node.phase, Phase::Releasing(_)));
-            for number in BTreeSet::from_iter(held.map(|(number, _)| number)) {
+            for number in held.map(|(number, _)| number).collect::<BTreeSet<_>>() {
                 let Some(mut node) = pool.nodes.remove(number) else {
                     continue;
                 };
@@ -489,7 +489,7 @@ impl Cluster {
             let is_due =
                 |node: &Member| node.phase.until_ms().is_some_and(|due_ms| due_ms <= now_ms);
             let due = pool.nodes.unready_nodes().filter(|(_, node)| is_due(node));
-            for number in Vec::from_iter(due.map(|(number, _)| number)) {
+            for number in due.map(|(number, _)| number).collect::<Vec<_>>() {
                 let Some(mut node) = pool.nodes.remove(number) else {
                     continue;
                 };

@@ -71,7 +71,9 @@ impl BootstrapCluster {
         let writes = WRITTEN_RESOURCES
             .into_iter()
             .flat_map(|resource| [("create", resource), ("patch", resource)]);
-        let needed = Vec::from_iter(writes.chain([("get", "secrets"), ("list", "pods")]));
+        let needed: Vec<_> = writes
+            .chain([("get", "secrets"), ("list", "pods")])
+            .collect();
         let allowed = try_join_all(
             needed
                 .iter()
@@ -83,8 +85,9 @@ impl BootstrapCluster {
             .iter()
             .zip(allowed)
             .filter(|(_, is_allowed)| !is_allowed);
-        let missing =
-            Vec::from_iter(missing.map(|((verb, resource), _)| format!("{verb} {resource}")));
+        let missing: Vec<_> = missing
+            .map(|((verb, resource), _)| format!("{verb} {resource}"))
+            .collect();
         if missing.is_empty() {
             return Ok(());
         }
@@ -182,7 +185,9 @@ impl BootstrapCluster {
             ("uid", &pairing.uid),
             ("code", pairing.code.expose()),
         ];
-        let data = Value::from_iter(data.map(|(name, text)| (name, BASE64_STANDARD.encode(text))));
+        let data: Value = data
+            .map(|(name, text)| (name, BASE64_STANDARD.encode(text)))
+            .collect();
         let metadata = json!({"name": PAIRING_SECRET, "namespace": "default"});
         self.apply_one(
             &json!({"apiVersion": "v1", "kind": "Secret", "metadata": metadata, "data": data}),
@@ -246,7 +251,10 @@ impl BootstrapCluster {
             }
         }
         if pods.is_empty() {
-            return format!("none in {}", Vec::from_iter(namespaces.clone()).join(", "));
+            return format!(
+                "none in {}",
+                namespaces.clone().collect::<Vec<_>>().join(", ")
+            );
         }
 
         pods.sort_by_cached_key(|pod| pod_fault(pod).is_none());
@@ -263,7 +271,7 @@ impl BootstrapCluster {
         });
         self.server
             .redactor()
-            .clean(&Vec::from_iter(described).join("; "))
+            .clean(&described.collect::<Vec<_>>().join("; "))
             .into_owned()
     }
 }

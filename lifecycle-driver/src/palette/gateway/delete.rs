@@ -78,7 +78,10 @@ fn check_gateway_unused(name: &str, clusters: &[ClusterSummary]) -> Result<(), E
         return Ok(());
     };
 
-    let names = Vec::from_iter(clusters.iter().map(|cluster| &*cluster.metadata.name));
+    let names: Vec<_> = clusters
+        .iter()
+        .map(|cluster| &*cluster.metadata.name)
+        .collect();
     let message = format!("cannot delete gateway \"{name}\" while clusters use it");
     Err(Error::new(ErrorKind::StateConflict, message)
         .with_evidence("used by", names.join(", "))

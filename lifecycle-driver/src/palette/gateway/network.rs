@@ -43,7 +43,9 @@ pub(super) fn network_pack_overrides(
 /// Returns the values for [`PROXY_KEYS`]. The URLs contain the proxy's credentials.
 fn proxy_values(palette: &Client, proxy: &Proxy) -> Result<[String; 3], Error> {
     let encode = |text: &str| {
-        String::from_iter(url::form_urlencoded::byte_serialize(text.as_bytes())).replace('+', "%20")
+        url::form_urlencoded::byte_serialize(text.as_bytes())
+            .collect::<String>()
+            .replace('+', "%20")
     };
     let mut separator = "://".to_owned();
     if let Some((user, source)) = proxy.user.as_ref().zip(proxy.password.as_ref()) {
@@ -106,9 +108,9 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
     };
 
     let credentials = proxy_values(palette, proxy).err();
-    let mut problems = Vec::from_iter(
-        credentials.map(|error| Problem::from_error(&error).with_path("/proxy/password")),
-    );
+    let mut problems: Vec<_> = credentials
+        .map(|error| Problem::from_error(&error).with_path("/proxy/password"))
+        .collect();
     if proxy.ca_certificate.is_some() {
         let message = "the gateway's nodes will not trust `proxy.ca_certificate`".to_owned();
         problems.push(needs_vendor_installer("/proxy/ca_certificate", message).into_warning());

@@ -57,8 +57,12 @@ pub(crate) async fn next_wizard_step(
         let findings = validate_draft_document(&document);
         for entry in &answered {
             let is_own = |finding: &&Finding| is_under_json_path(&finding.path, entry.path);
-            let problems =
-                Vec::from_iter(findings.iter().filter(is_own).cloned().map(Problem::from));
+            let problems: Vec<_> = findings
+                .iter()
+                .filter(is_own)
+                .cloned()
+                .map(Problem::from)
+                .collect();
             if !problems.is_empty() {
                 return build_question(context, entry, &document, &answered, problems).await;
             }
@@ -139,7 +143,9 @@ async fn fetch_answer_choices_and_default(
         ];
         let details = ["an environment variable", "a file", "a prompt on each run"];
         let choices = sources.iter().zip(details);
-        Vec::from_iter(choices.map(|(source, detail)| one(json!(source), detail.to_owned())))
+        choices
+            .map(|(source, detail)| one(json!(source), detail.to_owned()))
+            .collect::<Vec<_>>()
     };
     let from_variable = |name: &str| (secret(name), json!({"env": name}));
     let open = |default: Value| (Vec::new(), default);
@@ -250,7 +256,7 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
 
 async fn build_default_no_proxy_list(context: &Context) -> Result<Value, Error> {
     let host = context.maas.base_url().host_str();
-    let mut direct = Vec::from_iter(host.map(str::to_owned));
+    let mut direct: Vec<_> = host.map(str::to_owned).collect();
     let domains = context.maas.domains().list().await?.complete()?;
     direct.extend(domains.into_iter().map(|domain| domain.name));
     let subnets = list_subnet_cidrs(&context.maas).await?;
@@ -300,7 +306,9 @@ fn validate_draft_document(document: &Value) -> Vec<Finding> {
     let root = Node::from_json(document);
     let (_, findings) = read_and_check(&root, GatewayDocument::read, GatewayDocument::check);
     let findings = findings.into_iter().map(|finding| finding.item);
-    Vec::from_iter(findings.filter(|finding| finding.severity == Severity::Error))
+    findings
+        .filter(|finding| finding.severity == Severity::Error)
+        .collect()
 }
 
 /// Wizard answers, keyed by the JSON pointer of the document field: `{"/name": "edge-gateway", "/size": 3}`.

@@ -110,7 +110,12 @@ impl ContentDiff {
     /// Compares the order of the names that both lists have.
     fn compare_order(&mut self, part: Part, subject: &str, [old, new]: &[Vec<&str>; 2]) {
         let [old, new] = [(old, new), (new, old)].map(|(names, others)| {
-            Vec::from_iter(names.iter().copied().filter(|name| others.contains(name))).join(", ")
+            names
+                .iter()
+                .copied()
+                .filter(|name| others.contains(name))
+                .collect::<Vec<_>>()
+                .join(", ")
         });
         if old != new {
             self.add(part, Update, subject, format!("{old} → {new}"));
@@ -270,11 +275,10 @@ impl ContentDiff {
             }
 
             // The values are omitted, because a default may be secret.
-            let fields = Vec::from_iter(
-                diff_fields(&json!(old), &json!(variable))
-                    .iter()
-                    .map(crate::plan::diff::FieldDiff::name),
-            );
+            let fields: Vec<_> = diff_fields(&json!(old), &json!(variable))
+                .iter()
+                .map(crate::plan::diff::FieldDiff::name)
+                .collect();
             if !fields.is_empty() {
                 let detail = format!("{} ({})", old.name, fields.join(", "));
                 self.add(Part::Variables, Update, "variable", &detail);

@@ -78,12 +78,11 @@ pub(crate) async fn export_profile(
 
 /// Warns about the settings for which a document has no field, and which `apply` takes from the previous version.
 fn warn_of_inherited_settings(document: &ProfileDocument, content: &ProfileContent) {
-    let mut omitted = Vec::from_iter(
-        content
-            .annotations
-            .keys()
-            .map(|key| format!("annotation \"{key}\"")),
-    );
+    let mut omitted: Vec<_> = content
+        .annotations
+        .keys()
+        .map(|key| format!("annotation \"{key}\""))
+        .collect();
     if matches!(&*content.cloud_type, "all" | "maas")
         && content.cloud_type != default_cloud_type(document)
     {

@@ -286,12 +286,11 @@ pub(crate) async fn check_profile(context: &Context, file: &ProfileFile) -> Pref
         Ok(ProfilePlan {
             desired, preview, ..
         }) => {
-            let packs = Vec::from_iter(
-                desired
-                    .packs
-                    .iter()
-                    .map(|content| describe_pack(&content.pack)),
-            );
+            let packs: Vec<_> = desired
+                .packs
+                .iter()
+                .map(|content| describe_pack(&content.pack))
+                .collect();
             let summary = preview.view(false).summary;
             let (of_packs, others) = [preview.blockers, preview.warnings]
                 .concat()

@@ -61,7 +61,11 @@ impl DocumentRecord {
             ),
             (
                 Part::PackOrder,
-                Value::from_iter(document.packs.iter().map(|pack| &*pack.name)),
+                document
+                    .packs
+                    .iter()
+                    .map(|pack| &*pack.name)
+                    .collect::<Value>(),
             ),
             (Part::Variables, json!(variables)),
         ];
@@ -70,12 +74,16 @@ impl DocumentRecord {
             let manifests = pack.manifests.iter().map(|manifest| {
                 (
                     &manifest.name,
-                    Vec::from_iter(manifest.content.trim().lines()),
+                    manifest.content.trim().lines().collect::<Vec<_>>(),
                 )
             });
             parts.push((
                 Part::Pack(pack.name.clone()),
-                json!([pack.version, pack.registry, BTreeMap::from_iter(manifests)]),
+                json!([
+                    pack.version,
+                    pack.registry,
+                    manifests.collect::<BTreeMap<_, _>>()
+                ]),
             ));
             parts.push((
                 Part::Values(pack.name.clone()),
@@ -181,11 +189,10 @@ impl<'a> DocumentEdits<'a> {
             .packs
             .iter()
             .filter(|entry| entry.name == pack);
-        let own = Vec::from_iter(
-            entries
-                .flat_map(split_overrides)
-                .flat_map(|(_, credentials)| credentials),
-        );
+        let own: Vec<_> = entries
+            .flat_map(split_overrides)
+            .flat_map(|(_, credentials)| credentials)
+            .collect();
         self.values(pack).is_some_and(|[stored, desired]| {
             pack_values::changed_credentials(stored, desired)
                 .iter()

@@ -158,7 +158,7 @@ impl StoredProfile {
             .in_use_clusters
             .iter()
             .chain(&status.in_use_cluster_templates);
-        let mut users = Vec::from_iter(references.map(|reference| reference.name.clone()));
+        let mut users: Vec<_> = references.map(|reference| reference.name.clone()).collect();
         if users.is_empty() {
             users.clone_from(&status.in_use_cluster_uids);
         }
@@ -222,9 +222,13 @@ impl ProfileVersions {
     }
 
     pub(super) fn list(&self) -> String {
-        format_names(&Vec::from_iter(
-            self.versions.iter().map(|(version, _)| version.clone()),
-        ))
+        format_names(
+            &self
+                .versions
+                .iter()
+                .map(|(version, _)| version.clone())
+                .collect::<Vec<_>>(),
+        )
     }
 
     /// Reads the highest version that matches.

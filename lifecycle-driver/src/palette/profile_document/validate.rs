@@ -67,12 +67,11 @@ pub(super) fn validate_content(
             .filter(|content| content.pack.layer.as_ref() == Some(layer))
             .count()
     };
-    let wrong = Vec::from_iter(
-        CORE_LAYERS
-            .iter()
-            .filter(|layer| count(layer) != 1)
-            .map(|layer| format!("{} for `{layer}`", count(layer))),
-    );
+    let wrong: Vec<_> = CORE_LAYERS
+        .iter()
+        .filter(|layer| count(layer) != 1)
+        .map(|layer| format!("{} for `{layer}`", count(layer)))
+        .collect();
     if kind != ProfileType::AddOn && !wrong.is_empty() {
         let message = format!(
             "a profile of type `{kind}` needs one pack for each core layer, but has {}",
@@ -145,11 +144,10 @@ pub(super) fn validate_edit(
 }
 
 pub(super) fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec<Problem> {
-    let mut problems = Vec::from_iter(
-        check_tags(&document.tags)
-            .err()
-            .map(|error| Problem::from_error(&error).with_path("/tags")),
-    );
+    let mut problems: Vec<_> = check_tags(&document.tags)
+        .err()
+        .map(|error| Problem::from_error(&error).with_path("/tags"))
+        .collect();
     if document.scope == Some(ProfileScope::System) {
         problems.push(
             Problem::new(Code::Unsupported, "/scope", "a system profile is read-only")
@@ -188,8 +186,11 @@ pub(super) fn validate_texts(current: &ProfileContent, desired: &ProfileContent)
         }
 
         // The document alone does not show what the registry's values refer to.
-        let mut defined =
-            BTreeSet::from_iter(desired.variables.iter().map(|variable| &*variable.name));
+        let mut defined: BTreeSet<_> = desired
+            .variables
+            .iter()
+            .map(|variable| &*variable.name)
+            .collect();
         defined.extend(referenced_variables(defaults));
         problems.extend(check_variable_references(
             &path,

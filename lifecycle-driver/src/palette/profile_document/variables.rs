@@ -68,12 +68,15 @@ pub(super) fn build_variables(
     definitions: &[VariableDefinition],
     current: &[ProfileVariable],
 ) -> Vec<ProfileVariable> {
-    let mut variables = Vec::from_iter(definitions.iter().map(|definition| {
-        build_variable(
-            definition,
-            current.iter().find(|stored| stored.name == definition.name),
-        )
-    }));
+    let mut variables: Vec<_> = definitions
+        .iter()
+        .map(|definition| {
+            build_variable(
+                definition,
+                current.iter().find(|stored| stored.name == definition.name),
+            )
+        })
+        .collect();
 
     let is_rearranged = variables
         .iter()

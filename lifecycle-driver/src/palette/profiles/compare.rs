@@ -83,12 +83,11 @@ impl<'a> ProfileComparison<'a> {
     /// Returns whether the update adds, removes or upgrades a pack that is part of the node image.
     pub(crate) fn changes_node_pack_versions(&self) -> bool {
         let versions = |packs: &[Pack]| {
-            BTreeSet::from_iter(
-                packs
-                    .iter()
-                    .filter(|pack| nodes_replaced_by_pack_version(pack) != ReplacedNodes::Nothing)
-                    .map(describe_pack),
-            )
+            packs
+                .iter()
+                .filter(|pack| nodes_replaced_by_pack_version(pack) != ReplacedNodes::Nothing)
+                .map(describe_pack)
+                .collect::<BTreeSet<_>>()
         };
         self.attached().is_none_or(|attached| {
             versions(&attached.copy.packs) != versions(published_packs(&self.resolved.profile))
@@ -179,8 +178,10 @@ impl<'a> ProfileComparison<'a> {
             return;
         };
 
-        let mut defined =
-            BTreeSet::from_iter(definitions.iter().map(|definition| &*definition.name));
+        let mut defined: BTreeSet<_> = definitions
+            .iter()
+            .map(|definition| &*definition.name)
+            .collect();
         defined.extend(::pack_values::referenced_variables(&pack.values));
         self.request_problems.extend(check_variable_references(
             path, &pack.name, values, &defined,

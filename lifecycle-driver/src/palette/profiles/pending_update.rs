@@ -31,9 +31,9 @@ pub(super) async fn find_removed_overrides(
         .packs
         .iter()
         .filter(|pack| !entry.is_addon() || attached.applied.packs.contains(&pack.name));
-    let wanted = Vec::from_iter(
-        managed.map(|pack| (&*pack.name, desired_pack_values(pack, Some(&entry.desired)))),
-    );
+    let wanted: Vec<_> = managed
+        .map(|pack| (&*pack.name, desired_pack_values(pack, Some(&entry.desired))))
+        .collect();
     palette
         .cluster(&attached.cluster_uid)
         .describe_unwanted_overrides(offered, &attached.copy, &wanted)

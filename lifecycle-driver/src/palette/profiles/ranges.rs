@@ -58,7 +58,7 @@ fn desired_range(resolved: &ResolvedProfile, update: &ProfileUpdate, key: &str) 
         .iter()
         .flatten()
         .map(|definition| (&*definition.name, &*definition.default));
-    read_range(values, key, &Vec::from_iter(set.chain(defaults)))
+    read_range(values, key, &set.chain(defaults).collect::<Vec<_>>())
 }
 
 fn current_range(resolved: &ResolvedProfile, key: &str) -> Vec<IpNet> {
@@ -74,7 +74,7 @@ fn current_range(resolved: &ResolvedProfile, key: &str) -> Vec<IpNet> {
     read_range(
         pack.map_or("", |pack| &pack.values),
         key,
-        &Vec::from_iter(variables),
+        &variables.collect::<Vec<_>>(),
     )
 }
 
@@ -91,7 +91,11 @@ fn ranges_from_profile(
 }
 
 fn format_range(networks: &[IpNet]) -> String {
-    Vec::from_iter(networks.iter().map(ToString::to_string)).join(",")
+    networks
+        .iter()
+        .map(ToString::to_string)
+        .collect::<Vec<_>>()
+        .join(",")
 }
 
 /// Rejects a profile version, pack value or variable that changes a range of a running cluster.

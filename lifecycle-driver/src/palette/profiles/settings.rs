@@ -94,7 +94,11 @@ fn content_digest(resolved: &ResolvedProfile) -> String {
     }
 
     let packs = published_packs(&resolved.profile).iter().map(|pack| {
-        let manifests = Vec::from_iter(pack.manifests.iter().map(|manifest| &manifest.name));
+        let manifests: Vec<_> = pack
+            .manifests
+            .iter()
+            .map(|manifest| &manifest.name)
+            .collect();
         json!([
             pack.name,
             pack.pack_uid,
@@ -104,6 +108,6 @@ fn content_digest(resolved: &ResolvedProfile) -> String {
     });
     let variables = resolved.definitions.iter().flatten();
     let variables = variables.map(|variable| json!([variable.name, variable.default]));
-    let content = json!([Vec::from_iter(packs), Vec::from_iter(variables)]);
+    let content = json!([packs.collect::<Vec<_>>(), variables.collect::<Vec<_>>()]);
     keyed_digest(resolved.uid(), &content.to_string())
 }

@@ -126,7 +126,11 @@ impl ValuesEntry<'_> {
                 } else {
                     format!(
                         "use one of: {}",
-                        Vec::from_iter(offered.iter().map(|preset| &*preset.name)).join(", ")
+                        offered
+                            .iter()
+                            .map(|preset| &*preset.name)
+                            .collect::<Vec<_>>()
+                            .join(", ")
                     )
                 };
                 return Err(self
@@ -212,7 +216,7 @@ impl ValuesEntry<'_> {
             .map(|key| format!("/{}", escape_pointer(&redact_key(key))));
         self.problem(
             Code::PackValues,
-            &format!("{}{}", edit.field(), String::from_iter(keys)),
+            &format!("{}{}", edit.field(), keys.collect::<String>()),
             message,
         )
     }
@@ -346,17 +350,20 @@ pub(crate) fn list_value_changes(
         return Vec::new();
     }
 
-    let overridden = BTreeSet::from_iter(changed_paths(defaults, new).unwrap_or_default());
+    let overridden: BTreeSet<_> = changed_paths(defaults, new).unwrap_or_default().collect();
     changes.sort_by_cached_key(|change| !overridden.contains(change.path()));
 
-    Vec::from_iter(changes.iter().map(|change| {
-        let mut listed = PackValueChange::default();
-        listed.profile = profile.to_owned();
-        listed.pack = pack.to_owned();
-        listed.path = change.path().to_string();
-        [listed.old, listed.new] = change.displayed_values();
-        listed
-    }))
+    changes
+        .iter()
+        .map(|change| {
+            let mut listed = PackValueChange::default();
+            listed.profile = profile.to_owned();
+            listed.pack = pack.to_owned();
+            listed.path = change.path().to_string();
+            [listed.old, listed.new] = change.displayed_values();
+            listed
+        })
+        .collect()
 }
 
 /// Returns the entries for the values of a pack that change from `old` to `new`.

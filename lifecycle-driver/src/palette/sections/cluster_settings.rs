@@ -200,8 +200,9 @@ pub(crate) fn read_current_network(sources: &DiffSources<'_>, current: &mut Clus
     let profile_uid = stored.infra_profile().map(|profile| &profile.uid);
     let variables = sources.details.variables.iter().flatten();
     let variables = variables.filter(|variable| Some(&variable.profile_uid) == profile_uid);
-    let variables =
-        Vec::from_iter(variables.map(|variable| (&*variable.name, variable.effective_value())));
+    let variables: Vec<_> = variables
+        .map(|variable| (&*variable.name, variable.effective_value()))
+        .collect();
     let ranges = read_pod_and_service_cidrs(stored, &variables);
 
     let addresses = sources.status.nodes.iter().flat_map(|node| &node.addresses);

@@ -96,7 +96,7 @@ pub(crate) fn validate_profile(
         }
     };
 
-    let mut problems = Vec::from_iter(check_lxd_support(document, pack, stored));
+    let mut problems: Vec<_> = check_lxd_support(document, pack, stored).collect();
     if let (Some(desired), Ok(provided)) =
         (document.kubernetes_version, pack.version.parse::<Version>())
         && provided != desired
@@ -418,5 +418,5 @@ pub(super) fn pending_repave_warning(
         )
         .hint("review the pending changes, because approving this update approves them too")
     };
-    problem.with_evidence("pending", Vec::from_iter(packs).join(", "))
+    problem.with_evidence("pending", packs.collect::<Vec<_>>().join(", "))
 }

@@ -238,7 +238,7 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
 
     // A controller may have allocated a machine in the meantime. Earlier releases then no longer read the tag.
     let snapshot = read_snapshot(ctx, name).await?;
-    let targets = Vec::from_iter(snapshot.modifiable_member_machines());
+    let targets: Vec<_> = snapshot.modifiable_member_machines().collect();
     annotate_machines(ctx, &targets, &updates).await.map(drop)
 }
 

@@ -82,12 +82,13 @@ async fn preserved_disk_names(
     let protections = machines
         .iter()
         .map(|member| Protection::derive(member, pool, &settings, &lists));
-    let protections = Vec::from_iter(protections.filter(|protection| protection.same_machine));
-    let disks = BTreeSet::from_iter(
-        protections
-            .iter()
-            .flat_map(|protection| protection.keep_disks.clone()),
-    );
+    let protections: Vec<_> = protections
+        .filter(|protection| protection.same_machine)
+        .collect();
+    let disks: BTreeSet<_> = protections
+        .iter()
+        .flat_map(|protection| protection.keep_disks.clone())
+        .collect();
     Ok((!protections.is_empty()).then(|| disks.into_iter().collect()))
 }
 

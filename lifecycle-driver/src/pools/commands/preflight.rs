@@ -290,14 +290,14 @@ pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> O
     };
     let members = snapshot.members();
     let pools = members.filter_map(|(_, owner)| owner.pool.as_ref());
-    let missing = BTreeSet::from_iter(pools.filter(|pool| !is_listed(pool)).cloned());
+    let missing: BTreeSet<_> = pools.filter(|pool| !is_listed(pool)).cloned().collect();
     if missing.is_empty() {
         return None;
     }
     let message = format!("the document omits pools of \"{name}\" that still have machines");
     let hint = "to release their machines, list these pools with `size: 0`; if they belong to another document, change `name`";
     let error = Error::refused(NOT_MENTIONED, message)
-        .with_evidence("pools", Vec::from_iter(missing).join(", "))
+        .with_evidence("pools", missing.collect::<Vec<_>>().join(", "))
         .with_hint(hint);
     let mut problem = Problem::from_error(&error);
     problem.position = file.positions.locate("/pools");

@@ -265,7 +265,9 @@ impl Reconciler for PoolsReconciler<'_> {
             .nodes
             .iter()
             .filter(|node| !node.ready);
-        let waiting = Vec::from_iter(nodes.map(|node| format!("{} ({})", node.name, node.state)));
+        let waiting: Vec<_> = nodes
+            .map(|node| format!("{} ({})", node.name, node.state))
+            .collect();
         let mut error =
             Error::new(ErrorKind::Timeout, message).with_evidence("not ready", waiting.join(", "));
         // While machines are in progress, the other steps only wait for their turn.

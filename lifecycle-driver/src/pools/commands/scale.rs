@@ -98,6 +98,6 @@ fn not_scalable_error(name: &str, pool: &str, snapshot: &Snapshot) -> Error {
     }
     let message = format!("pool \"{pool}\" not found in \"{name}\"");
     Error::new(ErrorKind::NotFound, message)
-        .with_evidence("available", Vec::from_iter(pools).join(", "))
+        .with_evidence("available", pools.collect::<Vec<_>>().join(", "))
         .with_hint("pass the name of one of these pools")
 }

@@ -148,8 +148,9 @@ impl ReconcileState {
         let failed = failed.map(|member| format!("{} has failed its hardware tests: remove it from its pool, or fix it and override the failed tests in MAAS", member.hostname));
         let waits = failed.chain(waits);
         let unusable = self.candidates.unusable_reasons();
-        let mut reasons =
-            Vec::from_iter(waits.chain(unusable.map(|machine| format!("cannot use {machine}"))));
+        let mut reasons: Vec<_> = waits
+            .chain(unusable.map(|machine| format!("cannot use {machine}")))
+            .collect();
         // Two rules can wait for the same reason.
         reasons.dedup();
         reasons

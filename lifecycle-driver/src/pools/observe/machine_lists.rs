@@ -99,7 +99,10 @@ impl MachineLists {
 }
 
 async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Member>, Error> {
-    let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    let pools: BTreeSet<_> = spec
+        .pools()
+        .map(|pool| pool.resource_pool.clone())
+        .collect();
     if let Some(mut machines) = ctx
         .forecast
         .list_resource_pools(&ctx.maas, &pools, Listing::Unheld)
@@ -115,13 +118,16 @@ async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Mem
 }
 
 fn free_machine_filter(spec: &ClusterSpec) -> Option<MachineFilter> {
-    let pools = BTreeSet::from_iter(spec.pools().map(|pool| pool.resource_pool.clone()));
+    let pools: BTreeSet<_> = spec
+        .pools()
+        .map(|pool| pool.resource_pool.clone())
+        .collect();
     let ready = MachineFilter::new().status([NodeStatus::Ready]);
     // An empty name means any resource pool.
     Some(if pools.first()?.is_empty() {
         ready
     } else {
-        ready.pool(Vec::from_iter(pools))
+        ready.pool(pools.collect::<Vec<_>>())
     })
 }
 

@@ -31,13 +31,13 @@ pub(crate) async fn find_machines(ctx: &Context, names: &[String]) -> Result<Vec
         .iter()
         .zip(&found)
         .filter(|(_, machine)| machine.is_none());
-    let missing = Vec::from_iter(missing.map(|(name, _)| name.as_str()));
+    let missing: Vec<_> = missing.map(|(name, _)| name.as_str()).collect();
     if !missing.is_empty() {
         let message = format!("machine not found in MAAS: \"{}\"", missing.join("\", \""));
         return Err(Error::new(ErrorKind::NotFound, message)
             .with_hint("pass the hostname or system ID of each machine"));
     }
-    let mut machines = Vec::from_iter(found.into_iter().flatten());
+    let mut machines: Vec<_> = found.into_iter().flatten().collect();
     machines.sort_unstable_by(|a, b| (&a.hostname, &a.system_id).cmp(&(&b.hostname, &b.system_id)));
     machines.dedup_by(|a, b| a.system_id == b.system_id);
     Ok(machines)

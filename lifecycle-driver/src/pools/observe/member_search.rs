@@ -190,11 +190,11 @@ impl<'a> MemberSearch<'a> {
     async fn stored_member_list(&self) -> Result<Option<Ids>, Error> {
         let caller = self.ctx.identity.resolve_caller(&self.claimed).await?;
         let mut own = self.claimed.iter().filter(|member| caller.owns(member));
-        let listed = Ids::from_iter(
-            own.clone()
-                .flat_map(|member| &member.listed_members)
-                .cloned(),
-        );
+        let listed: Ids = own
+            .clone()
+            .flat_map(|member| &member.listed_members)
+            .cloned()
+            .collect();
 
         let is_current = !listed.is_empty() && own.all(|member| listed.contains(&member.system_id));
         Ok(is_current.then_some(listed))

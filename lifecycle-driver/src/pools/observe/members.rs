@@ -77,7 +77,7 @@ pub(crate) async fn add_just_allocated_members(
             // The tag does not exist yet.
             Err(error) if error.kind() == ErrorKind::BadRequest => {}
             listed => {
-                let claimed = Vec::from_iter(listed?.complete()?.into_iter().map(Member::parse));
+                let claimed: Vec<_> = listed?.complete()?.into_iter().map(Member::parse).collect();
                 let caller = ctx.identity.resolve_caller(&claimed).await?;
                 snapshot.classify_annotated_machines(claimed, &caller);
             }

@@ -50,7 +50,10 @@ pub(crate) async fn check_members(
         let failure = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
         (machine.system_id.clone(), failure)
     });
-    let results = CheckResults::from_iter(join_all(checks.collect::<Vec<_>>()).await);
+    let results: CheckResults = join_all(checks.collect::<Vec<_>>())
+        .await
+        .into_iter()
+        .collect();
 
     let has_port = desired
         .templates

@@ -88,7 +88,7 @@ impl Candidates {
 
     pub(crate) fn unusable_reasons(&self) -> impl Iterator<Item = String> {
         self.unusable.iter().map(|(reason, hostnames)| {
-            let names = Vec::from_iter(hostnames.iter().cloned());
+            let names: Vec<_> = hostnames.iter().cloned().collect();
             let names = join_names_truncated(&names, MAX_LISTED_NAMES);
             format!("{names}: {reason}")
         })

@@ -95,7 +95,9 @@ fn holds_system(machine: &Member, device: &BlockDevice) -> bool {
 
 /// Returns a device's name with the places where it holds data, such as `sdb (/srv/data)`.
 fn describe_device(device: &BlockDevice) -> String {
-    let paths = Vec::from_iter(mount_points(device).filter(|path| !is_system_path(path)));
+    let paths: Vec<_> = mount_points(device)
+        .filter(|path| !is_system_path(path))
+        .collect();
     if paths.is_empty() {
         device.name.clone()
     } else {
@@ -104,7 +106,7 @@ fn describe_device(device: &BlockDevice) -> String {
 }
 
 fn describe_devices<'a>(devices: impl Iterator<Item = &'a BlockDevice>) -> Option<String> {
-    let devices = Vec::from_iter(devices.map(describe_device));
+    let devices: Vec<_> = devices.map(describe_device).collect();
     (!devices.is_empty()).then(|| devices.join(", "))
 }
 
@@ -123,7 +125,7 @@ fn lost_mount_warning(machine: &Member, selection: &DiskSelection) -> Option<Pro
 /// Warns about names that are assumed to be hidden disks. If such a name is a typo, the intended disk is wiped.
 fn assumed_disks_warning(machine: &Member, selection: &DiskSelection) -> Option<Problem> {
     let list = &selection.list;
-    let unknown = Vec::from_iter(list.unidentified.iter().cloned());
+    let unknown: Vec<_> = list.unidentified.iter().cloned().collect();
     if unknown.is_empty() {
         return None;
     }
@@ -192,7 +194,7 @@ fn warnings_by_pool<'a>(
     let warnings = pools
         .into_iter()
         .map(|(pool, (same_machine, disks, mut hostnames))| {
-            let disks = Vec::from_iter(disks).join(", ");
+            let disks = disks.collect::<Vec<_>>().join(", ");
             let (loss, fields) = match (same_machine, disks.is_empty()) {
                 (true, true) => ("its machines".to_owned(), "`same_machine`"),
                 (true, false) => (

@@ -30,12 +30,16 @@ impl NodePlan {
         let Some(workers) = &snapshot.workers else {
             return plan;
         };
-        let nodes = BTreeMap::from_iter(world.observed.nodes.iter().map(|node| (&node.id, node)));
-        let verbs = BTreeMap::from_iter(
-            actions
-                .iter()
-                .filter_map(|action| Some((action.node()?, &action.verb))),
-        );
+        let nodes: BTreeMap<_, _> = world
+            .observed
+            .nodes
+            .iter()
+            .map(|node| (&node.id, node))
+            .collect();
+        let verbs: BTreeMap<_, _> = actions
+            .iter()
+            .filter_map(|action| Some((action.node()?, &action.verb)))
+            .collect();
 
         for (machine, owner) in snapshot
             .members()

@@ -319,12 +319,11 @@ fn count_machines_by_pool(
         counts.entry(pool.clone()).or_default().may_release += 1;
     }
 
-    let releasable = BTreeMap::from_iter(
-        approved
-            .lost
-            .iter()
-            .map(|resource| (&resource.uid, resource)),
-    );
+    let releasable: BTreeMap<_, _> = approved
+        .lost
+        .iter()
+        .map(|resource| (&resource.uid, resource))
+        .collect();
     for (machine, owner) in snapshot.members() {
         let Some(pool) = &owner.pool else { continue };
         let count = counts.entry(pool.clone()).or_default();

@@ -68,10 +68,12 @@ pub(crate) fn pending_step_warning(machine: &Member, now_ms: Millis) -> Option<P
 pub(crate) fn exclusion_warnings(plan: &Plan, world: &World, name: &str) -> Vec<Problem> {
     const LONG_WAIT_MS: Millis = 3_600_000;
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
-    let allocated = BTreeSet::from_iter(actions.filter_map(|action| match &action.verb {
-        Verb::Allocate { system_id, .. } => Some(system_id),
-        _ => None,
-    }));
+    let allocated: BTreeSet<_> = actions
+        .filter_map(|action| match &action.verb {
+            Verb::Allocate { system_id, .. } => Some(system_id),
+            _ => None,
+        })
+        .collect();
 
     let warnings = world.observed.machines.iter().filter_map(|machine| {
         let remembered = || {

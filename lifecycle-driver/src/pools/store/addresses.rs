@@ -24,14 +24,14 @@ pub(crate) fn lacks_auto_address(machine: &Member) -> bool {
 }
 
 fn auto_assigned_addresses(machine: &Member) -> BTreeSet<&str> {
-    let mut addresses = BTreeSet::from_iter(machine.auto_addresses.iter().map(String::as_str));
+    let mut addresses: BTreeSet<_> = machine.auto_addresses.iter().map(String::as_str).collect();
     addresses.extend(auto_assign_ip_links(machine).filter_map(|link| link.ip_address.as_deref()));
     addresses
 }
 
 /// Returns the annotation that records a new member's automatic addresses, so that any process can detect their loss.
 pub(crate) fn auto_addresses_annotation(machine: &Member) -> Option<(&'static str, String)> {
-    let addresses = Vec::from_iter(auto_assigned_addresses(machine));
+    let addresses: Vec<_> = auto_assigned_addresses(machine).collect();
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
 }
 
@@ -40,7 +40,7 @@ pub(crate) async fn annotate_auto_ips(ctx: &Context, machine: &Member) -> Result
     if auto_assigned_addresses(machine).len() == machine.auto_addresses.len() {
         return Ok(());
     }
-    let updates = Vec::from_iter(auto_addresses_annotation(machine));
+    let updates: Vec<_> = auto_addresses_annotation(machine).collect();
     ctx.annotate_machine(&machine.system_id, updates).await
 }
 

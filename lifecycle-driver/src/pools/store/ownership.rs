@@ -97,7 +97,7 @@ impl ForeignMachines {
     /// The error for a caller who owns none of the machines. `failure` says what cannot be done.
     pub(crate) fn forbidden_error(&self, failure: &str) -> Error {
         let by_owner = self.hostnames_by_owner();
-        let owners = Vec::from_iter(by_owner.keys().copied()).join(" or ");
+        let owners = by_owner.keys().copied().collect::<Vec<_>>().join(" or ");
         let message = format!("{failure}: the machines belong to another MAAS user");
         let mut error = Error::new(ErrorKind::Forbidden, message);
         for (owner, hostnames) in by_owner {

@@ -77,7 +77,7 @@ impl Request<'_> {
         let objects = objects
             .into_iter()
             .filter(|object| self.selector.matches_object(object));
-        list_json(kind, &Vec::from_iter(objects))
+        list_json(kind, &objects.collect::<Vec<_>>())
     }
 }
 
@@ -99,7 +99,7 @@ impl Cluster {
                 .get(name)
                 .and_then(|value| value.to_str().ok())
         };
-        let path = Vec::from_iter(path.trim_matches('/').split('/'));
+        let path: Vec<_> = path.trim_matches('/').split('/').collect();
         let selector = Selector::from_query(parts.uri.query().unwrap_or_default());
         let result = selector.and_then(|selector| {
             self.route(&Request {
@@ -213,7 +213,7 @@ impl Cluster {
             .pods
             .values()
             .filter_map(|pod| pod["metadata"]["namespace"].as_str());
-        let objects = BTreeSet::from_iter(names).into_iter().map(|name| {
+        let objects = names.collect::<BTreeSet<_>>().into_iter().map(|name| {
             let mut namespace = new_object("Namespace", "", name, 0);
             let labels = &mut namespace["metadata"]["labels"];
             *labels = self

@@ -49,7 +49,9 @@ impl Cluster {
         let lost = self
             .web_pods()
             .filter(|pod| pod["spec"]["nodeName"] == name);
-        let lost = Vec::from_iter(lost.map(|pod| format!("{} on {name}", pod["metadata"]["name"])));
+        let lost: Vec<_> = lost
+            .map(|pod| format!("{} on {name}", pod["metadata"]["name"]))
+            .collect();
         self.lost.extend(lost);
     }
 

@@ -40,7 +40,7 @@ impl Cluster {
             .pods
             .iter()
             .filter(|(_, pod)| pod["status"]["phase"] == "Pending");
-        for key in Vec::from_iter(pending.map(|(key, _)| key.clone())) {
+        for key in pending.map(|(key, _)| key.clone()).collect::<Vec<_>>() {
             let nodes = self.nodes.iter();
             let nodes =
                 nodes.filter(|(_, node)| is_ready(node) && node["spec"]["unschedulable"] != true);
@@ -110,7 +110,7 @@ impl Cluster {
                 && pod["metadata"]["finalizers"].is_null()
                 && pod["spec"]["tolerations"] != json!([{"operator": "Exists"}])
         });
-        for key in Vec::from_iter(leaving.map(|(key, _)| key.clone())) {
+        for key in leaving.map(|(key, _)| key.clone()).collect::<Vec<_>>() {
             self.terminate_pod(&key);
         }
     }

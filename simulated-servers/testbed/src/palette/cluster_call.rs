@@ -82,7 +82,7 @@ pub(crate) fn validate(state: &mut State, call: &Call) -> HandlerResult {
     let attached = array_items(&spec["profiles"])
         .iter()
         .filter_map(|reference| state.profile(string_field(reference, "uid")).ok());
-    let packs = Vec::from_iter(attached.flat_map(|profile| profile.packs.clone()));
+    let packs: Vec<_> = attached.flat_map(|profile| profile.packs.clone()).collect();
     let unmet = unmet_constraints(state.rules, &packs, &spec["machinepoolconfig"]);
     results.extend(
         unmet

@@ -78,12 +78,14 @@ impl Palette {
     pub fn published_profiles(&self) -> Value {
         let state = self.lock_state();
         let published = state.profiles.iter().filter(|profile| profile.revision > 0);
-        Value::from_iter(published.map(|profile| {
-            (
-                format!("{}@{}", profile.name, profile.version),
-                json!({"revision": profile.revision, "variables": profile.definitions}),
-            )
-        }))
+        published
+            .map(|profile| {
+                (
+                    format!("{}@{}", profile.name, profile.version),
+                    json!({"revision": profile.revision, "variables": profile.definitions}),
+                )
+            })
+            .collect()
     }
 
     /// Returns every resource other than a cluster, by its kind and UID. Each has a `name` and a `project`.
@@ -121,10 +123,10 @@ impl Palette {
         });
 
         Value::from_iter([
-            ("accounts", Value::from_iter(accounts)),
-            ("gateways", Value::from_iter(gateways)),
-            ("profiles", Value::from_iter(profiles)),
-            ("objects", Value::from_iter(objects)),
+            ("accounts", accounts.collect::<Value>()),
+            ("gateways", gateways.collect::<Value>()),
+            ("profiles", profiles.collect::<Value>()),
+            ("objects", objects.collect::<Value>()),
             ("documents", json!(state.documents)),
         ])
     }
@@ -206,13 +208,11 @@ fn profile_settings(profile: &Profile) -> Value {
             .iter()
             .find(|original| original.name == pack.name && original.values != pack.values);
         let own = inherited.map(|inherited| {
-            Vec::from_iter(
-                pack.values
+            pack.values
                     .lines()
-                    .filter(|line| inherited.values.lines().all(|original_line| original_line != *line)),
-            )
+                    .filter(|line| inherited.values.lines().all(|original_line| original_line != *line)).collect::<Vec<_>>()
         });
-        let manifests = Value::from_iter(pack.manifests.iter().map(|manifest| (&manifest.name, true)));
+        let manifests: Value = pack.manifests.iter().map(|manifest| (&manifest.name, true)).collect();
         (
             &pack.name,
             json!({"tag": pack.tag, "values": pack.values, "overridden_lines": own, "manifests": manifests}),

@@ -435,13 +435,12 @@ pub(crate) fn handle_variables_request(state: &mut State, call: &Call) -> Handle
     let uid = call.path_param("uid");
     let given = array_items(&call.body["variables"]);
     if call.operation.method == "GET" {
-        let all = Vec::from_iter(
-            state
-                .profile(uid)?
-                .definitions
-                .iter()
-                .map(|definition| variable_definition_json(state, definition)),
-        );
+        let all: Vec<_> = state
+            .profile(uid)?
+            .definitions
+            .iter()
+            .map(|definition| variable_definition_json(state, definition))
+            .collect();
         return call.shaped_reply(state, &json!({"variables": all}));
     }
 

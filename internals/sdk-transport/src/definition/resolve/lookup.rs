@@ -72,7 +72,10 @@ pub(super) async fn find_keys<A: Api>(
         }
 
         for name in &missing {
-            let matches = Vec::from_iter(objects.iter().filter(|object| object.name == *name));
+            let matches: Vec<_> = objects
+                .iter()
+                .filter(|object| object.name == *name)
+                .collect();
             match *matches {
                 [] => {}
                 [one] => _ = found.insert(name.clone(), one.key.clone()),
@@ -122,7 +125,7 @@ async fn find_named<A: Api>(
         };
         let has_key =
             |object: &&Value| key_of(object).is_ok_and(|key| to_parameter_text(&key) == *name);
-        let mut matches = Vec::from_iter(objects.iter().filter(has_name));
+        let mut matches: Vec<_> = objects.iter().filter(has_name).collect();
         // An object's ID cannot be taken over by giving it to another object as a name.
         if !matches.is_empty()
             && let Some(identified) = objects.iter().find(has_key)

@@ -66,7 +66,11 @@ impl References {
         }
 
         for references in &mut found {
-            references.texts = Vec::from_iter(BTreeSet::from_iter(references.texts.drain(..)));
+            references.texts = references
+                .texts
+                .drain(..)
+                .collect::<BTreeSet<_>>()
+                .collect::<Vec<_>>();
         }
         found
     }

@@ -80,9 +80,9 @@ pub(crate) async fn select_machines(
     machines.sort_by(|a, b| a.hostname.cmp(&b.hostname));
 
     let others = machines.extract_if(.., |machine| machine.status != NodeStatus::Deployed);
-    let others = Vec::from_iter(
-        others.map(|machine| format!("{} ({})", machine.hostname, machine.status_name)),
-    );
+    let others: Vec<_> = others
+        .map(|machine| format!("{} ({})", machine.hostname, machine.status_name))
+        .collect();
     if machines.is_empty() {
         return Err(Error::new(
             ErrorKind::NotFound,

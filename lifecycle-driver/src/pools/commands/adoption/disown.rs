@@ -127,7 +127,7 @@ async fn plan_disown(
     let errors = members
         .clone()
         .filter_map(|machine| check_member(machine, &snapshot, &caller).err());
-    let mut errors = Vec::from_iter(errors);
+    let mut errors: Vec<_> = errors.collect();
     let warnings = members.filter_map(unfinished_work_warning).collect();
 
     if machines
@@ -204,7 +204,7 @@ fn has_active_controller(machine: &Member, now_ms: Millis) -> bool {
         let renewed_ms = machine.renewed.at_ms().unwrap_or(since);
         Some((machine.controller.as_ref()?.clone(), renewed_ms))
     });
-    let mut leases = Vec::from_iter(drain);
+    let mut leases: Vec<_> = drain.collect();
     if let Some(job) = &machine.job
         && machine.is_being_serviced()
     {

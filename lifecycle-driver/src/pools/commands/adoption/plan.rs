@@ -98,11 +98,10 @@ pub(crate) fn plan_adoption<'a>(
             feasible: false,
             machines: hostnames(&new_members),
             already_members: hostnames(&members),
-            notes: Vec::from_iter(
-                new_members
-                    .first()
-                    .map(|_| pool.user_data_note().to_owned()),
-            ),
+            notes: new_members
+                .first()
+                .map(|_| pool.user_data_note().to_owned())
+                .collect(),
             blockers,
             warnings: new_members
                 .iter()
@@ -143,7 +142,7 @@ pub(crate) fn plan_adoption<'a>(
                     .iter()
                     .all(|other| other.message != problem.message)
             };
-            let blockers = Vec::from_iter(next.blockers.iter().filter(is_new).cloned());
+            let blockers: Vec<_> = next.blockers.iter().filter(is_new).cloned().collect();
             preview
                 .warnings
                 .extend(blockers.into_iter().map(Problem::into_warning));
@@ -224,16 +223,20 @@ fn missing_node_errors(machines: &[Member], snapshot: &Snapshot) -> Vec<Problem>
             .as_ref()
             .is_some_and(|workers| !workers.has_node(&member.system_id))
     };
-    Vec::from_iter(machines.iter().filter(lacks_node).map(|member| {
-        if let Some(ambiguity) = find_ambiguity(snapshot, &member.system_id) {
-            return not_adoptable(member, &ambiguity.reason(), ambiguity.hint());
-        }
-        not_adoptable(
-            member,
-            "it is not a node of the document's Kubernetes cluster",
-            "join it to the cluster first",
-        )
-    }))
+    machines
+        .iter()
+        .filter(lacks_node)
+        .map(|member| {
+            if let Some(ambiguity) = find_ambiguity(snapshot, &member.system_id) {
+                return not_adoptable(member, &ambiguity.reason(), ambiguity.hint());
+            }
+            not_adoptable(
+                member,
+                "it is not a node of the document's Kubernetes cluster",
+                "join it to the cluster first",
+            )
+        })
+        .collect()
 }
 
 /// The pool that adopts the machines.
@@ -260,7 +263,7 @@ impl<'a> TargetPool<'a> {
                 Error::invalid_input(message)
                     .with_evidence(
                         "available",
-                        Vec::from_iter(templates.keys().cloned()).join(", "),
+                        templates.keys().cloned().collect::<Vec<_>>().join(", "),
                     )
                     .with_hint(message!["choose one with ", Suggestion::Option("pool")])
             })
@@ -331,9 +334,9 @@ impl<'a> TargetPool<'a> {
         if self.template.erase != Erase::None {
             updates.extend(transitions::set_erasure(self.template.erase));
         }
-        updates.extend(document_settings(&Vec::from_iter(
-            snapshot.member_machines(),
-        )));
+        updates.extend(document_settings(
+            &snapshot.member_machines().collect::<Vec<_>>(),
+        ));
 
         *machine = machine.with_annotations(updates);
     }
@@ -403,24 +406,27 @@ impl<'a> TargetPool<'a> {
 
         let replaces_unready =
             self.template.ready.replace_after_s.is_some() || self.template.repair.is_some();
-        let mut found = Vec::from_iter(machines.iter().filter_map(|machine| {
-            let (verb, reason, fix) = match self.mismatch(machine) {
-                Some(reason) => ("replace", reason, "change the pool to match"),
-                None if !replaces_unready => return None,
-                None => (
-                    "repair or replace",
-                    format!("is unhealthy ({})", snapshot.health_failure(machine)?),
-                    "fix the machine first",
-                ),
-            };
-            let name = &*machine.hostname;
-            Some((
-                problem(format!("{verb} {name}: it {reason}"))
-                    .with_arg(arg::MACHINE, name)
-                    .with_arg(arg::REASON, reason),
-                fix,
-            ))
-        }));
+        let mut found: Vec<_> = machines
+            .iter()
+            .filter_map(|machine| {
+                let (verb, reason, fix) = match self.mismatch(machine) {
+                    Some(reason) => ("replace", reason, "change the pool to match"),
+                    None if !replaces_unready => return None,
+                    None => (
+                        "repair or replace",
+                        format!("is unhealthy ({})", snapshot.health_failure(machine)?),
+                        "fix the machine first",
+                    ),
+                };
+                let name = &*machine.hostname;
+                Some((
+                    problem(format!("{verb} {name}: it {reason}"))
+                        .with_arg(arg::MACHINE, name)
+                        .with_arg(arg::REASON, reason),
+                    fix,
+                ))
+            })
+            .collect();
 
         let name = &self.template.name;
         let size = self.template.size;

@@ -46,9 +46,10 @@ pub(crate) fn add_replacement_causes(
             .partition(|deployment| deployment.image.is_empty());
         let causes_of = |deployments: Vec<&Deployment>| {
             let each = deployments.into_iter();
-            BTreeSet::from_iter(each.flat_map(|deployment| {
+            each.flat_map(|deployment| {
                 replacement_causes(pool, user_data.get(&pool.name), deployment)
-            }))
+            })
+            .collect::<BTreeSet<_>>()
         };
 
         // A machine whose OS MAAS has forgotten yields only a list of candidates, which the other machines may settle.
@@ -98,8 +99,9 @@ pub(crate) fn manual_power_warnings(plan: &Plan, snapshot: &Snapshot) -> Vec<Pro
         .machines()
         .iter()
         .filter(|machine| !has_power_control(machine));
-    let manual =
-        BTreeMap::from_iter(manual.map(|machine| (&*machine.system_id, &*machine.hostname)));
+    let manual: BTreeMap<_, _> = manual
+        .map(|machine| (&*machine.system_id, &*machine.hostname))
+        .collect();
 
     let steps = plan
         .steps
@@ -163,7 +165,7 @@ pub(crate) fn allow_partial_plan(snapshot: &Snapshot, plan: &mut Plan) {
         .workers
         .iter()
         .flat_map(|workers| workers.ambiguous.values());
-    let states = Vec::from_iter(ambiguous.map(Ambiguity::state));
+    let states: Vec<_> = ambiguous.map(Ambiguity::state).collect();
     let is_ambiguity = |blocker: &Finding| {
         let why = blocker.args.read(arg::WHY);
         states.iter().any(|state| why == Some(state.as_str()))

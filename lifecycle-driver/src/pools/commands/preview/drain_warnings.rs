@@ -128,7 +128,9 @@ pub(crate) async fn drain_permission_warnings(
         .map(|resource| workers.api.is_allowed("list", resource));
     let results = try_join_all(checks).await?;
     let results = wanted.into_iter().zip(results);
-    let missing = Vec::from_iter(results.filter_map(|(kind, allowed)| (!allowed).then_some(kind)));
+    let missing: Vec<_> = results
+        .filter_map(|(kind, allowed)| (!allowed).then_some(kind))
+        .collect();
 
     if !missing.is_empty() {
         let message = "some drain checks will be skipped, because the Kubernetes user cannot list their resources";

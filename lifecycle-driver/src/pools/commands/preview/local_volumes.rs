@@ -73,7 +73,7 @@ pub(crate) async fn local_volume_warnings(
         }
     }
 
-    let released = BTreeSet::from_iter(released);
+    let released: BTreeSet<_> = released.collect();
     let mut by_pool: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for (machine, owner) in snapshot
         .members()
@@ -101,7 +101,7 @@ pub(crate) async fn local_volume_warnings(
     }
 
     let warnings = document.pools.iter().filter_map(|pool| {
-        let volumes = Vec::from_iter(by_pool.remove(&Some(&*pool.name))?);
+        let volumes: Vec<_> = by_pool.remove(&Some(&*pool.name))?.into_iter().collect();
         let count = format_count(volumes.len(), "local PersistentVolume");
         let name = &pool.name;
         let (message, hint) = if pool.keep_disks.is_empty() {

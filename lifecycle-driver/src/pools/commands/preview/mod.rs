@@ -199,7 +199,9 @@ async fn count_machines_in_other_resource_pools(
     plan: &mut Plan,
 ) -> Result<(), Error> {
     let blockers = plan.blockers.iter_mut();
-    let shortages = Vec::from_iter(blockers.filter(|blocker| blocker.args.has(arg::EXCLUDED_BY)));
+    let shortages: Vec<_> = blockers
+        .filter(|blocker| blocker.args.has(arg::EXCLUDED_BY))
+        .collect();
     if shortages.is_empty() {
         return Ok(());
     }

@@ -70,7 +70,7 @@ impl PreviewReport<'_> {
         let leaving = snapshot
             .member_machines()
             .filter(|member| released.contains(&*member.system_id));
-        let mut releases = Vec::from_iter(leaving.map(|member| member.hostname.clone()));
+        let mut releases: Vec<_> = leaving.map(|member| member.hostname.clone()).collect();
         releases.sort();
         let effect = self.to_effect(&plan, &released);
 
@@ -201,7 +201,7 @@ impl PreviewReport<'_> {
             ..
         } = *self;
 
-        let mut warnings = Vec::from_iter(snapshot.unknown_pool_warnings());
+        let mut warnings: Vec<_> = snapshot.unknown_pool_warnings().collect();
         warnings.extend(snapshot.false_member_warnings());
         if self.desired.purpose.applies_document() {
             warnings.extend(pause_warning(snapshot));

@@ -149,29 +149,28 @@ impl PoolsPreview {
         let images: BTreeMap<&str, &str> = by_machine(arg::IMAGE).collect();
 
         for (pool, machines) in machines_to_power_on(&self.plan) {
-            let names = Vec::from_iter(machines.into_iter().map(str::to_owned));
+            let names: Vec<_> = machines.into_iter().map(str::to_owned).collect();
             let detail = format!("power on {}", view.names(&names));
             view.add_pool_row(LineKind::Update, pool, detail);
         }
 
         let actions = self.plan.steps.iter().flat_map(|step| &step.actions);
-        let joining = BTreeSet::from_iter(
-            actions
-                .filter(|action| matches!(action.verb, Verb::Record { .. }))
-                .filter_map(|action| action.node()),
-        );
+        let joining: BTreeSet<_> = actions
+            .filter(|action| matches!(action.verb, Verb::Record { .. }))
+            .filter_map(|action| action.node())
+            .collect();
 
         let mut totals = [0; 3];
         let paces = Pace::of_pools(&self.plan);
         for (name, mut pool) in machine_moves(&self.plan) {
             // An interrupted run has begun these deployments. They still replace or add a machine.
-            let deployed = BTreeSet::from_iter(
-                pool.joining
-                    .iter()
-                    .chain(&pool.redeployed)
-                    .chain(&pool.leaving)
-                    .copied(),
-            );
+            let deployed: BTreeSet<_> = pool
+                .joining
+                .iter()
+                .chain(&pool.redeployed)
+                .chain(&pool.leaving)
+                .copied()
+                .collect();
             let unfinished = self.agreement.iter().flat_map(|saved| &saved.unfinished);
             let unfinished = unfinished.filter(|resource| {
                 resource.pool.as_deref() == Some(name)
@@ -193,10 +192,10 @@ impl PoolsPreview {
 
             let [old, new, redeployed, added, removed] =
                 [old, new, &pool.redeployed, added, removed].map(|ids| {
-                    let mut names = Vec::from_iter(
-                        ids.iter()
-                            .map(|id| (*hostnames.get(id).unwrap_or(id)).to_owned()),
-                    );
+                    let mut names: Vec<_> = ids
+                        .iter()
+                        .map(|id| (*hostnames.get(id).unwrap_or(id)).to_owned())
+                        .collect();
                     names.sort();
                     (!names.is_empty()).then(|| view.names(&names))
                 });
@@ -214,7 +213,7 @@ impl PoolsPreview {
                     image.clone(),
                     view.describe_pace(paces.get(name), replaced),
                 ];
-                let parts = Vec::from_iter(parts.into_iter().flatten()).join("; ");
+                let parts = parts.into_iter().flatten().collect::<Vec<_>>().join("; ");
                 view.add_pool_row(LineKind::Replace, name, with_remarks(&parts, remarks));
             }
             if let Some(added) = added {

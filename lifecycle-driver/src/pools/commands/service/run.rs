@@ -472,7 +472,9 @@ impl Reconciler for ServiceRun<'_> {
         let machines = jobs.map(|job| &job.machine).chain(resumed);
         timeout_error(
             &self.desired.spec.id,
-            &Vec::from_iter(machines.map(|machine| &*machine.hostname)),
+            &machines
+                .map(|machine| &*machine.hostname)
+                .collect::<Vec<_>>(),
         )
     }
 }

@@ -77,13 +77,13 @@ pub(crate) async fn unfence_node(workers: &Workers, system_id: &str) -> Result<(
         else {
             return Ok(());
         };
-        let others = Vec::from_iter(
-            node.spec
-                .taints
-                .iter()
-                .filter(|taint| **taint != own)
-                .cloned(),
-        );
+        let others: Vec<_> = node
+            .spec
+            .taints
+            .iter()
+            .filter(|taint| **taint != own)
+            .cloned()
+            .collect();
         if patch(&workers.api, &node, &others, None).await? {
             return Ok(());
         }

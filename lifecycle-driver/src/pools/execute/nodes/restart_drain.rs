@@ -57,7 +57,11 @@ pub(crate) async fn advance_restart_drain(
         ),
         None if is_forced => (FORCED_DRAIN.to_owned(), ""),
         None => {
-            let names = Vec::from_iter(worker.pods.iter().map(|pod| pod.metadata.full_name()));
+            let names: Vec<_> = worker
+                .pods
+                .iter()
+                .map(|pod| pod.metadata.full_name())
+                .collect();
             let names = join_names_truncated(&names, MAX_LISTED_PODS);
             (
                 format!("waiting for {names} to terminate"),

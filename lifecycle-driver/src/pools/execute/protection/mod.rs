@@ -33,7 +33,7 @@ pub(crate) async fn save_protections(
                 .store_changes(ctx, member, &protections.settings)
                 .await?;
         }
-        let members = Vec::from_iter(snapshot.member_machines());
+        let members: Vec<_> = snapshot.member_machines().collect();
         store_protection(ctx, &members, &protections.settings, &mut protections.lists).await
     };
     stored.await.map_err(|error| match error.kind() {

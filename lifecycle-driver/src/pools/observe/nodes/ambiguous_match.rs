@@ -19,7 +19,7 @@ pub(crate) struct Ambiguity {
 
 impl Ambiguity {
     pub(crate) fn new(machine: &Member, candidates: &[&Node]) -> Self {
-        let mut candidates = Vec::from_iter(candidates.iter().copied().cloned());
+        let mut candidates: Vec<_> = candidates.iter().copied().cloned().collect();
         candidates.sort_unstable_by(|a, b| a.metadata.name.cmp(&b.metadata.name));
         Self {
             hostname: machine.hostname.clone(),
@@ -33,8 +33,12 @@ impl Ambiguity {
     /// Describes the machine, in words that can follow "it is".
     pub(crate) fn state(&self) -> String {
         let plural = if self.candidates.len() == 1 { "" } else { "s" };
-        let names =
-            Vec::from_iter(self.candidates.iter().map(|node| &*node.metadata.name)).join(", ");
+        let names = self
+            .candidates
+            .iter()
+            .map(|node| &*node.metadata.name)
+            .collect::<Vec<_>>()
+            .join(", ");
         format!("ambiguously matched to Kubernetes node{plural} {names}")
     }
 

@@ -147,12 +147,11 @@ pub(crate) async fn read_worker_nodes(
     let free = found.into_iter().map(|(id, node)| (Some(id), node));
     let others = others.into_iter().map(|node| (None, node));
     // The engine deletes a Node by this name, so the name must not also select a member's Node.
-    let mut names = BTreeSet::from_iter(
-        snapshot
-            .owners
-            .values()
-            .filter_map(|owner| owner.node.clone()),
-    );
+    let mut names: BTreeSet<_> = snapshot
+        .owners
+        .values()
+        .filter_map(|owner| owner.node.clone())
+        .collect();
 
     let left_over = free.chain(others).filter_map(|(system_id, node)| {
         let owner = parse_owner(&node.metadata.annotations)?;
@@ -217,12 +216,11 @@ pub(crate) async fn find_missing_permissions(
         let is_allowed = api.is_allowed(verb, resource).await?;
         Ok::<_, Error>((!is_allowed).then(|| format!("{verb} {resource}")))
     });
-    let missing = Vec::from_iter(
-        try_join_all(checks.collect::<Vec<_>>())
-            .await?
-            .into_iter()
-            .flatten(),
-    );
+    let missing: Vec<_> = try_join_all(checks.collect::<Vec<_>>())
+        .await?
+        .into_iter()
+        .flatten()
+        .collect();
 
     let message = "the Kubernetes user lacks required permissions";
     Ok((!missing.is_empty()).then(|| {
@@ -251,7 +249,7 @@ impl NodeMatches {
         let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);
         let outside = snapshot.foreign.machines().chain(retiring);
         let outside = outside.chain(snapshot.unassigned.values());
-        let machines = Vec::from_iter(snapshot.machines().iter().chain(outside));
+        let machines: Vec<_> = snapshot.machines().iter().chain(outside).collect();
 
         let mut matched = Self::default();
         let mut hosts = BTreeMap::new();
@@ -264,8 +262,8 @@ impl NodeMatches {
                 Match::Node(position) => drop(protected.insert(position)),
                 Match::Ambiguous(positions) => {
                     if let Some((machine, _)) = snapshot.member(&system_id) {
-                        let candidates =
-                            Vec::from_iter(positions.iter().map(|position| &nodes[*position]));
+                        let candidates: Vec<_> =
+                            positions.iter().map(|position| &nodes[*position]).collect();
                         let ambiguity = Ambiguity::new(machine, &candidates);
                         matched.ambiguous.insert(system_id, ambiguity);
                     }

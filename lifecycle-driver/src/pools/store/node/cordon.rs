@@ -99,7 +99,7 @@ pub(crate) fn stale_marker_patch(node: &Node, actual: Option<Cordon>) -> Option<
         .filter(|marker| Some(*marker) != actual)
         .filter_map(Cordon::marker);
     let stale = stale.filter(|marker| node.metadata.annotations.contains_key(*marker));
-    let annotations = Map::from_iter(stale.map(|key| (key.to_owned(), Value::Null)));
+    let annotations: Map<_, _> = stale.map(|key| (key.to_owned(), Value::Null)).collect();
     // Another controller may be cordoning the Node at this moment.
     (!annotations.is_empty())
         .then(|| node.unless_modified(json!({"metadata": {"annotations": annotations}})))

@@ -177,8 +177,12 @@ pub(crate) fn presets_json(pack: &str) -> Vec<Value> {
 
 impl CatalogEntry {
     pub(crate) fn values_for_version(&self, tag: &str) -> String {
-        let numbers =
-            |version: &str| Vec::from_iter(version.split('.').map(|part| part.parse::<u32>().ok()));
+        let numbers = |version: &str| {
+            version
+                .split('.')
+                .map(|part| part.parse::<u32>().ok())
+                .collect::<Vec<_>>()
+        };
         let lines = self.values.lines().filter_map(|line| {
             match (line.split_once(" @since "), line.split_once(" @before ")) {
                 (Some((line, first)), _) => (numbers(tag) >= numbers(first)).then_some(line),
@@ -186,6 +190,9 @@ impl CatalogEntry {
                 _ => Some(line),
             }
         });
-        String::from_iter(lines.flat_map(|line| [line, "\n"])).replace("@version", tag)
+        lines
+            .flat_map(|line| [line, "\n"])
+            .collect::<String>()
+            .replace("@version", tag)
     }
 }

@@ -132,7 +132,7 @@ impl<'a> Index<'a> {
     /// A MAAS provider ID is final, even if it names an unknown machine.
     fn find_by_provider_id(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let machine = self.by_system_id.get(provider_system_id(node)?);
-        Some((Evidence::ProviderId, Vec::from_iter(machine.copied())))
+        Some((Evidence::ProviderId, machine.copied().collect::<Vec<_>>()))
     }
 
     fn find_by_uuid(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
@@ -382,9 +382,12 @@ pub(super) fn describe_identity(node: &Node) -> String {
     if provider_system_id(node).is_some() {
         return format!("provider ID {}", node.spec.provider_id);
     }
-    let addresses = Vec::from_iter(node_addresses(node).iter().map(IpAddr::to_string));
+    let addresses: Vec<_> = node_addresses(node).iter().map(IpAddr::to_string).collect();
     let addresses = (!addresses.is_empty()).then(|| format!("addresses {}", addresses.join(", ")));
     let uuid = &node.status.node_info.system_uuid;
     let uuid = node_uuid(node).map(|_| format!("system UUID {uuid}"));
-    Vec::from_iter(uuid.into_iter().chain(addresses)).join(" and ")
+    uuid.into_iter()
+        .chain(addresses)
+        .collect::<Vec<_>>()
+        .join(" and ")
 }
