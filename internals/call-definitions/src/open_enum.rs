@@ -107,14 +107,16 @@ pub(crate) fn expand_open_enum(
 
     let described = values.iter().zip(&docs).map(|(value, doc)| {
         let name = &value.name;
-let label = &value.label;
+        let label = &value.label;
         let constant = value.ident.to_string();
         let number = match &value.number {
             Some(number) => quote! { Some(#number) },
             None => quote! { None },
         };
         quote! {
-            ::sdk_transport::definition::Choice { constant: #constant, name: #name, label: #label, number: #number, doc: #doc }
+            ::sdk_transport::definition::Choice {
+                constant: #constant, name: #name, label: #label, number: #number, doc: #doc
+            }
         }
     });
     let default_label = match values

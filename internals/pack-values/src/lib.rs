@@ -164,7 +164,7 @@ pub fn changed_credentials(old: &str, new: &str) -> Vec<String> {
         differing_credentials([change.old, change.new].map(|value| {
             let mut taken = Vec::new();
             secrets::take_credentials(
-                &mut key.cloned().zip(value).collect::<Map<_, _>>(),
+                &mut key.cloned().zip(value).into_iter().collect::<Map>(),
                 &mut taken,
             );
             taken

@@ -128,7 +128,7 @@ impl<'a> Reader<'a> {
         }
         let bases = match map.remove("<<") {
             Some(Value::List(bases)) => bases,
-            base => base.collect::<Vec<_>>(),
+            base => base.into_iter().collect::<Vec<_>>(),
         };
         for (key, value) in bases.iter().filter_map(Value::as_map).flatten() {
             map.entry(key.clone()).or_insert_with(|| value.clone());

@@ -99,7 +99,7 @@ fn adds_nothing(value: &Value) -> bool {
 }
 
 fn add_missing(items: &mut Vec<Value>, added: Vec<Value>) {
-    let mut present: BTreeSet<_> = items.clone().collect();
+    let mut present: BTreeSet<_> = items.clone().into_iter().collect();
     items.extend(
         added
             .into_iter()

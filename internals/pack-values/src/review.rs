@@ -82,7 +82,7 @@ impl Review {
     }
 
     fn compare_lists(&mut self, path: Path, old: &[Value], new: &[Value]) {
-        let kept: BTreeSet<_> = new.collect();
+        let kept: BTreeSet<_> = new.iter().collect();
         let entries = old.iter().zip(name_entries(&path.0, old));
         let names: Vec<_> = entries
             .filter(|(name, _)| !kept.contains(name))

@@ -173,10 +173,12 @@ impl TlsOptions {
                 WebPkiServerVerifier::builder_with_provider(Arc::new(roots), Arc::clone(provider));
             return Ok(these.build().map_err(|_| {
                 Error::invalid_input(if self.only_these_ca {
-"the client trusts only the specified CA certificates, but none were specified"
-} else {
-"no CA certificates found in SSL_CERT_FILE or SSL_CERT_DIR; point one to PEM certificates, or unset both"
-})
+                    "the client trusts only the specified CA certificates, \
+                     but none were specified"
+                } else {
+                    "no CA certificates found in SSL_CERT_FILE or SSL_CERT_DIR; point one \
+                     to PEM certificates, or unset both"
+                })
             })?);
         }
         system_verifier(given, provider)

@@ -9,7 +9,7 @@ use super::{IsCancelled, Pace, PlanDetail, PreviewInputs};
 
 /// Simulates the alternatives to `plan`. An alternative that admission rejects is not feasible.
 pub(super) fn simulate_alternatives(
-    w: &World,
+    initial: &World,
     request: Option<&Request>,
     options: &PreviewOptions,
     plan: &Plan,
@@ -32,14 +32,14 @@ pub(super) fn simulate_alternatives(
     };
 
     let mut out = Vec::new();
-    let mut other = w.clone();
+    let mut other = initial.clone();
     let mut requested = request.cloned();
     if flip_strategies(&mut other.desired, requested.as_mut()) {
         out.push(judged(Change::OtherStrategy, &other, requested.as_ref()));
     }
 
-    if let Some(spare) = build_spare_machine(w, request, plan) {
-        let mut more = w.clone();
+    if let Some(spare) = build_spare_machine(initial, request, plan) {
+        let mut more = initial.clone();
         more.observed.machines.push(spare);
         out.push(judged(Change::OneMoreSpare, &more, request));
     }
@@ -50,14 +50,14 @@ pub(super) fn simulate_alternatives(
 /// Swaps Expand First and Contract First in the request, or else in the desired state. Returns false if no pool can be
 /// swapped.
 fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool {
-    let flip_cluster = |c: &mut ClusterSpec| {
-        let cp = c
+    let flip_cluster = |spec: &mut ClusterSpec| {
+        let cp = spec
             .control_plane
             .as_mut()
-            .is_some_and(|p| flip_pool_strategy(p, PoolRole::ControlPlane));
-        c.workers
-            .iter_mut()
-            .fold(cp, |any, p| flip_pool_strategy(p, PoolRole::Worker) || any)
+            .is_some_and(|pool| flip_pool_strategy(pool, PoolRole::ControlPlane));
+        spec.workers.iter_mut().fold(cp, |any, pool| {
+            flip_pool_strategy(pool, PoolRole::Worker) || any
+        })
     };
 
     match request {
@@ -68,14 +68,17 @@ fn flip_strategies(desired: &mut Desired, request: Option<&mut Request>) -> bool
             flip_pool_strategy(&mut pcg.pool, PoolRole::ControlPlane)
         }
         request => {
-            let subject = request.map(|r| r.subject().to_owned());
-            let is_meant = |id: &str| subject.as_deref().is_none_or(|s| s == id);
-            let clusters = desired.clusters.iter_mut().filter(|c| is_meant(&c.id));
+            let subject = request.map(|given| given.subject().to_owned());
+            let is_meant = |id: &str| subject.as_deref().is_none_or(|subject_id| subject_id == id);
+            let clusters = desired
+                .clusters
+                .iter_mut()
+                .filter(|spec| is_meant(&spec.id));
             let clusters = clusters.map(flip_cluster).filter(|flipped| *flipped);
             // Use `count` to flip every pool, because `any` would stop after the first.
             let flipped = clusters.count();
-            let pcgs = desired.pcgs.iter_mut().filter(|p| is_meant(&p.id));
-            let pcgs = pcgs.map(|p| flip_pool_strategy(&mut p.pool, PoolRole::ControlPlane));
+            let pcgs = desired.pcgs.iter_mut().filter(|pool| is_meant(&pool.id));
+            let pcgs = pcgs.map(|pool| flip_pool_strategy(&mut pool.pool, PoolRole::ControlPlane));
             flipped + pcgs.filter(|flipped| *flipped).count() > 0
         }
     }
@@ -93,10 +96,21 @@ fn flip_pool_strategy(pool: &mut PoolSpec, role: PoolRole) -> bool {
 
 /// Builds a spare machine for the pool that is short, or else the first pool. It copies the smallest matching machine
 /// if there is one.
-fn build_spare_machine(w: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
-    let pool = pool_needing_spare(w, request, plan)?;
-    let fitting = w.observed.machines.iter().filter(|m| m.fits(pool));
-    let spare = fitting.min_by_key(|m| (m.cpu, m.mem_mib, m.disk_gb.first(), &m.system_id));
+fn build_spare_machine(world: &World, request: Option<&Request>, plan: &Plan) -> Option<Machine> {
+    let pool = pool_needing_spare(world, request, plan)?;
+    let fitting = world
+        .observed
+        .machines
+        .iter()
+        .filter(|machine| machine.fits(pool));
+    let spare = fitting.min_by_key(|machine| {
+        (
+            machine.cpu,
+            machine.mem_mib,
+            machine.disk_gb.first(),
+            &machine.system_id,
+        )
+    });
     let spare = spare
         .cloned()
         .unwrap_or_else(|| Machine::minimal_match(pool, None));
@@ -112,7 +126,7 @@ fn build_spare_machine(w: &World, request: Option<&Request>, plan: &Plan) -> Opt
 }
 
 fn pool_needing_spare<'a>(
-    w: &'a World,
+    world: &'a World,
     request: Option<&'a Request>,
     plan: &Plan,
 ) -> Option<&'a PoolSpec> {
@@ -122,13 +136,15 @@ fn pool_needing_spare<'a>(
         }
         Some(Request::CreatePcg { pcg }) => vec![&pcg.pool],
         request => {
-            let is_meant = |id: &str| request.is_none_or(|r| r.subject() == id);
-            let pools = w.desired.pools().filter(|(id, _)| is_meant(id));
+            let is_meant = |id: &str| request.is_none_or(|given| given.subject() == id);
+            let pools = world.desired.pools().filter(|(id, _)| is_meant(id));
             pools.map(|(_, pool)| pool).collect()
         }
     };
     let mut findings = plan.blockers.iter().chain(&plan.risks);
-    let short = findings.find_map(|f| f.args.read(arg::POOL));
-    let named = requested.iter().find(|p| Some(p.id.as_str()) == short);
+    let short = findings.find_map(|finding| finding.args.read(arg::POOL));
+    let named = requested
+        .iter()
+        .find(|pool_spec| Some(pool_spec.id.as_str()) == short);
     named.or_else(|| requested.first()).copied()
 }

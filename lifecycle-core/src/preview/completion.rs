@@ -9,18 +9,24 @@ const OLDER_REVISION: &str = "older";
 ///
 /// Each joined control-plane node becomes a voter, which is healthy if the node is Ready. `before` holds the specs that
 /// the nodes were created from.
-pub(crate) fn infer_unreported_state(w: &mut World, before: &[ClusterSpec]) {
-    let managed = before.iter().filter(|c| c.managed_by.follows_cluster_api());
-    for c in managed {
-        infer_node_details(w, c);
-        infer_etcd_members(w, c);
-        let is_joined = |n: &Node| n.cluster == c.id && n.joined_ms.is_some();
-        let has_nodes = w.observed.nodes.iter().any(is_joined);
-        let obs = w.observed.clusters.entry(c.id.clone()).or_default();
+pub(crate) fn infer_unreported_state(world: &mut World, before: &[ClusterSpec]) {
+    let managed = before
+        .iter()
+        .filter(|cluster| cluster.managed_by.follows_cluster_api());
+    for cluster in managed {
+        infer_node_details(world, cluster);
+        infer_etcd_members(world, cluster);
+        let is_joined = |node: &Node| node.cluster == cluster.id && node.joined_ms.is_some();
+        let has_nodes = world.observed.nodes.iter().any(is_joined);
+        let obs = world
+            .observed
+            .clusters
+            .entry(cluster.id.clone())
+            .or_default();
         let runs = obs.is_running_or_updating();
         obs.initialized |= runs || has_nodes;
         if runs {
-            obs.provisioned_ms.get_or_insert(c.requested_ms);
+            obs.provisioned_ms.get_or_insert(cluster.requested_ms);
         }
         if !obs.is_deleted() {
             obs.state = None;
@@ -28,90 +34,103 @@ pub(crate) fn infer_unreported_state(w: &mut World, before: &[ClusterSpec]) {
     }
 }
 
-fn infer_node_details(w: &mut World, c: &ClusterSpec) {
-    let seen = w.observed.clusters.get(&c.id);
-    let updating = seen.and_then(|o| o.update_started_ms);
-    let mut made = Vec::new();
-    for n in w.observed.nodes.iter_mut().filter(|n| n.cluster == c.id) {
-        let Some(pool) = c.pool(&n.pool) else {
+fn infer_node_details(world: &mut World, spec: &ClusterSpec) {
+    let seen = world.observed.clusters.get(&spec.id);
+    let updating = seen.and_then(|observed| observed.update_started_ms);
+    let mut inferred = Vec::new();
+    for found in world
+        .observed
+        .nodes
+        .iter_mut()
+        .filter(|found| found.cluster == spec.id)
+    {
+        let Some(pool) = spec.pool(&found.pool) else {
             continue;
         };
 
-        if n.ready.is_true() && n.joined_ms.is_none() {
-            n.joined_ms = Some(n.ready_since_ms.unwrap_or(n.created_ms));
+        if found.ready.is_true() && found.joined_ms.is_none() {
+            found.joined_ms = Some(found.ready_since_ms.unwrap_or(found.created_ms));
         }
-        if n.revision.is_none() {
-            let is_older = updating.is_some_and(|t| n.created_ms < t);
+        if found.revision.is_none() {
+            let is_older = updating.is_some_and(|started_ms| found.created_ms < started_ms);
             let revision = if is_older {
                 OLDER_REVISION
             } else {
                 &pool.revision
             };
-            n.revision = Some(revision.to_owned());
+            found.revision = Some(revision.to_owned());
         }
-        n.k8s_version = n.k8s_version.or(pool.k8s_version);
+        found.k8s_version = found.k8s_version.or(pool.k8s_version);
 
         let owner = Some(Owner {
-            cluster: c.id.clone(),
-            pool: Some(n.pool.clone()),
-            node: Some(n.id.clone()),
+            cluster: spec.id.clone(),
+            pool: Some(found.pool.clone()),
+            node: Some(found.id.clone()),
         });
-        let mut machines = w.observed.machines.iter_mut();
-        let known = machines.find(|m| n.system_id.as_ref() == Some(&m.system_id));
-        if let Some(m) = known {
-            m.owner = owner;
-            if n.joined_ms.is_some() {
-                m.status = MachineStatus::Deployed;
-                m.power = Power::On;
+        let mut machines = world.observed.machines.iter_mut();
+        let known = machines.find(|machine| found.system_id.as_ref() == Some(&machine.system_id));
+        if let Some(machine) = known {
+            machine.owner = owner;
+            if found.joined_ms.is_some() {
+                machine.status = MachineStatus::Deployed;
+                machine.power = Power::On;
             }
         } else {
-            let system_id = format!("{}-{}", c.id, n.id);
-            n.system_id = Some(system_id.clone());
-            let status = match n.joined_ms {
+            let system_id = format!("{}-{}", spec.id, found.id);
+            found.system_id = Some(system_id.clone());
+            let status = match found.joined_ms {
                 Some(_) => MachineStatus::Deployed,
                 None => MachineStatus::Deploying,
             };
-            made.push(Machine {
+            inferred.push(Machine {
                 system_id,
                 status,
                 power: Power::On,
                 owner,
-                ..Machine::minimal_match(pool, n.zone.as_deref())
+                ..Machine::minimal_match(pool, found.zone.as_deref())
             });
         }
     }
 
-    w.observed.machines.extend(made);
+    world.observed.machines.extend(inferred);
 }
 
-fn infer_etcd_members(w: &mut World, c: &ClusterSpec) {
-    let Some(cp) = &c.control_plane else { return };
-    if w.observed.etcd.contains_key(&c.id) {
+fn infer_etcd_members(world: &mut World, spec: &ClusterSpec) {
+    let Some(cp) = &spec.control_plane else {
+        return;
+    };
+    if world.observed.etcd.contains_key(&spec.id) {
         return;
     }
 
-    let is_member = |n: &&Node| n.cluster == c.id && n.pool == cp.id && n.joined_ms.is_some();
-    let nodes = w.observed.nodes.iter().filter(is_member);
-    let members = nodes.map(|n| EtcdMember {
-        member_id: n.id.clone(),
-        name: n.id.clone(),
-        node: Some(n.id.clone()),
-        healthy: n.ready.is_true().into(),
+    let is_member = |found: &&Node| {
+        found.cluster == spec.id && found.pool == cp.id && found.joined_ms.is_some()
+    };
+    let nodes = world.observed.nodes.iter().filter(is_member);
+    let members = nodes.map(|found| EtcdMember {
+        member_id: found.id.clone(),
+        name: found.id.clone(),
+        node: Some(found.id.clone()),
+        healthy: found.ready.is_true().into(),
         ..EtcdMember::default()
     });
     let mut members: Vec<EtcdMember> = members.collect();
-    members.stable_sort_by(|a, b| a.member_id.cmp(&b.member_id));
+    members.stable_sort_by(|left, right| left.member_id.cmp(&right.member_id));
 
-    if let Some(leader) = members.iter_mut().rev().find(|m| m.healthy.is_true()) {
+    if let Some(leader) = members
+        .iter_mut()
+        .rev()
+        .find(|member| member.healthy.is_true())
+    {
         leader.leader = true;
     }
 
     if !members.is_empty() {
         let view = EtcdView {
-            as_of_ms: w.now_ms,
+            as_of_ms: world.now_ms,
             reachable: true,
             members,
         };
-        w.observed.etcd.insert(c.id.clone(), view);
+        world.observed.etcd.insert(spec.id.clone(), view);
     }
 }

@@ -14,8 +14,8 @@ use crate::{
 struct DegradedPeriod {
     since_ms: Option<Millis>,
     total_ms: Millis,
-    least: i64,
-    of: i64,
+    minimum: i64,
+    size: i64,
 }
 
 impl DegradedPeriod {
@@ -24,10 +24,10 @@ impl DegradedPeriod {
         if let Some(since) = self.since_ms.take() {
             self.total_ms += now.saturating_sub(since);
         }
-        if let Some((value, of)) = value {
-            let before = (self.total_ms > 0).then_some(self.least);
-            self.least = before.map_or(value, |least| least.min(value));
-            self.of = of;
+        if let Some((value, size)) = value {
+            let before = (self.total_ms > 0).then_some(self.minimum);
+            self.minimum = before.map_or(value, |minimum| minimum.min(value));
+            self.size = size;
             self.since_ms = Some(now);
         }
     }
@@ -103,21 +103,30 @@ impl PoolAvailability {
 }
 
 /// Returns a tracker for each pool, starting from the pool's initial node count.
-fn availability_trackers(w: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
+fn availability_trackers(world: &World, planner: Planner) -> BTreeMap<String, PoolAvailability> {
     let mut joined: BTreeMap<String, u32> = BTreeMap::new();
-    for n in w.observed.nodes.iter().filter(|n| n.joined_ms.is_some()) {
-        let key = cluster_pool_key(&n.cluster, &n.pool);
+    for node in world
+        .observed
+        .nodes
+        .iter()
+        .filter(|node| node.joined_ms.is_some())
+    {
+        let key = cluster_pool_key(&node.cluster, &node.pool);
         *joined.entry(key).or_default() += 1;
     }
-    let backends: BTreeMap<_, _> = w
+    let backends: BTreeMap<_, _> = world
         .desired
         .clusters
         .iter()
         .map(|cluster| (&cluster.id, cluster.managed_by))
         .collect();
-    let pools = w.desired.pools().map(|(id, pool)| {
+    let pools = world.desired.pools().map(|(id, pool)| {
         let key = cluster_pool_key(id, &pool.id);
-        let reached = w.memory.pools.get(&key).and_then(|m| m.reached);
+        let reached = world
+            .memory
+            .pools
+            .get(&key)
+            .and_then(|memory| memory.reached);
         let had = reached.max(joined.get(&key).copied()).unwrap_or(0);
         (
             key,
@@ -135,14 +144,19 @@ fn availability_trackers(w: &World, planner: Planner) -> BTreeMap<String, PoolAv
 /// Number of joined nodes, keyed by pool and then by zone.
 type NodeCountsByZone = BTreeMap<String, BTreeMap<String, u32>>;
 
-fn count_nodes_by_zone(w: &World) -> NodeCountsByZone {
+fn count_nodes_by_zone(world: &World) -> NodeCountsByZone {
     let mut spread = NodeCountsByZone::new();
-    let o = &w.observed;
-    let is_there = |n: &&Node| n.joined_ms.is_some() && n.object;
-    for n in o.nodes.iter().filter(is_there) {
-        let at = n.system_id.as_deref().and_then(|id| o.machine_index(id));
-        let zone = at.map(|at| &o.machines[at].zone).or(n.zone.as_ref());
-        let zones = spread.entry(cluster_pool_key(&n.cluster, &n.pool));
+    let observed = &world.observed;
+    let is_there = |node: &&Node| node.joined_ms.is_some() && node.object;
+    for node in observed.nodes.iter().filter(is_there) {
+        let at = node
+            .system_id
+            .as_deref()
+            .and_then(|id| observed.machine_index(id));
+        let zone = at
+            .map(|at| &observed.machines[at].zone)
+            .or(node.zone.as_ref());
+        let zones = spread.entry(cluster_pool_key(&node.cluster, &node.pool));
         let zones = zones.or_default();
         *zones.entry(zone.cloned().unwrap_or_default()).or_default() += 1;
     }
@@ -182,54 +196,60 @@ pub(crate) struct PreviewStatistics {
 }
 
 impl PreviewStatistics {
-    pub(crate) fn new(w: &World, planner: Planner) -> Self {
-        let subnets = w.observed.subnets.iter();
+    pub(crate) fn new(world: &World, planner: Planner) -> Self {
+        let subnets = world.observed.subnets.iter();
         Self {
             planner,
-            spread: count_nodes_by_zone(w),
-            pools: availability_trackers(w, planner),
-            free_ips: subnets.map(|s| (s.id.clone(), s.free_ips)).collect(),
+            spread: count_nodes_by_zone(world),
+            pools: availability_trackers(world, planner),
+            free_ips: subnets
+                .map(|subnet| (subnet.id.clone(), subnet.free_ips))
+                .collect(),
             ..Self::default()
         }
     }
 
     /// Samples the state that a decision was based on. `parked` is the number of nodes in pools that it did not see.
-    pub(crate) fn sample_decision(&mut self, w: &World, d: &Decision, parked: u32) {
-        let now = w.now_ms;
+    pub(crate) fn sample_decision(&mut self, world: &World, decision: &Decision, parked: u32) {
+        let now = world.now_ms;
         let mut held = parked;
         let mut available = parked;
-        for (id, status) in d.status.clusters.iter().chain(&d.status.pcgs) {
+        for (id, status) in decision.status.clusters.iter().chain(&decision.status.pcgs) {
             // A low node count is expected during provisioning and deletion, so it is not a risk.
             let serving = status.state.is_serving();
-            for (pool, p) in &status.pools {
+            for (pool, pool_status) in &status.pools {
                 let key = cluster_pool_key(id, pool);
                 let peak = self.peak_machines.entry(key.clone()).or_insert(0);
-                *peak = (*peak).max(p.held);
-                held = held.saturating_add(p.held);
-                available = available.saturating_add(p.available);
+                *peak = (*peak).max(pool_status.held);
+                held = held.saturating_add(pool_status.held);
+                available = available.saturating_add(pool_status.available);
 
                 if let Some(fewest) = self.fewest_available.get_mut(&key) {
-                    *fewest = p.available.min(*fewest);
+                    *fewest = pool_status.available.min(*fewest);
                 } else {
-                    self.fewest_available.insert(key.clone(), p.available);
-                    self.initial_machines.insert(key.clone(), p.held);
+                    self.fewest_available
+                        .insert(key.clone(), pool_status.available);
+                    self.initial_machines.insert(key.clone(), pool_status.held);
                 }
                 if serving {
-                    let least = self.min_available.entry(key.clone()).or_insert(p.available);
-                    *least = (*least).min(p.available);
+                    let minimum = self
+                        .min_available
+                        .entry(key.clone())
+                        .or_insert(pool_status.available);
+                    *minimum = (*minimum).min(pool_status.available);
                 }
-                if let Some(served) = self.pools.get_mut(&key) {
-                    served.record_sample(now, serving, p);
+                if let Some(availability) = self.pools.get_mut(&key) {
+                    availability.record_sample(now, serving, pool_status);
                 }
             }
 
             let view = if serving {
-                w.observed.etcd.get(id)
+                world.observed.etcd.get(id)
             } else {
                 None
             };
             let seen = view.map(|view| {
-                let voters = view.members.iter().filter(|m| !m.learner);
+                let voters = view.members.iter().filter(|member| !member.learner);
                 (
                     etcd_failure_tolerance(&view.members),
                     to_u32(voters.count()),
@@ -244,15 +264,19 @@ impl PreviewStatistics {
                 .map_or(available, |lowest| lowest.min(available)),
         );
 
-        for s in &w.observed.subnets {
-            let most = self.free_ips.get(&s.id).copied().unwrap_or(s.free_ips);
-            self.record_extra_addresses(&s.id, most.saturating_sub(s.free_ips));
+        for subnet in &world.observed.subnets {
+            let most = self
+                .free_ips
+                .get(&subnet.id)
+                .copied()
+                .unwrap_or(subnet.free_ips);
+            self.record_extra_addresses(&subnet.id, most.saturating_sub(subnet.free_ips));
         }
 
         if self.planner == Planner::ClusterApi {
-            let pools = self.drained_pools_without_warning(d);
+            let pools = self.drained_pools_without_warning(decision);
             if !pools.is_empty() {
-                self.record_engine_warnings(w, &pools);
+                self.record_engine_warnings(world, &pools);
             }
         }
     }
@@ -271,25 +295,25 @@ impl PreviewStatistics {
         seen: Option<(i32, u32)>,
     ) {
         if let Some((left, _)) = seen {
-            let least = self.min_tolerance.entry(id.to_owned()).or_insert(left);
-            *least = (*least).min(left);
+            let minimum = self.min_tolerance.entry(id.to_owned()).or_insert(left);
+            *minimum = (*minimum).min(left);
         }
         let value = seen.map(|(left, voters)| (i64::from(left), i64::from(voters)));
         let is_weak = seen.is_some_and(|(left, voters)| left == 0 && voters > 1);
         let is_lost = seen.is_some_and(|(left, _)| left < 0);
-        for (of, is_thin) in [
+        for (periods, is_degraded) in [
             (&mut self.zero_tolerance, is_weak),
             (&mut self.lost, is_lost),
         ] {
-            let known = of.entry(id.to_owned()).or_default();
-            known.record_sample(now, if is_thin { value } else { None });
+            let period = periods.entry(id.to_owned()).or_default();
+            period.record_sample(now, if is_degraded { value } else { None });
         }
     }
 
     /// Counts the reused machines and the strategy fallbacks in a decision.
-    pub(crate) fn record_actions_taken(&mut self, d: &Decision) {
-        for a in &d.actions {
-            match &a.verb {
+    pub(crate) fn record_actions_taken(&mut self, decision: &Decision) {
+        for action in &decision.actions {
+            match &action.verb {
                 Verb::Release { system_id, .. } => {
                     self.released.insert(system_id.clone());
                 }
@@ -299,33 +323,37 @@ impl PreviewStatistics {
                 _ => {}
             }
         }
-        let fell_back = |e: &&Explain| e.verdict == Verdict::Did && e.facts.has(arg::ON_NO_SPARE);
-        self.fallbacks += to_u32(d.explain.iter().filter(fell_back).count());
+        let fell_back = |explanation: &&Explain| {
+            explanation.verdict == Verdict::Did && explanation.facts.has(arg::ON_NO_SPARE)
+        };
+        self.fallbacks += to_u32(decision.explain.iter().filter(fell_back).count());
     }
 
     /// Returns the pools that this decision drains and that have no `W_WOULD_WAIT` warning yet.
-    fn drained_pools_without_warning(&self, d: &Decision) -> BTreeSet<String> {
-        let drains = d.actions.iter();
-        let drains = drains.filter(|a| matches!(a.verb, Verb::Drain { .. }));
-        let pools = drains.filter_map(|a| Some(cluster_pool_key(a.cluster()?, a.pool()?)));
+    fn drained_pools_without_warning(&self, decision: &Decision) -> BTreeSet<String> {
+        let drains = decision.actions.iter();
+        let drains = drains.filter(|action| matches!(action.verb, Verb::Drain { .. }));
+        let pools =
+            drains.filter_map(|action| Some(cluster_pool_key(action.cluster()?, action.pool()?)));
         let is_known = |pool: &String| self.would_wait.keys().any(|(seen, _)| seen == pool);
         pools.filter(|pool| !is_known(pool)).collect()
     }
 
     /// Runs the engine's rules on `w`, and records a warning for each of these pools that they would block.
-    pub(super) fn record_engine_warnings(&mut self, w: &World, pools: &BTreeSet<String>) {
-        let waits = decide(w).explain.into_iter();
-        for e in waits.filter(|e| e.verdict == Verdict::Blocked) {
-            let key = e.path().pool_key().to_owned();
+    pub(super) fn record_engine_warnings(&mut self, world: &World, pools: &BTreeSet<String>) {
+        let waits = decide(world).explain.into_iter();
+        for explanation in waits.filter(|explanation| explanation.verdict == Verdict::Blocked) {
+            let key = explanation.path().pool_key().to_owned();
             if pools.contains(&key) {
-                self.would_wait.insert((key, e.rule), e.message);
+                self.would_wait
+                    .insert((key, explanation.rule), explanation.message);
             }
         }
     }
 
     /// Warns about pools whose nodes end up in fewer zones, although those zones are still allowed.
-    fn lost_zone_warnings(&self, w: &World) -> Vec<Finding> {
-        let after = count_nodes_by_zone(w);
+    fn lost_zone_warnings(&self, world: &World) -> Vec<Finding> {
+        let after = count_nodes_by_zone(world);
         let lost = |(id, pool): (&String, &PoolSpec)| {
             let key = cluster_pool_key(id, &pool.id);
             let before = self.spread.get(&key)?;
@@ -348,34 +376,115 @@ impl PreviewStatistics {
             Some(finding.hint(hint).with_arg(arg::ZONES, without))
         };
 
-        let clusters = w.desired.clusters.iter();
-        let pools = clusters.flat_map(|c| c.pools().map(move |p| (&c.id, p)));
+        let clusters = world.desired.clusters.iter();
+        let pools = clusters.flat_map(|cluster| {
+            cluster
+                .pools()
+                .map(move |pool_spec| (&cluster.id, pool_spec))
+        });
         pools.filter_map(lost).collect()
     }
 
     /// Explains why a Contract First pool holds more machines than its size.
-    fn spare_machine_notes(&self, w: &World) -> Vec<String> {
-        let pools = w
-            .desired
-            .pools()
-            .filter(|(_, pool)| pool.strategy == Strategy::ContractFirst);
-        let notes = pools.filter_map(|(id, pool)| {
-        let key = cluster_pool_key(id, &pool.id);
-        let size = pool.size.max(*self.initial_machines.get(&key)?);
-        let extra = self.peak_machines.get(&key)?.saturating_sub(size);
-        let name = &pool.id;
-let machines = count_with_noun(extra, "spare machine", "spare machines");
-        (extra > 0).then(|| format!(
-            "Contract First uses {machines} in pool \"{name}\", so that a new node need not wait for MAAS to release the old machine."
-        ))
-    });
-        notes.collect()
+    fn spare_machine_notes(&self, world: &World) -> Vec<String> {
+        let mut notes = Vec::new();
+        for (id, pool) in world.desired.pools() {
+            let key = cluster_pool_key(id, &pool.id);
+            let counts = self
+                .initial_machines
+                .get(&key)
+                .zip(self.peak_machines.get(&key));
+            let extra = counts.map_or(0, |(initial, peak)| {
+                peak.saturating_sub(pool.size.max(*initial))
+            });
+
+            if pool.strategy == Strategy::ContractFirst && extra > 0 {
+                let name = &pool.id;
+                let machines = count_with_noun(extra, "spare machine", "spare machines");
+                notes.push(format!(
+                    "Contract First uses {machines} in pool \"{name}\", so that a new node need not wait \
+                     for MAAS to release the old machine."
+                ));
+            }
+        }
+        notes
+    }
+
+    /// Warns about the periods in which etcd has no quorum, or would lose it with one more failure.
+    fn etcd_warnings(&self, halted: bool) -> Vec<Finding> {
+        let quorum_hint = "restore etcd quorum, which the Kubernetes API needs";
+        let tolerance_hint =
+            "schedule the change for a time when a control-plane outage is acceptable";
+        let risks = [
+            (&self.lost, "has no quorum", quorum_hint),
+            (
+                &self.zero_tolerance,
+                "cannot tolerate a member failure",
+                tolerance_hint,
+            ),
+        ];
+
+        let mut warnings = Vec::new();
+        for (periods, state, hint) in risks {
+            for (id, period) in periods {
+                let Some(duration) = period.duration_description(halted) else {
+                    continue;
+                };
+                let args = facts! {SECONDS: period.total_seconds(), "tolerance": period.minimum};
+                let text = format!("etcd of cluster \"{id}\" {state} {duration}");
+                let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
+                warnings.push(finding.hint(hint).args(args));
+            }
+        }
+        warnings
+    }
+
+    /// Warns about the periods in which a pool has fewer available nodes than its floor or its size.
+    fn availability_warnings(&self, halted: bool) -> Vec<Finding> {
+        let mut warnings = Vec::new();
+        for (key, availability) in &self.pools {
+            let floor_hint = if availability.has_parallel_zones {
+                "repair any unavailable nodes first, and raise `size` when you add a zone, so that no other zone shrinks"
+            } else {
+                "repair the unavailable nodes before you apply the change"
+            };
+            let risks = [
+                (Code::BelowFloor, &availability.below_floor, floor_hint),
+                (
+                    Code::BelowSize,
+                    &availability.below_size,
+                    availability.availability_hint(),
+                ),
+            ];
+
+            let pool = SubjectPath::parse(key).without_cluster().unwrap_or(key);
+            for (code, period, hint) in risks {
+                let Some(duration) = period.duration_description(halted) else {
+                    continue;
+                };
+                let DegradedPeriod { minimum, size, .. } = *period;
+                let nodes = count_with_noun(size, "node", "nodes");
+                let text = if minimum == 0 && size > 1 && availability.has_parallel_zones {
+                    format!(
+                        "the whole pool \"{pool}\" can be down: its zones are updated at the same time, \
+                         which leaves 0 of {nodes} available {duration}"
+                    )
+                } else {
+                    format!("pool \"{pool}\" has only {minimum} of {nodes} available {duration}")
+                };
+                let args = facts! {SECONDS: period.total_seconds(), AVAILABLE: minimum, SIZE: size};
+                warnings.push(Finding::new(code, key.clone(), text).hint(hint).args(args));
+            }
+        }
+        warnings
     }
 
     /// Writes the statistics and risks into the plan. If `halted` is true, current degraded periods are open-ended.
-    pub(crate) fn write_into_plan(self, plan: &mut Plan, w: &World, halted: bool) {
-        plan.risks.extend(self.lost_zone_warnings(w));
-        plan.notes.extend(self.spare_machine_notes(w));
+    pub(crate) fn write_into_plan(self, plan: &mut Plan, world: &World, halted: bool) {
+        plan.risks.extend(self.lost_zone_warnings(world));
+        plan.risks.extend(self.etcd_warnings(halted));
+        plan.risks.extend(self.availability_warnings(halted));
+        plan.notes.extend(self.spare_machine_notes(world));
 
         plan.total_peak_machines = self.total_peak_machines;
         plan.total_min_available = self.total_min_available.unwrap_or(0);
@@ -396,63 +505,6 @@ let machines = count_with_noun(extra, "spare machine", "spare machines");
         plan.min_etcd_tolerance = self.min_tolerance;
         plan.machines_reused = self.reused;
         plan.fallbacks_used = self.fallbacks;
-
-        let lost = "restore etcd quorum, which the Kubernetes API needs";
-        let tolerance_hint =
-            "schedule the change for a time when a control-plane outage is acceptable";
-        let etcd = [
-            (&self.lost, "has no quorum", lost),
-            (
-                &self.zero_tolerance,
-                "cannot tolerate a member failure",
-                tolerance_hint,
-            ),
-        ];
-        for (all, text, hint) in etcd {
-            for (id, thin) in all {
-                plan.risks
-                    .extend(thin.duration_description(halted).map(|lasted| {
-                        let args = facts! {SECONDS: thin.total_seconds(), "tolerance": thin.least};
-                        let text = format!("etcd of cluster \"{id}\" {text} {lasted}");
-                        let finding = Finding::new(Code::ToleranceZero, id.clone(), text);
-                        finding.hint(hint).args(args)
-                    }));
-            }
-        }
-
-        for (key, served) in &self.pools {
-            let below_floor = if served.has_parallel_zones {
-                "repair any unavailable nodes first, and raise `size` when you add a zone, so that no other zone shrinks"
-            } else {
-                "repair the unavailable nodes before you apply the change"
-            };
-            let both = [
-                (Code::BelowFloor, &served.below_floor, below_floor),
-                (
-                    Code::BelowSize,
-                    &served.below_size,
-                    served.availability_hint(),
-                ),
-            ];
-            for (code, thin, hint) in both {
-                plan.risks
-                    .extend(thin.duration_description(halted).map(|lasted| {
-                        let least = thin.least;
-let of = thin.of;
-                        let args =
-                            facts! {SECONDS: thin.total_seconds(), AVAILABLE: least, SIZE: of};
-                        let of = count_with_noun(of, "node", "nodes");
-                        let pool = SubjectPath::parse(key).without_cluster().unwrap_or(key);
-                        let text = if least == 0 && thin.of > 1 && served.has_parallel_zones {
-format!("the whole pool \"{pool}\" can be down: its zones are updated at the same time, which leaves 0 of {of} available {lasted}")
-} else {
-format!("pool \"{pool}\" has only {least} of {of} available {lasted}")
-};
-                        let finding = Finding::new(code, key.clone(), text);
-                        finding.hint(hint).args(args)
-                    }));
-            }
-        }
 
         for ((pool, rule), message) in self.would_wait {
             let hint = "resolve this before you apply the change";

@@ -10,9 +10,12 @@ use crate::{
 /// Returns one blocker per cause, from the last decision's blocked explanations, or else from its waiting ones.
 pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Vec<Finding> {
     let with_verdict = |verdict: Verdict| -> Vec<&Explain> {
-        let of_subject = |e: &&Explain| subject.is_none_or(|s| e.path().is_within(s));
+        let of_subject = |explanation: &&Explain| {
+            subject.is_none_or(|subject_id| explanation.path().is_within(subject_id))
+        };
         let all = decision.explain.iter().filter(of_subject);
-        all.filter(|e| e.verdict == verdict).collect()
+        all.filter(|explanation| explanation.verdict == verdict)
+            .collect()
     };
 
     let mut why = with_verdict(Verdict::Blocked);
@@ -21,18 +24,18 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
     }
 
     // Clusters first, then pools, then nodes, because pools and nodes repeat the explanation of their parent.
-    why.stable_sort_by_key(|e| e.path().depth());
+    why.stable_sort_by_key(|explanation| explanation.path().depth());
     let mut causes: Vec<&Explain> = Vec::new();
-    for e in why {
+    for explanation in why {
         let repeats = |known: &&Explain| {
-            e.path().is_within(&known.subject)
-                && (known.message == e.message
-                    || (known.subject != e.subject
-                        && known.rule == e.rule
-                        && e.unblocks_when.starts_with(&known.unblocks_when)))
+            explanation.path().is_within(&known.subject)
+                && (known.message == explanation.message
+                    || (known.subject != explanation.subject
+                        && known.rule == explanation.rule
+                        && explanation.unblocks_when.starts_with(&known.unblocks_when)))
         };
         if !causes.iter().any(repeats) {
-            causes.push(e);
+            causes.push(explanation);
         }
     }
 
@@ -43,7 +46,7 @@ pub(super) fn collect_blockers(decision: &Decision, subject: Option<&str>) -> Ve
 
     causes
         .into_iter()
-        .map(|e| explanation_to_blocker(decision, e))
+        .map(|explanation| explanation_to_blocker(decision, explanation))
         .collect()
 }
 
@@ -100,26 +103,37 @@ fn describe_shortage(blocker: &mut Finding, world: &World) {
     }
 }
 
-fn explanation_to_blocker(decision: &Decision, e: &Explain) -> Finding {
-    let cluster = e.path().cluster();
+fn explanation_to_blocker(decision: &Decision, explanation: &Explain) -> Finding {
+    let cluster = explanation.path().cluster();
     let status = decision.status.clusters.get(cluster);
     let condition = status
         .or_else(|| decision.status.pcgs.get(cluster))
-        .and_then(|s| find_matching_condition(&s.conditions, &e.facts));
+        .and_then(|cluster_status| {
+            find_matching_condition(&cluster_status.conditions, &explanation.facts)
+        });
 
-    let mut until = e.unblocks_when.iter();
-    let needs_approval = until.any(|u| u.kind == UnblockKind::Approval);
-    let code = e.facts.read(arg::CODE).or_else(|| Code::parse(&e.rule));
+    let mut until = explanation.unblocks_when.iter();
+    let needs_approval = until.any(|unblock| unblock.kind == UnblockKind::Approval);
+    let code = explanation
+        .facts
+        .read(arg::CODE)
+        .or_else(|| Code::parse(&explanation.rule));
     let code = code.unwrap_or_else(|| match condition {
         _ if needs_approval => Code::RepaveNotApproved,
         Some(condition) => condition_error_code(condition),
         None => Code::Stuck,
     });
 
-    let finding = Finding::new(code, e.subject.clone(), e.message.clone());
-    let finding = finding.hint(blocker_hint(code, e)).args(e.facts.clone());
-    let mut finding = finding.with_arg(arg::RULE, e.rule.as_str());
-    if let Some(pool) = e.path().pool() {
+    let finding = Finding::new(
+        code,
+        explanation.subject.clone(),
+        explanation.message.clone(),
+    );
+    let finding = finding
+        .hint(blocker_hint(code, explanation))
+        .args(explanation.facts.clone());
+    let mut finding = finding.with_arg(arg::RULE, explanation.rule.as_str());
+    if let Some(pool) = explanation.path().pool() {
         finding = finding.with_arg(arg::POOL, pool);
     }
     finding
@@ -127,11 +141,14 @@ fn explanation_to_blocker(decision: &Decision, e: &Explain) -> Finding {
 
 /// Finds the condition that matches an explanation: one with the same facts, or else one without arguments.
 fn find_matching_condition(all: &[Condition], facts: &Args) -> Option<ConditionCode> {
-    let same =
-        |c: &&Condition| !c.args.is_empty() && c.args.keys().all(|key| facts.contains_key(key));
-    let bare = |c: &&Condition| c.args.is_empty() && c.code != ConditionCode::Degraded;
+    let same = |condition: &&Condition| {
+        !condition.args.is_empty() && condition.args.keys().all(|key| facts.contains_key(key))
+    };
+    let bare = |condition: &&Condition| {
+        condition.args.is_empty() && condition.code != ConditionCode::Degraded
+    };
     let found = all.iter().find(same).or_else(|| all.iter().find(bare));
-    found.map(|c| c.code)
+    found.map(|condition| condition.code)
 }
 
 const fn condition_error_code(condition: ConditionCode) -> Code {
@@ -148,14 +165,14 @@ const fn condition_error_code(condition: ConditionCode) -> Code {
 }
 
 /// Returns the hint that tells the user how to resolve a blocker.
-fn blocker_hint(code: Code, e: &Explain) -> String {
-    let mut tasks = e.unblocks_when.iter();
+fn blocker_hint(code: Code, explanation: &Explain) -> String {
+    let mut tasks = explanation.unblocks_when.iter();
     let is_reserved = tasks.any(|task| task.args.read(arg::DO) == Some(RESERVED_MISMATCH_HINT));
     let known = match code {
         Code::Capacity => SHORTAGE_HINT,
         Code::NoSpareSingleNode => "add a matching machine",
         Code::ContractWouldLoseCapacity if is_reserved => RESERVED_MISMATCH_HINT,
-        Code::ContractWouldLoseCapacity if e.facts.has(arg::UNUSABLE_REASON) => {
+        Code::ContractWouldLoseCapacity if explanation.facts.has(arg::UNUSABLE_REASON) => {
             "add a machine that the pool can use"
         }
         Code::ContractWouldLoseCapacity => {
@@ -173,12 +190,18 @@ fn blocker_hint(code: Code, e: &Explain) -> String {
     }
 
     let operator = |kind| kind == UnblockKind::Operator;
-    let mut todo = e.unblocks_when.iter().filter(|u| operator(u.kind));
-    if let Some(todo) = todo.find_map(|u| u.args.read(arg::DO)) {
+    let mut todo = explanation
+        .unblocks_when
+        .iter()
+        .filter(|unblock| operator(unblock.kind));
+    if let Some(todo) = todo.find_map(|unblock| unblock.args.read(arg::DO)) {
         return todo.to_owned();
     }
 
-    let kind = e.unblocks_when.first().map(|u| u.kind);
+    let kind = explanation
+        .unblocks_when
+        .first()
+        .map(|unblock| unblock.kind);
     match kind {
         Some(UnblockKind::Etcd) => "check the health of the etcd members",
         Some(UnblockKind::ControlPlane) => "wait until the control plane is up to date and healthy",

@@ -60,8 +60,8 @@ const HALT_AFTER_IDLE_MS: Millis = 48 * 3_600_000;
 /// assert!(preview(&world, Some(&request), &options).feasible);
 /// ```
 #[must_use]
-pub fn preview(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Plan {
-    preview_cancellable(w, request, options, &|| false)
+pub fn preview(world: &World, request: Option<&Request>, options: &PreviewOptions) -> Plan {
+    preview_cancellable(world, request, options, &|| false)
 }
 
 /// Tells a running preview whether to stop. Once it has returned `true`, it must keep doing so.
@@ -103,12 +103,12 @@ pub fn preview_update(world: &World, target: ClusterSpec, is_cancelled: IsCancel
 #[doc(hidden)]
 #[must_use]
 pub fn preview_cancellable(
-    w: &World,
+    world: &World,
     request: Option<&Request>,
     options: &PreviewOptions,
     is_cancelled: IsCancelled<'_>,
 ) -> Plan {
-    let mut scope = PreviewInputs::new(w, request, options);
+    let mut scope = PreviewInputs::new(world, request, options);
     scope.ignore_windows_if_blocked(is_cancelled);
 
     let mut plan = if scope.refused.is_empty() {
@@ -130,7 +130,7 @@ pub fn preview_cancellable(
 
     plan.risks.splice(0..0, scope.warned.iter().cloned());
     if options.alternatives && !is_cancelled() && scope.are_alternatives_useful(request, &plan) {
-        plan.alternatives = simulate_alternatives(w, request, options, &plan, is_cancelled);
+        plan.alternatives = simulate_alternatives(world, request, options, &plan, is_cancelled);
     }
 
     let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
@@ -138,7 +138,7 @@ pub fn preview_cancellable(
     let paths = plan.blockers.iter_mut().map(|blocker| &mut blocker.path);
     // A path that starts with a slash points into the request.
     for subject in subjects.chain(paths.filter(|path| !path.starts_with('/'))) {
-        w.names().rename_subject(subject);
+        world.names().rename_subject(subject);
     }
 
     plan
@@ -179,9 +179,9 @@ const LATE_CLUSTER_API_ERRORS: [Code; 5] = [
     Code::IpShort,
 ];
 
-fn refusal_to_finding(r: Refusal) -> Finding {
-    let finding = Finding::new(r.code, "", r.message);
-    finding.hint(r.hint).args(r.args)
+fn refusal_to_finding(refusal: Refusal) -> Finding {
+    let finding = Finding::new(refusal.code, "", refusal.message);
+    finding.hint(refusal.hint).args(refusal.args)
 }
 
 /// Builds the warning for a change that the plan omits because it is not approved.
@@ -213,14 +213,14 @@ fn end_callers_work(node: &mut Node) {
 }
 
 impl PreviewInputs {
-    fn new(w: &World, request: Option<&Request>, options: &PreviewOptions) -> Self {
-        let mut world = w.clone();
+    fn new(initial: &World, request: Option<&Request>, options: &PreviewOptions) -> Self {
+        let mut world = initial.clone();
         let before = world.desired.clusters.clone();
         let mut refused = Vec::new();
         let mut warned = Vec::new();
 
-        let judged = request.map(|r| (r, admit(r, w)));
-        let subject = request.map(|r| r.subject().to_owned());
+        let judged = request.map(|given| (given, admit(given, initial)));
+        let subject = request.map(|given| given.subject().to_owned());
         let subject = subject.filter(|id| !id.is_empty());
         let requested = match request {
             Some(Request::Create { cluster, .. } | Request::Update { cluster }) => Some(&**cluster),
@@ -228,14 +228,20 @@ impl PreviewInputs {
         };
 
         let clusters = world.desired.clusters.iter();
-        let clusters = clusters.map(|c| (&c.id, c.managed_by));
-        let gateways = world.desired.pcgs.iter().map(|p| (&p.id, p.managed_by));
+        let clusters = clusters.map(|spec| (&spec.id, spec.managed_by));
+        let gateways = world
+            .desired
+            .pcgs
+            .iter()
+            .map(|gateway| (&gateway.id, gateway.managed_by));
         let mut all = clusters.clone().chain(gateways);
         let follows = ManagedBy::follows_cluster_api;
         let is_theirs = match (&subject, requested) {
-            (Some(_), Some(c)) => follows(c.managed_by),
-            (Some(id), None) => all.any(|(known, of)| known == id && follows(of)),
-            (None, _) => clusters.len() > 0 && clusters.clone().all(|(_, of)| follows(of)),
+            (Some(_), Some(spec)) => follows(spec.managed_by),
+            (Some(id), None) => all.any(|(known, manager)| known == id && follows(manager)),
+            (None, _) => {
+                clusters.len() > 0 && clusters.clone().all(|(_, manager)| follows(manager))
+            }
         };
 
         let rolls = match request {
@@ -272,7 +278,7 @@ impl PreviewInputs {
         world.observed.nodes.iter_mut().for_each(end_callers_work);
         world.observed.sort();
         if !by_controllers {
-            let clusters = world.desired.clusters.iter().map(|c| c.id.clone());
+            let clusters = world.desired.clusters.iter().map(|spec| spec.id.clone());
             let all: Vec<String> = clusters.collect();
             for id in subject.as_ref().map_or(&all[..], core::slice::from_ref) {
                 request::mark_engine_managed(&mut world.desired, id);
@@ -324,7 +330,7 @@ impl PreviewInputs {
                     | Request::DeletePcg { .. }
             )
         );
-        let is_short = |f: &Finding| LATE_CLUSTER_API_ERRORS.contains(&f.code);
+        let is_short = |finding: &Finding| LATE_CLUSTER_API_ERRORS.contains(&finding.code);
         let is_idle = plan.feasible && plan.steps.is_empty();
         !is_deletion && !is_idle && self.refused.iter().all(is_short)
     }
@@ -387,7 +393,7 @@ impl PreviewInputs {
                     continue;
                 }
                 let why = decision.explain.into_iter();
-                let why = why.filter(|e| e.verdict == Verdict::Did);
+                let why = why.filter(|explanation| explanation.verdict == Verdict::Did);
                 plan.steps.push(Step {
                     at_ms: sim.world.now_ms,
                     actions: decision.actions,
@@ -440,16 +446,22 @@ impl PreviewInputs {
     /// Returns a warning for each change that awaits approval.
     fn unapproved_change_warnings(&self, decision: &Decision) -> Vec<Finding> {
         let all = decision.status.clusters.iter();
-        let requested = all.filter(|(id, _)| self.subject.as_ref().is_none_or(|s| s == *id));
-        let conditions =
-            requested.flat_map(|(id, status)| status.conditions.iter().map(move |c| (id, c)));
-        let pending = conditions.filter(|(_, c)| c.code == ConditionCode::RepavePendingApproval);
-        let findings = pending.map(|(id, c)| {
-            let pool = c.args.read(arg::POOL).unwrap_or_default();
-            let revision = c.args.read(arg::REVISION).unwrap_or_default();
+        let requested =
+            all.filter(|(id, _)| self.subject.as_ref().is_none_or(|subject| subject == *id));
+        let conditions = requested.flat_map(|(id, status)| {
+            status
+                .conditions
+                .iter()
+                .map(move |condition| (id, condition))
+        });
+        let pending = conditions
+            .filter(|(_, condition)| condition.code == ConditionCode::RepavePendingApproval);
+        let findings = pending.map(|(id, condition)| {
+            let pool = condition.args.read(arg::POOL).unwrap_or_default();
+            let revision = condition.args.read(arg::REVISION).unwrap_or_default();
             let finding = unapproved_change_warning(cluster_pool_key(id, pool), revision);
             let hint = "approve the repave, or revert the change";
-            finding.args(c.args.clone()).hint(hint)
+            finding.args(condition.args.clone()).hint(hint)
         });
         findings.collect()
     }
@@ -458,7 +470,7 @@ impl PreviewInputs {
     fn is_done(&self, decision: &Decision) -> bool {
         let by_palette = |id: &str| {
             let mut pcgs = self.world.desired.pcgs.iter();
-            pcgs.any(|p| p.id == id && p.managed_by == ManagedBy::Palette)
+            pcgs.any(|gateway| gateway.id == id && gateway.managed_by == ManagedBy::Palette)
         };
         let status = &decision.status;
         let mut all = status.clusters.iter().chain(&status.pcgs);

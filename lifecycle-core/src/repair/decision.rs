@@ -260,7 +260,8 @@ impl fmt::Display for Blocker {
             Self::BeingServiced => "a rolling restart or hardware test has taken the machine out of service",
             Self::Status(status) => return write!(f, "the machine's status is {status}"),
             Self::VmHost => "the machine is a VM host, and its virtual machines would stop",
-            Self::RunsFromMemory => "the machine is deployed in memory, and a restart would wipe its operating system",
+            Self::RunsFromMemory => "the machine is deployed in memory, \
+                 and a restart would wipe its operating system",
             Self::Cluster(reason) | Self::NotReleasable(reason) => reason,
             Self::Cordoned => "the machine's node is cordoned",
             Self::HealthUnknown => "the machine's ready check gave no result",
@@ -297,7 +298,8 @@ Self::NotInService => "the machine is being deployed or released",
             Self::OutsideWindow(_) => "the maintenance window is closed",
             Self::NoPolicy => "the machine's pool has no repair policy",
             Self::NoStepLeft => {
-                "every allowed repair step has been tried, and each automatic step runs at most once in 24 hours"
+                "every allowed repair step has been tried, \
+                 and each automatic step runs at most once in 24 hours"
             }
         })
     }

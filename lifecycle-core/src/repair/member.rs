@@ -33,9 +33,9 @@ pub(super) fn decide_for_member<'a>(
 
     let is_skipped = member.belongs_to_other_operation();
     if is_skipped {
-        member.report_blocker(Blocker::BeingServiced)
+        member.report_blocker(Blocker::BeingServiced);
     } else {
-        member.decide()
+        member.decide();
     }
 
     let mut decision = member.decision;

@@ -64,6 +64,7 @@ pub(super) fn rejected_edits(before: &WorldSource, after: &WorldSource) -> Vec<F
             let versions = before.kubernetes_version.zip(after.kubernetes_version);
             versions
                 .and_then(|(from, to)| check_cluster_api_version(from, to))
+                .into_iter()
                 .collect::<Vec<_>>()
         }
         (WorldSource::Pools(before), WorldSource::Pools(after)) => {

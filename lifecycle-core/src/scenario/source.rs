@@ -146,6 +146,7 @@ fn align_cluster_specs(
     causes
         .any(|path| path.starts_with("/cluster_profile"))
         .then(|| note.to_owned())
+        .into_iter()
         .collect()
 }
 

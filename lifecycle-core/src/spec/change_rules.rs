@@ -69,7 +69,10 @@ pub fn replacement_causes(
 
     let zones = &pool.machines.availability_zones;
     let has_left_zones = !zones.is_empty() && !zones.contains(&deployed.zone);
-    let mut causes: Vec<_> = has_left_zones.then_some("availability_zones").collect();
+    let mut causes: Vec<_> = has_left_zones
+        .then_some("availability_zones")
+        .into_iter()
+        .collect();
     if has_revision(pool) {
         return causes;
     }

@@ -132,13 +132,25 @@ fn shared_user_data_warnings(before: &AnyDocument, after: &AnyDocument) -> Vec<F
         .map(|pool| (&pool.name, before.user_data_path(pool)))
         .collect();
     let mut reported = BTreeSet::new();
-    let warnings = after.document.pools.iter().enumerate().filter_map(|(index, pool)| {
-let path = after.user_data_path(pool)?;
-let is_shared = *earlier.get(&pool.name)?.as_ref()? == path && reported.insert(path);
-let message = format!("both versions read the user data file {}, so an edit of it cannot be seen", pool.user_data.as_ref()?.trim());
-let hint = "such an edit replaces machines; to see it, check out the earlier version in its own folder with `git worktree add`";
-is_shared.then(|| Finding::new(Code::LeftOut, format!("/pools/{index}/user_data"), message).hint(hint))
-});
+    let warnings = after
+        .document
+        .pools
+        .iter()
+        .enumerate()
+        .filter_map(|(index, pool)| {
+            let path = after.user_data_path(pool)?;
+            let is_shared = *earlier.get(&pool.name)?.as_ref()? == path && reported.insert(path);
+            let message = format!(
+                "both versions read the user data file {}, \
+                 so an edit of it cannot be seen",
+                pool.user_data.as_ref()?.trim()
+            );
+            let hint = "such an edit replaces machines; to see it, \
+                        check out the earlier version in its own folder with `git worktree add`";
+            is_shared.then(|| {
+                Finding::new(Code::LeftOut, format!("/pools/{index}/user_data"), message).hint(hint)
+            })
+        });
     warnings.collect()
 }
 

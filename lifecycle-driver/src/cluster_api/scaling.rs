@@ -163,13 +163,32 @@ pub(super) fn warn_about_sizes_out_of_bounds(
     pairs.iter().filter_map(|pair| {
         let (min, max) = autoscaler_bounds(&pair.after)?;
         let name = pair.after.name();
-let size = pair.after.number_at("/spec/replicas")?;
+        let size = pair.after.number_at("/spec/replicas")?;
         let bounded = size.max(min).min(max);
-        let message = format!("MachineDeployment \"{name}\" stays at size {size}, outside its bounds of {min} to {max}");
-        let scale = Suggestion::kubectl(["scale", "machinedeployment", name, &format!("--replicas={bounded}")]);
-        let effect = if bounded < size { "removes nodes without any check" } else { "adds nodes" };
-        let hint = format!("the autoscaler owns the size; wait for it, or run `{scale}`, which {effect}");
-        (bounded != size).then(|| Problem::new(Code::LeftOut, "/workers", message).hint(hint).into_warning())
+        let message = format!(
+            "MachineDeployment \"{name}\" stays at size {size}, \
+             outside its bounds of {min} to {max}"
+        );
+        let scale = Suggestion::kubectl([
+            "scale",
+            "machinedeployment",
+            name,
+            &format!("--replicas={bounded}"),
+        ]);
+        let effect = if bounded < size {
+            "removes nodes without any check"
+        } else {
+            "adds nodes"
+        };
+        let hint = format!(
+            "the autoscaler owns the size; \
+             wait for it, or run `{scale}`, which {effect}"
+        );
+        (bounded != size).then(|| {
+            Problem::new(Code::LeftOut, "/workers", message)
+                .hint(hint)
+                .into_warning()
+        })
     })
 }
 

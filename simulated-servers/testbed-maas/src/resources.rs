@@ -96,7 +96,7 @@ fn hardware_components_json(node: &Node, architecture: &str, nic_count: usize) -
     let interfaces = interfaces.filter(|nic| nic.found.is_some());
     let ports = (1..).zip(interfaces).map(|(slot, nic)| {
         let name = json_string(&nic.name);
-let mac = json_string(&nic.mac_address);
+        let mac = json_string(&nic.mac_address);
         format!(
             r#"{{"pci_address": "0000:{slot:04}:00.0", {NIC_VENDOR_JSON}, "firmware_version": "1.63, 0x800009fa", "numa_node": 0, "driver": "mydriver", "driver_version": "1.2.3", "ports": [{{"id": {name}, "port": 0, "address": {mac}, {NIC_PORT_JSON}}}]}}"#
         )
@@ -108,7 +108,7 @@ let mac = json_string(&nic.mac_address);
     let disks = node.disks.iter().map(|disk| &disk.found).map(|disk| {
         let speed = if disk.tags.iter().any(|tag| tag == "rotary") { 7200 } else { 0 };
         let name = json_string(&disk.name);
-let size = disk.size;
+        let size = disk.size;
         format!(
             r#"{{"id": {name}, "size": {size}, "partitions": [], "type": "sata", "read_only": false, "removable": false, "rpm": {speed}, "numa_node": 0}}"#
         )

@@ -137,9 +137,10 @@ pub(crate) fn expand_calls(arguments: TokenStream, item: TokenStream) -> syn::Re
         let by_hand = if function.body.is_ok() {
             let take = parsed_arguments.iter().map(|argument| {
                 let name = &argument.name;
-let text = argument.name.to_string();
-let owned = &argument.owned;
-                quote! { let #name = <#owned as ::sdk_transport::definition::FromArg>::take(&mut given, #text)?; }
+                let text = argument.name.to_string();
+                let owned = &argument.owned;
+                let from_arg = quote! { <#owned as ::sdk_transport::definition::FromArg> };
+                quote! { let #name = #from_arg::take(&mut given, #text)?; }
             });
             let passed = parsed_arguments.iter().map(|argument| &argument.passed);
             let this = if is_client {

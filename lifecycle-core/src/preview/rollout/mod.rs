@@ -113,7 +113,7 @@ pub(super) struct Rollout {
 
 impl Pool {
     fn new(
-        w: &World,
+        world: &World,
         cluster: &ClusterSpec,
         deployment: Deployment<'_>,
         times: NodeStepDurations,
@@ -123,7 +123,13 @@ impl Pool {
 
         let mut nodes = Members::default();
         for node in deployment.nodes {
-            nodes.push(member_from_node(w, &spec, revision.as_ref(), node, times));
+            nodes.push(member_from_node(
+                world,
+                &spec,
+                revision.as_ref(),
+                node,
+                times,
+            ));
         }
         let control_plane = cluster.control_plane.as_ref();
         Self {
@@ -240,13 +246,13 @@ impl Pool {
 
 /// Converts an observed node to the model.
 fn member_from_node(
-    w: &World,
+    world: &World,
     pool: &PoolSpec,
     revision: Option<&String>,
     node: &Node,
     times: NodeStepDurations,
 ) -> Member {
-    let seen = w.observed.clusters.get(&node.cluster);
+    let seen = world.observed.clusters.get(&node.cluster);
     let updating_ms = seen.and_then(|seen| seen.update_started_ms);
     // A node with an unknown revision is outdated if it was created before the running update began.
     let is_old = match &node.revision {
@@ -257,21 +263,21 @@ fn member_from_node(
     let index = node
         .system_id
         .as_ref()
-        .and_then(|id| w.observed.machine_index(id));
-    let machine = index.map(|index| &w.observed.machines[index]);
+        .and_then(|id| world.observed.machine_index(id));
+    let machine = index.map(|index| &world.observed.machines[index]);
 
     Member {
         id: node.id.clone(),
         is_old: is_old && !pool.skip_update,
         created_ms: node.created_ms,
         phase: if node.drain.started_ms.is_some() {
-            Phase::Draining(w.now_ms.saturating_add(times.drain_ms))
+            Phase::Draining(world.now_ms.saturating_add(times.drain_ms))
         } else if node.ready.is_true() {
             Phase::Ready
         } else if node.joined_ms.is_some() {
             Phase::Unwell
         } else {
-            Phase::Creating(w.now_ms.saturating_add(times.create_ms))
+            Phase::Creating(world.now_ms.saturating_add(times.create_ms))
         },
         machine: (machine.cloned())
             .unwrap_or_else(|| Machine::minimal_match(pool, node.zone.as_deref())),
@@ -290,21 +296,23 @@ fn release_action(cluster: &Id, pool: &PoolSpec, node: &Member) -> Action {
 
 impl Cluster {
     fn new(
-        w: &World,
+        world: &World,
         spec: &ClusterSpec,
         before: &[ClusterSpec],
         times: NodeStepDurations,
     ) -> Self {
         let pools = deployments::group_into_deployments(
-            w,
+            world,
             spec,
             before.iter().find(|earlier| earlier.id == spec.id),
         );
-        let seen = w.observed.clusters.get(&spec.id);
+        let seen = world.observed.clusters.get(&spec.id);
         let runs = seen.is_some_and(ClusterObs::is_running_or_updating);
         let pools = pools.into_iter();
         Self {
-            pools: pools.map(|pool| Pool::new(w, spec, pool, times)).collect(),
+            pools: pools
+                .map(|pool| Pool::new(world, spec, pool, times))
+                .collect(),
             created: BTreeMap::new(),
             // Workers without a control plane do not wait for an API server.
             has_api: runs
@@ -333,9 +341,9 @@ impl Cluster {
     }
 
     /// Returns the cluster's gateway if it is unhealthy, which blocks all changes.
-    fn unhealthy_gateway_id(&self, w: &World) -> Option<&String> {
+    fn unhealthy_gateway_id(&self, world: &World) -> Option<&String> {
         let gateway = self.spec.pcg_id.as_ref()?;
-        let seen = w.observed.pcgs.get(gateway)?;
+        let seen = world.observed.pcgs.get(gateway)?;
         (!seen.healthy).then_some(gateway)
     }
 
@@ -566,7 +574,7 @@ impl Cluster {
     }
 
     /// Explains why the cluster stopped before it reached the desired state.
-    fn blockers(&self, w: &World) -> Vec<Finding> {
+    fn blockers(&self, world: &World) -> Vec<Finding> {
         let id = &self.spec.id;
         let finding = |code, path: &str, message: String, hint: &str| {
             Finding::new(code, path, message).hint(hint)
@@ -579,7 +587,7 @@ impl Cluster {
             let message = format!("cluster \"{id}\" is paused");
             return vec![finding(Code::Paused, id, message, "resume the cluster")];
         }
-        if let Some(gateway) = self.unhealthy_gateway_id(w) {
+        if let Some(gateway) = self.unhealthy_gateway_id(world) {
             let message = format!("gateway \"{gateway}\" is unhealthy");
             let hint = "repair the gateway first";
             return vec![finding(Code::PcgUnhealthy, id, message, hint)];
@@ -600,7 +608,7 @@ impl Cluster {
                 (Code::Capacity, message, SHORTAGE_HINT)
             } else {
                 let node = nodes.find(|node| node.phase == Phase::Unwell)?;
-                let node = w.names().node_name(id, &node.id);
+                let node = world.names().node_name(id, &node.id);
                 args.set(arg::HOSTNAME, node);
                 let message = format!("the rolling update is blocked: {node} is not ready");
                 (Code::Stuck, message, "repair the node")
@@ -622,8 +630,8 @@ impl Cluster {
     /// Returns the cluster's pools in which the plan drains nodes.
     fn drained_pool_names<'p>(&self, plan: &'p Plan) -> BTreeSet<&'p str> {
         let actions = plan.steps.iter().flat_map(|step| &step.actions);
-        let own = actions.filter(|a| a.cluster() == Some(&self.spec.id));
-        let drains = own.filter(|a| matches!(a.verb, Verb::Drain { .. }));
+        let own = actions.filter(|action| action.cluster() == Some(&self.spec.id));
+        let drains = own.filter(|action| matches!(action.verb, Verb::Drain { .. }));
         drains.filter_map(Action::pool).collect()
     }
 
@@ -637,14 +645,20 @@ impl Cluster {
                 && self.created.contains_key(&pool.id)
         });
         let notes = pools.map(|PoolSpec { id, .. }| match self.spec.managed_by {
-ManagedBy::ClusterApi => format!("The zones of pool \"{id}\" are updated at the same time, each with the pool's strategy."),
-_ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the whole pool, not to each zone."),
-});
+            ManagedBy::ClusterApi => format!(
+                "The zones of pool \"{id}\" are updated at the same time, \
+                 each with the pool's strategy."
+            ),
+            _ => format!(
+                "Assumes that Palette applies the strategy of pool \"{id}\" to the whole pool, \
+                 not to each zone."
+            ),
+        });
         notes.collect()
     }
 
     /// Warns about outdated nodes that are cordoned or in maintenance, which Cluster API replaces anyway.
-    fn maintenance_warnings(&self, w: &World) -> Vec<Finding> {
+    fn maintenance_warnings(&self, world: &World) -> Vec<Finding> {
         let is_replaced = |node: &&Node| {
             let pool = self.spec.pools().find(|pool| pool.id == node.pool);
             let target = pool.and_then(|pool| approved_target(&self.spec, pool));
@@ -652,11 +666,11 @@ _ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the 
             target
                 .is_some_and(|target| made_from.is_some_and(|revision| revision != target.revision))
         };
-        let nodes = w.observed.nodes.iter();
+        let nodes = world.observed.nodes.iter();
         let nodes = nodes.filter(|node| node.cluster == self.spec.id);
         let aside = nodes.filter(|node| node.cordoned || node.maintenance != Maintenance::None);
         let findings = aside.filter(is_replaced).map(|node| {
-            let name = w.names().node_name(&node.cluster, &node.id);
+            let name = world.names().node_name(&node.cluster, &node.id);
             let why = format!("{name} is cordoned or in maintenance");
             let path = cluster_pool_key(&self.spec.id, &node.pool);
             let hint = "finish the node's maintenance first: the node will be replaced even if it is cordoned";
@@ -681,7 +695,7 @@ _ => format!("Assumes that Palette applies the strategy of pool \"{id}\" to the 
 fn world_before_pool_update(world: &World, cluster: &ClusterSpec, pool: &str) -> World {
     let mut world = world.clone();
     let nodes = world.observed.nodes.iter_mut();
-    for node in nodes.filter(|n| n.cluster == cluster.id && n.pool != pool) {
+    for node in nodes.filter(|found| found.cluster == cluster.id && found.pool != pool) {
         let target = cluster
             .pool(&node.pool)
             .and_then(|pool| approved_target(cluster, pool));
@@ -701,22 +715,28 @@ impl Rollout {
         subject: Option<&str>,
         pace: Pace,
     ) -> Self {
-        let t = &world.policy.timings;
-        let ms = |t: StepTime| pace.duration_ms(t);
-        let creation = [t.allocate, t.deploy, t.join, t.settle];
+        let step_times = &world.policy.timings;
+        let ms = |step_times: StepTime| pace.duration_ms(step_times);
+        let creation = [
+            step_times.allocate,
+            step_times.deploy,
+            step_times.join,
+            step_times.settle,
+        ];
         let times = NodeStepDurations {
             create_ms: creation.map(ms).iter().sum(),
-            drain_ms: ms(t.drain),
-            release_ms: ms(t.release),
+            drain_ms: ms(step_times.drain),
+            release_ms: ms(step_times.release),
         };
 
-        let is_meant = |c: &&ClusterSpec| subject.is_none_or(|subject| subject == c.id);
+        let is_meant = |cluster: &&ClusterSpec| subject.is_none_or(|subject| subject == cluster.id);
         let specs = world.desired.clusters.iter().filter(is_meant);
-        let is_free =
-            |m: &&Machine| m.status == MachineStatus::Ready && m.owner.is_none() && !m.locked;
+        let is_free = |machine: &&Machine| {
+            machine.status == MachineStatus::Ready && machine.owner.is_none() && !machine.locked
+        };
         let free = world.observed.machines.iter().filter(is_free);
         let mut free: Vec<Machine> = free.cloned().collect();
-        free.stable_sort_by_key(|m| (m.cpu, m.mem_mib));
+        free.stable_sort_by_key(|machine| (machine.cpu, machine.mem_mib));
 
         Self {
             clusters: specs
@@ -726,7 +746,7 @@ impl Rollout {
                 initially_free: free.len(),
                 free: free.into_iter().map(Some).collect(),
                 returning: Vec::new(),
-                timings: t.clone(),
+                timings: step_times.clone(),
                 pace,
             },
             times,
@@ -736,7 +756,7 @@ impl Rollout {
 
     fn record_statistics(&self, figures: &mut PreviewStatistics) {
         let mut seen = Decision::default();
-        let status = |c: &Cluster| (c.spec.id.clone(), c.status());
+        let status = |spec: &Cluster| (spec.spec.id.clone(), spec.status());
         seen.status.clusters = self.clusters.iter().map(status).collect();
         figures.sample_decision(&self.world, &seen, 0);
         for cluster in &self.clusters {
@@ -818,8 +838,8 @@ impl Rollout {
         plan.duration_p50_s = to_u32(took_ms / 1000);
         let is_halted = !plan.feasible;
 
-        let (theirs, own): (Vec<&Cluster>, Vec<&Cluster>) =
-            (self.clusters.iter()).partition(|c| c.spec.managed_by.follows_cluster_api());
+        let (delegated, own): (Vec<&Cluster>, Vec<&Cluster>) =
+            (self.clusters.iter()).partition(|spec| spec.spec.managed_by.follows_cluster_api());
         // For engine-managed clusters, compare with what the engine would do.
         for cluster in own {
             for pool in cluster.drained_pool_names(&plan) {
@@ -830,7 +850,7 @@ impl Rollout {
         }
 
         figures.write_into_plan(&mut plan, &self.world, is_halted);
-        for cluster in theirs {
+        for cluster in delegated {
             plan.notes.extend(cluster.zone_notes(&plan));
             plan.risks.extend(cluster.maintenance_warnings(&self.world));
         }

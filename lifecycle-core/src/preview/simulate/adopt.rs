@@ -8,31 +8,33 @@ use super::{Effect, Simulation};
 impl Simulation {
     /// Schedules the remaining events of pending actions, deployments, drains and releases.
     pub(super) fn resume_running_operations(&mut self) {
-        let t = self.world.policy.timings.clone();
-        for p in self.world.observed.pending.clone() {
+        let timings = self.world.policy.timings.clone();
+        for pending in self.world.observed.pending.clone() {
             self.schedule_after(
-                self.step_duration_ms(t.allocate),
-                Effect::Ends(Box::new(p.action)),
+                self.step_duration_ms(timings.allocate),
+                Effect::Ends(Box::new(pending.action)),
             );
         }
 
-        let moves = |m: &&Machine| m.status.is_returning() || m.status == MachineStatus::Deploying;
+        let moves = |machine: &&Machine| {
+            machine.status.is_returning() || machine.status == MachineStatus::Deploying
+        };
         let machines = self.world.observed.machines.iter().filter(moves).cloned();
-        for m in machines.collect::<Vec<Machine>>() {
-            let (step, effect) = match m.status {
-                MachineStatus::Releasing => (t.release, Effect::Back(m.system_id)),
+        for machine in machines.collect::<Vec<Machine>>() {
+            let (step, effect) = match machine.status {
+                MachineStatus::Releasing => (timings.release, Effect::Back(machine.system_id)),
                 MachineStatus::DiskErasing => {
-                    let erase = t.erase(Erase::Quick, total_disk_gb(&m));
-                    (erase, Effect::Back(m.system_id))
+                    let erase = timings.erase(Erase::Quick, total_disk_gb(&machine));
+                    (erase, Effect::Back(machine.system_id))
                 }
-                MachineStatus::Deploying => (t.deploy, Effect::Deployed(m.system_id)),
+                MachineStatus::Deploying => (timings.deploy, Effect::Deployed(machine.system_id)),
                 _ => continue,
             };
             self.schedule_after(self.step_duration_ms(step), effect);
         }
 
-        for n in self.world.observed.nodes.clone() {
-            self.resume_node_operations(&n);
+        for node in self.world.observed.nodes.clone() {
+            self.resume_node_operations(&node);
         }
     }
 
@@ -47,7 +49,10 @@ impl Simulation {
             self.schedule_drain_end((cluster, id), started_ms);
         }
 
-        let machine = n.system_id.as_deref().and_then(|s| self.machine_mut(s));
+        let machine = n
+            .system_id
+            .as_deref()
+            .and_then(|system_id| self.machine_mut(system_id));
         let status = machine.map(|m| m.status);
         let is_deploying = status == Some(MachineStatus::Deploying);
         let is_there = is_deploying || status == Some(MachineStatus::Deployed);
@@ -57,9 +62,14 @@ impl Simulation {
 
         let spec = self.cluster(cluster);
         // A gateway has only a control plane, and machine pools have none.
-        let is_cp = spec.is_none_or(|c| c.control_plane.as_ref().is_some_and(|p| p.id == n.pool));
+        let is_cp = spec.is_none_or(|found| {
+            found
+                .control_plane
+                .as_ref()
+                .is_some_and(|pool| pool.id == n.pool)
+        });
         let seen = self.world.observed.clusters.get(cluster);
-        let mode = match (is_cp, seen.is_some_and(|c| c.initialized)) {
+        let mode = match (is_cp, seen.is_some_and(|found| found.initialized)) {
             (false, _) => DeployMode::JoinWorker,
             (true, false) => DeployMode::Init,
             (true, true) => DeployMode::JoinControlPlane,
@@ -67,10 +77,10 @@ impl Simulation {
 
         let mut members = self.etcd_members_mut(cluster).iter();
         let is_member = members.any(|m| m.node.as_deref() == Some(id));
-        let t = &self.world.policy.timings;
-        let deploy = self.step_duration_ms(t.deploy);
-        let join = self.step_duration_ms(t.join);
-        let settle = self.step_duration_ms(t.settle);
+        let timings = &self.world.policy.timings;
+        let deploy = self.step_duration_ms(timings.deploy);
+        let join = self.step_duration_ms(timings.join);
+        let settle = self.step_duration_ms(timings.settle);
 
         if is_member {
             let ready = |cluster, node| Effect::Ready { cluster, node };

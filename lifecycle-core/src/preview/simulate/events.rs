@@ -13,17 +13,18 @@ impl Simulation {
         match effect {
             Effect::Ends(action) => {
                 let pending = &mut self.world.observed.pending;
-                pending.retain(|p| p.action.id != action.id);
+                pending.retain(|entry| entry.action.id != action.id);
                 if !self.etcd_rejects_removal(&action) {
                     self.apply_finished_action(&action);
                 }
             }
             Effect::Deployed(system_id) => {
-                if let Some(m) = self.machine_with_status_mut(&system_id, MachineStatus::Deploying)
+                if let Some(machine) =
+                    self.machine_with_status_mut(&system_id, MachineStatus::Deploying)
                 {
-                    m.status = MachineStatus::Deployed;
-                    m.status_since_ms = Some(now);
-                    m.power = Power::On;
+                    machine.status = MachineStatus::Deployed;
+                    machine.status_since_ms = Some(now);
+                    machine.power = Power::On;
                 }
             }
             Effect::Reports {
@@ -35,20 +36,20 @@ impl Simulation {
                 if self.broken.contains(&(cluster.clone(), node.clone())) => {}
             Effect::Ready { cluster, node } => {
                 let waits = self.waiting.contains(&(cluster.clone(), node.clone()));
-                if !waits && let Some(n) = self.running_node(&cluster, &node) {
-                    n.ready = Tri::True;
-                    n.ready_since_ms = Some(now);
+                if !waits && let Some(found) = self.running_node(&cluster, &node) {
+                    found.ready = Tri::True;
+                    found.ready_since_ms = Some(now);
                 }
             }
             Effect::Promoted { cluster, node } => {
                 // etcd promotes a learner only if it has caught up with the leader and the cluster has quorum.
                 if self.running_node(&cluster, &node).is_some() && self.has_etcd_quorum(&cluster) {
-                    for m in self
+                    for machine in self
                         .etcd_members_mut(&cluster)
                         .iter_mut()
                         .filter(is_member_on_node(&node))
                     {
-                        m.learner &= !m.healthy.is_true();
+                        machine.learner &= !machine.healthy.is_true();
                     }
                 }
             }
@@ -58,42 +59,44 @@ impl Simulation {
                 started_ms,
             } => {
                 let node = self.node_mut(&cluster, &node);
-                if let Some(n) = node.filter(|n| n.drain.started_ms == Some(started_ms)) {
-                    n.drain.state = DrainState::Done;
-                    n.drain.pods_left = 0;
+                if let Some(found) = node.filter(|found| found.drain.started_ms == Some(started_ms))
+                {
+                    found.drain.state = DrainState::Done;
+                    found.drain.pods_left = 0;
                 }
             }
             Effect::Erasing(system_id) => {
-                if let Some(m) = self.machine_with_status_mut(&system_id, MachineStatus::Releasing)
+                if let Some(machine) =
+                    self.machine_with_status_mut(&system_id, MachineStatus::Releasing)
                 {
-                    m.status = MachineStatus::DiskErasing;
+                    machine.status = MachineStatus::DiskErasing;
                 }
             }
             Effect::Back(system_id) => {
-                let Some(m) = self
+                let Some(machine) = self
                     .machine_mut(&system_id)
-                    .filter(|m| m.status.is_returning())
+                    .filter(|machine| machine.status.is_returning())
                 else {
                     return;
                 };
 
-                m.status = MachineStatus::Ready;
-                m.status_since_ms = Some(now);
-                let owner = m.owner.take();
-                if let Some(o) = owner {
+                machine.status = MachineStatus::Ready;
+                machine.status_since_ms = Some(now);
+                let owner = machine.owner.take();
+                if let Some(holder) = owner {
                     if self.world.policy.lease_held_while_returning {
                         self.adjust_free_ips(
-                            &o.cluster,
-                            o.pool.as_deref().unwrap_or(""),
+                            &holder.cluster,
+                            holder.pool.as_deref().unwrap_or(""),
                             AddressChange::Release,
                         );
                     }
-                    self.released_from.insert(o.cluster);
+                    self.released_from.insert(holder.cluster);
                 }
             }
             Effect::PoweredOn { cluster, node } => {
-                if let Some(m) = self.node_machine_mut(&cluster, &node) {
-                    m.power = Power::On;
+                if let Some(machine) = self.node_machine_mut(&cluster, &node) {
+                    machine.power = Power::On;
                 }
                 if !self.broken.contains(&(cluster.clone(), node.clone())) {
                     self.mark_node_recovered(&cluster, &node);
@@ -109,10 +112,14 @@ impl Simulation {
             return false;
         };
         let members = self.etcd_members_mut(action.cluster().unwrap_or(""));
-        let voters = members.iter().filter(|m| !m.learner).count();
-        let healthy = members.iter().filter(|m| m.is_healthy_voter()).count();
+        let voters = members.iter().filter(|member| !member.learner).count();
+        let healthy = members
+            .iter()
+            .filter(|member| member.is_healthy_voter())
+            .count();
         let mut members = members.iter();
-        let goes = members.any(|m| m.member_id == *member_id && m.is_healthy_voter());
+        let goes =
+            members.any(|member| member.member_id == *member_id && member.is_healthy_voter());
         healthy <= voters / 2 || (goes && healthy - 1 <= (voters - 1) / 2)
     }
 
@@ -138,7 +145,7 @@ impl Simulation {
 
         let now = self.world.now_ms;
         let spec = self.cluster(cluster);
-        let stacked = spec.is_none_or(|c| c.etcd == Etcd::Stacked);
+        let stacked = spec.is_none_or(|found| found.etcd == Etcd::Stacked);
         if mode == DeployMode::JoinWorker {
             return;
         }

@@ -24,13 +24,13 @@ impl Simulation {
             return;
         }
 
-        let t = self.world.policy.timings.clone();
+        let timings = self.world.policy.timings.clone();
         match &action.verb {
             Verb::Allocate { .. } => {
-                self.schedule_action(action, self.step_duration_ms(t.allocate));
+                self.schedule_action(action, self.step_duration_ms(timings.allocate));
             }
             Verb::RemoveEtcdMember { .. } => {
-                self.schedule_action(action, self.step_duration_ms(t.remove));
+                self.schedule_action(action, self.step_duration_ms(timings.remove));
             }
             Verb::Deploy {
                 node,
@@ -46,7 +46,7 @@ impl Simulation {
                 self.power_on_if_joining(cluster_and_node_names(action));
                 let on = |cluster, node| Effect::PoweredOn { cluster, node };
                 self.schedule_for_node(
-                    self.step_duration_ms(t.power),
+                    self.step_duration_ms(timings.power),
                     cluster_and_node_names(action),
                     on,
                 );
@@ -84,12 +84,12 @@ impl Simulation {
         let cluster = cluster_and_node_names(action).0;
         let now = self.world.now_ms;
         let pool = action.pool().unwrap_or("");
-        let spec = self.cluster(cluster).and_then(|c| c.pool(pool));
-        let version = spec.and_then(|p| {
-            if p.revision == revision {
-                p.k8s_version
+        let spec = self.cluster(cluster).and_then(|found| found.pool(pool));
+        let version = spec.and_then(|pool_spec| {
+            if pool_spec.revision == revision {
+                pool_spec.k8s_version
             } else {
-                p.approved_k8s_version
+                pool_spec.approved_k8s_version
             }
         });
         let is_alike = |n: &&Node| {
@@ -102,14 +102,14 @@ impl Simulation {
             n.revision = Some(revision.to_owned());
             n.k8s_version = version;
         }
-        if let Some(m) = self.machine_mut(system_id) {
-            m.status = MachineStatus::Deploying;
-            m.status_since_ms = Some(now);
+        if let Some(machine) = self.machine_mut(system_id) {
+            machine.status = MachineStatus::Deploying;
+            machine.status_since_ms = Some(now);
         }
 
-        let t = &self.world.policy.timings;
-        let deployed = self.step_duration_ms(t.deploy);
-        let join = self.step_duration_ms(t.join);
+        let timings = &self.world.policy.timings;
+        let deployed = self.step_duration_ms(timings.deploy);
+        let join = self.step_duration_ms(timings.join);
         self.schedule_after(deployed, Effect::Deployed(system_id.to_owned()));
         self.schedule_join((cluster, node), mode, deployed.saturating_add(join));
     }
@@ -134,9 +134,9 @@ impl Simulation {
 
     fn start_node_drain(&mut self, (cluster, node): (&str, &str)) {
         let started_ms = self.world.now_ms;
-        if let Some(n) = self.node_mut(cluster, node) {
-            n.cordoned = true;
-            n.drain = Drain {
+        if let Some(found) = self.node_mut(cluster, node) {
+            found.cordoned = true;
+            found.drain = Drain {
                 by: DrainBy::Engine,
                 state: DrainState::Running,
                 started_ms: Some(started_ms),
@@ -160,26 +160,26 @@ impl Simulation {
     fn start_release(&mut self, action: &Action, system_id: &str, erase: Erase) {
         let now = self.world.now_ms;
         let (cluster, node) = cluster_and_node_names(action);
-        let Some(m) = self.machine_mut(system_id) else {
+        let Some(machine) = self.machine_mut(system_id) else {
             return;
         };
 
-        m.status = MachineStatus::Releasing;
-        m.status_since_ms = Some(now);
-        m.power = Power::Off;
-        let total = total_disk_gb(m);
+        machine.status = MachineStatus::Releasing;
+        machine.status_since_ms = Some(now);
+        machine.power = Power::Off;
+        let total = total_disk_gb(machine);
 
-        if let Some(n) = self.node_mut(cluster, node) {
-            n.ready = Tri::False;
-            n.ready_since_ms = Some(now);
+        if let Some(found) = self.node_mut(cluster, node) {
+            found.ready = Tri::False;
+            found.ready_since_ms = Some(now);
         }
         if !self.world.policy.lease_held_while_returning {
             self.adjust_free_ips(cluster, action.pool().unwrap_or(""), AddressChange::Release);
         }
 
-        let t = &self.world.policy.timings;
-        let release = self.step_duration_ms(t.release);
-        let wipe = self.step_duration_ms(t.erase(erase, total));
+        let timings = &self.world.policy.timings;
+        let release = self.step_duration_ms(timings.release);
+        let wipe = self.step_duration_ms(timings.erase(erase, total));
         if wipe > 0 {
             self.schedule_after(release, Effect::Erasing(system_id.to_owned()));
         }
@@ -202,13 +202,15 @@ impl Simulation {
             return;
         };
 
-        let own = cluster.pool(pool).and_then(|p| p.subnet.as_ref());
+        let own = cluster
+            .pool(pool)
+            .and_then(|pool_spec| pool_spec.subnet.as_ref());
         let name = own.or(cluster.network.subnet.as_ref()).cloned();
         let mut subnets = self.world.observed.subnets.iter_mut();
-        if let Some(s) = subnets.find(|s| Some(&s.id) == name.as_ref()) {
-            s.free_ips = match change {
-                AddressChange::Allocate => s.free_ips.saturating_sub(1),
-                AddressChange::Release => s.free_ips.saturating_add(1),
+        if let Some(subnet) = subnets.find(|subnet| Some(&subnet.id) == name.as_ref()) {
+            subnet.free_ips = match change {
+                AddressChange::Allocate => subnet.free_ips.saturating_sub(1),
+                AddressChange::Release => subnet.free_ips.saturating_add(1),
             };
         }
     }
@@ -219,14 +221,15 @@ impl Simulation {
         let pool = action.pool().unwrap_or("");
         // A node name can be reused once nothing refers to it. Events scheduled for the old node must not affect the
         // new node.
-        self.effects.retain(|_, e| !e.affects_node(cluster, node));
+        self.effects
+            .retain(|_, effect| !effect.affects_node(cluster, node));
         self.broken.remove(&(cluster.to_owned(), node.to_owned()));
 
-        if let Some(m) = self.machine_mut(system_id) {
-            m.status = MachineStatus::Allocated;
-            m.status_since_ms = Some(now);
-            m.power = Power::On;
-            m.owner = Some(Owner {
+        if let Some(machine) = self.machine_mut(system_id) {
+            machine.status = MachineStatus::Allocated;
+            machine.status_since_ms = Some(now);
+            machine.power = Power::On;
+            machine.owner = Some(Owner {
                 cluster: cluster.to_owned(),
                 pool: Some(pool.to_owned()),
                 node: Some(node.to_owned()),
@@ -235,24 +238,24 @@ impl Simulation {
 
         self.adjust_free_ips(cluster, pool, AddressChange::Allocate);
         let mut nodes = self.world.observed.nodes.iter();
-        let is_first = !nodes.any(|n| n.cluster == cluster && n.pool == pool);
+        let is_first = !nodes.any(|found| found.cluster == cluster && found.pool == pool);
         if is_first && self.endpoint_pool(cluster).as_deref() == Some(pool) {
             self.adjust_free_ips(cluster, pool, AddressChange::Allocate);
         }
 
-        let mut n = Node::new(cluster, pool, node);
-        n.system_id = Some(system_id.to_owned());
-        n.created_ms = now;
-        n.zone = Some(zone.to_owned());
-        n.object = false;
+        let mut found = Node::new(cluster, pool, node);
+        found.system_id = Some(system_id.to_owned());
+        found.created_ms = now;
+        found.zone = Some(zone.to_owned());
+        found.object = false;
 
-        let o = &mut self.world.observed;
+        let observed = &mut self.world.observed;
         let at = if self.sorted {
-            o.node_insertion_index(&n.cluster, &n.id)
+            observed.node_insertion_index(&found.cluster, &found.id)
         } else {
-            o.nodes.len()
+            observed.nodes.len()
         };
-        o.nodes.insert(at, n);
+        observed.nodes.insert(at, found);
     }
 
     /// Applies the effect of a finished action to the observed state.
@@ -268,7 +271,7 @@ impl Simulation {
                 node: Some(node),
                 value,
                 ..
-            } => self.update_node(cluster, node, |n| n.joined_ms = Some(*value)),
+            } => self.update_node(cluster, node, |found| found.joined_ms = Some(*value)),
             Verb::Record { field, value, .. } => {
                 let obs = self.cluster_record_mut(cluster);
                 match field {
@@ -286,31 +289,33 @@ impl Simulation {
             }
             Verb::AttachEndpoint { node } | Verb::DetachEndpoint { node } => {
                 let attached = matches!(action.verb, Verb::AttachEndpoint { .. });
-                self.update_node(cluster, node, |n| n.endpoint_attached = Some(attached));
+                self.update_node(cluster, node, |found| {
+                    found.endpoint_attached = Some(attached)
+                });
             }
-            Verb::CancelDrain { node } => self.update_node(cluster, node, |n| {
-                n.cordoned = n.facts.cordoned_by_operator;
-                n.drain = Drain::default();
+            Verb::CancelDrain { node } => self.update_node(cluster, node, |found| {
+                found.cordoned = found.facts.cordoned_by_operator;
+                found.drain = Drain::default();
             }),
             Verb::MoveEtcdLeader { to, .. } => {
-                for m in self.etcd_members_mut(cluster) {
-                    m.leader = m.node.as_deref() == Some(to);
+                for member in self.etcd_members_mut(cluster) {
+                    member.leader = member.node.as_deref() == Some(to);
                 }
             }
             Verb::RemoveEtcdMember { member_id, .. } => {
                 let views = &mut self.world.observed.etcd;
                 let view = views.entry(cluster.to_owned()).or_default();
-                view.members.retain(|m| m.member_id != *member_id);
+                view.members.retain(|member| member.member_id != *member_id);
             }
             Verb::DeleteNodeObject { node } => {
-                self.update_node(cluster, node, |n| n.object = false);
+                self.update_node(cluster, node, |found| found.object = false);
                 self.remove_node_if_gone(cluster, node);
             }
             Verb::ApplyInPlace {
                 node,
                 inplace_revision: revision,
-            } => self.update_node(cluster, node, |n| {
-                n.inplace_revision = Some(revision.clone());
+            } => self.update_node(cluster, node, |found| {
+                found.inplace_revision = Some(revision.clone());
             }),
             Verb::FinishDeleted { orphans, .. } => {
                 let held = self.world.observed.etcd.contains_key(cluster);
@@ -320,7 +325,10 @@ impl Simulation {
                 let obs = self.cluster_record_mut(cluster);
                 obs.state = Some("deleted".to_owned());
                 obs.orphans.clone_from(orphans);
-                self.world.observed.nodes.retain(|n| n.cluster != cluster);
+                self.world
+                    .observed
+                    .nodes
+                    .retain(|found| found.cluster != cluster);
                 self.world.observed.etcd.remove(cluster);
             }
             _ => {}

@@ -16,23 +16,23 @@ impl Simulation {
     /// Powers off a node's machine. The node recovers when the machine is powered on again.
     pub fn power_off_node(&mut self, cluster: &str, node: &str) {
         self.mark_node_down(cluster, node);
-        if let Some(m) = self.node_machine_mut(cluster, node) {
-            m.power = Power::Off;
+        if let Some(machine) = self.node_machine_mut(cluster, node) {
+            machine.power = Power::Off;
         }
     }
 
     fn mark_node_down(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        if let Some(n) = self.node_mut(cluster, node) {
-            n.ready = Tri::False;
-            n.ready_since_ms = Some(now);
+        if let Some(found) = self.node_mut(cluster, node) {
+            found.ready = Tri::False;
+            found.ready_since_ms = Some(now);
         }
-        for m in self
+        for member in self
             .etcd_members_mut(cluster)
             .iter_mut()
             .filter(is_member_on_node(node))
         {
-            m.healthy = Tri::False;
+            member.healthy = Tri::False;
         }
         self.elect_etcd_leader(cluster);
     }
@@ -42,7 +42,7 @@ impl Simulation {
     pub fn failed_nodes(&self) -> impl Iterator<Item = (&str, &str)> {
         let is_there = |(cluster, node): &&(String, String)| {
             let mut nodes = self.world.observed.nodes.iter();
-            nodes.any(|n| n.cluster == *cluster && n.id == *node)
+            nodes.any(|found| found.cluster == *cluster && found.id == *node)
         };
         let failed = self.broken.iter().filter(is_there);
         failed.map(|(cluster, node)| (cluster.as_str(), node.as_str()))
@@ -58,9 +58,9 @@ impl Simulation {
     pub fn fail_deploy(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
         let machine = self.node_machine_mut(cluster, node);
-        if let Some(m) = machine.filter(|m| m.status == MachineStatus::Deploying) {
-            m.status = MachineStatus::FailedDeployment;
-            m.status_since_ms = Some(now);
+        if let Some(found) = machine.filter(|found| found.status == MachineStatus::Deploying) {
+            found.status = MachineStatus::FailedDeployment;
+            found.status_since_ms = Some(now);
         }
     }
 
@@ -68,10 +68,11 @@ impl Simulation {
     /// Releasing.
     pub fn fail_release(&mut self, system_id: &str) {
         let now = self.world.now_ms;
-        if let Some(m) = self.machine_with_status_mut(system_id, MachineStatus::Releasing) {
-            m.status = MachineStatus::FailedReleasing;
-            m.status_since_ms = Some(now);
-            self.effects.retain(|_, e| !e.affects_machine(system_id));
+        if let Some(machine) = self.machine_with_status_mut(system_id, MachineStatus::Releasing) {
+            machine.status = MachineStatus::FailedReleasing;
+            machine.status_since_ms = Some(now);
+            self.effects
+                .retain(|_, effect| !effect.affects_machine(system_id));
         }
     }
 
@@ -80,12 +81,12 @@ impl Simulation {
     /// Every pending action ends immediately. `carried_out` receives each action's index in that list, and returns
     /// whether the action took effect.
     pub fn lose_journal(&mut self, carried_out: impl Fn(usize) -> bool) {
-        let calls = |e: &Effect| matches!(e, Effect::Ends(_));
-        self.effects.retain(|_, e| !calls(e));
+        let calls = |effect: &Effect| matches!(effect, Effect::Ends(_));
+        self.effects.retain(|_, effect| !calls(effect));
         let pending = core::mem::take(&mut self.world.observed.pending);
-        for (i, p) in pending.into_iter().enumerate() {
-            if carried_out(i) {
-                self.apply_effect(Effect::Ends(Box::new(p.action)));
+        for (index, entry) in pending.into_iter().enumerate() {
+            if carried_out(index) {
+                self.apply_effect(Effect::Ends(Box::new(entry.action)));
             }
         }
     }
@@ -100,29 +101,33 @@ impl Simulation {
     pub(super) fn elect_etcd_leader(&mut self, cluster: &str) {
         let has_majority = self.has_etcd_quorum(cluster);
         let members = self.etcd_members_mut(cluster);
-        if !has_majority || members.iter().any(|m| m.leader && m.healthy.is_true()) {
+        if !has_majority
+            || members
+                .iter()
+                .any(|member| member.leader && member.healthy.is_true())
+        {
             return;
         }
         let mut all = members.iter();
         let heir = all.rposition(EtcdMember::is_healthy_voter);
-        for (i, m) in members.iter_mut().enumerate() {
-            m.leader = Some(i) == heir;
+        for (index, member) in members.iter_mut().enumerate() {
+            member.leader = Some(index) == heir;
         }
     }
 
     pub(super) fn mark_node_recovered(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        if let Some(n) = self.running_node(cluster, node) {
-            n.ready = Tri::True;
-            n.ready_since_ms = Some(now);
+        if let Some(found) = self.running_node(cluster, node) {
+            found.ready = Tri::True;
+            found.ready_since_ms = Some(now);
         }
 
-        for m in self
+        for member in self
             .etcd_members_mut(cluster)
             .iter_mut()
             .filter(is_member_on_node(node))
         {
-            m.healthy = Tri::True;
+            member.healthy = Tri::True;
         }
         self.elect_etcd_leader(cluster);
 
@@ -131,7 +136,7 @@ impl Simulation {
         }
 
         // Waiting nodes resume joining, and learners request promotion again.
-        let of_it = |(c, _): &(String, String)| c == cluster;
+        let of_it = |(owner, _): &(String, String)| owner == cluster;
         let waiting = core::mem::take(&mut self.waiting);
         let (go_on, wait): (BTreeSet<_>, BTreeSet<_>) = waiting.into_iter().partition(of_it);
         self.waiting = wait;
@@ -140,9 +145,9 @@ impl Simulation {
         }
 
         let settle = self.step_duration_ms(self.world.policy.timings.settle);
-        let learns = |m: &&mut EtcdMember| m.learner && m.healthy.is_true();
+        let learns = |member: &&mut EtcdMember| member.learner && member.healthy.is_true();
         let learners = self.etcd_members_mut(cluster).iter_mut().filter(learns);
-        let learners: Vec<String> = learners.filter_map(|m| m.node.clone()).collect();
+        let learners: Vec<String> = learners.filter_map(|member| member.node.clone()).collect();
         for node in &learners {
             let promoted = |cluster, node| Effect::Promoted { cluster, node };
             self.schedule_for_node(settle, (cluster, node), promoted);

@@ -23,10 +23,10 @@ pub enum Pace {
 
 impl Pace {
     /// Returns a step's duration at this pace.
-    pub(super) const fn duration_ms(self, t: StepTime) -> Millis {
+    pub(super) const fn duration_ms(self, step: StepTime) -> Millis {
         ms_of(match self {
-            Self::P50 => t.p50_s,
-            Self::P90 => t.p90_s,
+            Self::P50 => step.p50_s,
+            Self::P90 => step.p90_s,
         })
     }
 }
@@ -84,13 +84,13 @@ pub enum Effect {
 }
 
 impl Effect {
-    fn affects_node(&self, of: &str, name: &str) -> bool {
+    fn affects_node(&self, cluster_id: &str, name: &str) -> bool {
         match self {
             Self::Reports { cluster, node, .. }
             | Self::Ready { cluster, node }
             | Self::Promoted { cluster, node }
             | Self::DrainDone { cluster, node, .. }
-            | Self::PoweredOn { cluster, node } => cluster == of && node == name,
+            | Self::PoweredOn { cluster, node } => cluster == cluster_id && node == name,
             Self::Ends(_) | Self::Deployed(_) | Self::Erasing(_) | Self::Back(_) => false,
         }
     }
@@ -168,8 +168,8 @@ impl Simulation {
         }
     }
 
-    fn step_duration_ms(&self, t: StepTime) -> Millis {
-        self.pace.duration_ms(t)
+    fn step_duration_ms(&self, step: StepTime) -> Millis {
+        self.pace.duration_ms(step)
     }
 
     fn schedule_after(&mut self, ms: Millis, effect: Effect) {
@@ -191,7 +191,7 @@ impl Simulation {
     /// Returns the time of the next scheduled event, or `None` if there is none.
     #[must_use]
     pub fn next_effect_ms(&self) -> Option<Millis> {
-        self.effects.keys().next().map(|(t, _)| *t)
+        self.effects.keys().next().map(|(at_ms, _)| *at_ms)
     }
 
     /// Iterates over the scheduled events and their times, earliest first.
@@ -224,13 +224,18 @@ impl Simulation {
     }
 
     fn cluster(&self, id: &str) -> Option<&ClusterSpec> {
-        self.world.desired.clusters.iter().find(|c| c.id == id)
+        self.world
+            .desired
+            .clusters
+            .iter()
+            .find(|cluster| cluster.id == id)
     }
 
     fn machine_mut(&mut self, system_id: &str) -> Option<&mut Machine> {
-        let o = &mut self.world.observed;
-        o.machine_index(system_id)
-            .and_then(|i| o.machines.get_mut(i))
+        let observed = &mut self.world.observed;
+        observed
+            .machine_index(system_id)
+            .and_then(|index| observed.machines.get_mut(index))
     }
 
     /// Returns the machine if it has this status.
@@ -239,7 +244,8 @@ impl Simulation {
         system_id: &str,
         status: MachineStatus,
     ) -> Option<&mut Machine> {
-        self.machine_mut(system_id).filter(|m| m.status == status)
+        self.machine_mut(system_id)
+            .filter(|machine| machine.status == status)
     }
 
     fn node_machine_mut(&mut self, cluster: &str, node: &str) -> Option<&mut Machine> {
@@ -253,19 +259,22 @@ impl Simulation {
     }
 
     fn node_mut(&mut self, cluster: &str, id: &str) -> Option<&mut Node> {
-        let o = &mut self.world.observed;
-        o.node_index(cluster, id).and_then(|i| o.nodes.get_mut(i))
+        let observed = &mut self.world.observed;
+        observed
+            .node_index(cluster, id)
+            .and_then(|index| observed.nodes.get_mut(index))
     }
 
     fn etcd_members_mut(&mut self, cluster: &str) -> &mut [EtcdMember] {
         let view = self.world.observed.etcd.get_mut(cluster);
-        view.map(|v| v.members.as_mut_slice()).unwrap_or_default()
+        view.map(|etcd| etcd.members.as_mut_slice())
+            .unwrap_or_default()
     }
 }
 
 /// Returns a predicate that matches the etcd member on this node.
 fn is_member_on_node(node: &str) -> impl Fn(&&mut EtcdMember) -> bool {
-    move |m| m.node.as_deref() == Some(node)
+    move |member| member.node.as_deref() == Some(node)
 }
 
 /// Returns the cluster and node names of an action.

@@ -101,7 +101,8 @@ impl AttemptRunner<'_, '_> {
         let transition = self.power_on_after_late_shutdown();
         if matches!(transition, Stay(Some(Action::PowerOn))) {
             self.update_shutdown(|shutdown| {
-                (shutdown.is_complete, shutdown.has_tried_power_on) = (true, true)
+                shutdown.is_complete = true;
+                shutdown.has_tried_power_on = true;
             });
         }
         transition

@@ -339,17 +339,19 @@ async fn create_gateway_account(
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
             let uid = gateway.get().await?.spec.cloud_account_uid;
             if uid.is_empty() {
-Err(error
+                Err(error
                     .with_evidence("current state", "the gateway has no cloud account yet")
                     .with_hint(message!["repeat ", Retry, " to resume"]))
-} else {
-Ok(uid)
-}
+            } else {
+                Ok(uid)
+            }
         }
-        Err(error) if error.kind() == ErrorKind::BadRequest && error.hint().is_none() => Err(error.with_hint(message![
-            "set `maas.url` to the URL at which the gateway reaches MAAS, check `maas.api_key`, and repeat ",
-            Retry
-        ])),
+        Err(error) if error.kind() == ErrorKind::BadRequest && error.hint().is_none() => Err(error
+            .with_hint(message![
+                "set `maas.url` to the URL at which the gateway reaches MAAS, \
+                 check `maas.api_key`, and repeat ",
+                Retry
+            ])),
         created => created,
     }
 }

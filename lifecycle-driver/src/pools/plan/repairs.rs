@@ -279,9 +279,10 @@ pub(crate) fn too_many_unhealthy_warnings(repairs: &RepairPlan) -> Vec<Problem> 
         let mut names: Vec<String> = unhealthy.map(|plan| plan.hostname.clone()).collect();
         names.sort_unstable();
         let count = names.len();
-let total = members().count();
+        let total = members().count();
         let message = format!(
-            "pool \"{pool}\" has too many unhealthy machines ({count} of {total}), so none is repaired"
+            "pool \"{pool}\" has too many unhealthy machines ({count} of {total}), \
+             so none is repaired"
         );
         Problem::warning(LEFT_ALONE, message)
             .with_evidence("unhealthy", format_names(&names))

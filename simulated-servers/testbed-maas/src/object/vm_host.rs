@@ -131,8 +131,8 @@ fn validate_vm_host(state: &State, draft: &mut ObjectDraft) {
     }
 
     // The submitted tags replace all existing tags, except the console tag.
-    let submitted_value = draft.submitted_value("tags").is_some();
-    let mut tags = if submitted_value {
+    let has_submitted_tags = draft.submitted_value("tags").is_some();
+    let mut tags = if has_submitted_tags {
         array_items(&draft.object["tags"]).to_vec()
     } else {
         Vec::new()

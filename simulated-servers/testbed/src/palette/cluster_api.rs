@@ -86,9 +86,9 @@ impl Node {
 
     /// Whether the node's machine is deployed or being prepared. For a VM, preparation includes commissioning.
     fn has_machine(&self) -> bool {
-        let is_being_made = ["Commissioning", "Testing", "Ready"];
+        let vm_preparation_statuses = ["Commissioning", "Testing", "Ready"];
         ["Allocated", "Deploying", "Deployed"].contains(&self.machine_status.as_str())
-            || is_being_made.contains(&self.machine_status.as_str())
+            || vm_preparation_statuses.contains(&self.machine_status.as_str())
     }
 
     fn has_joined(&self) -> bool {

@@ -179,10 +179,17 @@ pub(crate) fn get_pack_config(state: &State, call: &Call) -> HandlerResult {
         .and_then(|profile| profile.inherited.iter().find(|pack| pack.name == name))
         .unwrap_or(pack);
     let manifests = pack.manifests.iter().map(|own| {
-let parent = inherited.manifests.iter().find(|manifest| manifest.name == own.name);
-let is_overridden = parent.is_some_and(|manifest| manifest.content != own.content);
-json!({"name": own.name, "uid": own.uid, "parentUid": parent.map_or("", |it| &it.uid), "isOverridden": is_overridden})
-});
+        let parent = inherited
+            .manifests
+            .iter()
+            .find(|manifest| manifest.name == own.name);
+        let is_overridden = parent.is_some_and(|manifest| manifest.content != own.content);
+        let parent_uid = parent.map_or("", |manifest| &manifest.uid);
+        json!({
+            "name": own.name, "uid": own.uid,
+            "parentUid": parent_uid, "isOverridden": is_overridden,
+        })
+    });
     let mut spec = pack.reference_json();
     spec["manifests"] = manifests.collect();
     spec["isValuesOverridden"] = (pack.values != inherited.values).into();

@@ -137,7 +137,7 @@ pub(crate) fn backup_statuses_json(
     backups
         .map(|job| {
             let config = &job.config;
-let state_name = job.state_name(state);
+            let state_name = job.state_name(state);
             let location = string_field(config, "backupLocationUid");
             let hours = config["durationInHours"].as_i64().unwrap_or(0);
             let restores = state.clusters.iter().flat_map(|target| {

@@ -46,7 +46,7 @@ impl NodeRevision {
         let made_from = |values: &Value| digest(&format!("{pack}:{values}"));
         Self {
             control_plane: made_from(&values),
-            workers: if is_kubernetes {
+            workers: if *is_kubernetes {
                 made_from(&without_control_plane(values))
             } else {
                 made_from(&values)

@@ -70,6 +70,7 @@ impl References {
                 .texts
                 .drain(..)
                 .collect::<BTreeSet<_>>()
+                .into_iter()
                 .collect::<Vec<_>>();
         }
         found

@@ -105,11 +105,20 @@ pub(crate) async fn local_volume_warnings(
         let count = format_count(volumes.len(), "local PersistentVolume");
         let name = &pool.name;
         let (message, hint) = if pool.keep_disks.is_empty() {
-(format!("the change destroys or strands {count} in pool \"{name}\""), "back up or move the data first; its pods cannot start on another node until you delete their claims")
-} else {
-(format!("the change affects {count} in pool \"{name}\""), "a volume survives only if it is on a disk in `keep_disks`, and its machine stays in the pool")
-};
-        let warning = Problem::new(Code::LocalVolumes, "", message).with_evidence("volumes", join_names_truncated(&volumes, 20));
+            (
+                format!("the change destroys or strands {count} in pool \"{name}\""),
+                "back up or move the data first; \
+                 its pods cannot start on another node until you delete their claims",
+            )
+        } else {
+            (
+                format!("the change affects {count} in pool \"{name}\""),
+                "a volume survives only if it is on a disk in `keep_disks`, \
+                 and its machine stays in the pool",
+            )
+        };
+        let warning = Problem::new(Code::LocalVolumes, "", message)
+            .with_evidence("volumes", join_names_truncated(&volumes, 20));
         Some(warning.hint(hint).arg("volumes", volumes))
     });
     Ok(warnings.collect())
