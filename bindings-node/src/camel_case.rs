@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 
 pub(crate) fn to_camel_case(name: &str) -> String {
     let mut parts = name.split('_');
-    let mut camel: String = parts.next().collect();
+    let mut camel: String = parts.next().into_iter().collect();
     for part in parts {
         let mut letters = part.chars();
         camel.extend(letters.next().map(|letter| letter.to_ascii_uppercase()));

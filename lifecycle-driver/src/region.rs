@@ -151,7 +151,7 @@ async fn read_location(
 fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord) -> Location {
     let mut matched = nodes.to_vec();
     match_nodes(
-        &mut (&mut matched).into_iter().collect::<Vec<_>>(),
+        &mut matched.iter_mut().collect::<Vec<_>>(),
         &machines
             .iter()
             .map(MachineIdentity::from)

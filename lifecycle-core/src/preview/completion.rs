@@ -38,47 +38,47 @@ fn infer_node_details(world: &mut World, spec: &ClusterSpec) {
     let seen = world.observed.clusters.get(&spec.id);
     let updating = seen.and_then(|observed| observed.update_started_ms);
     let mut inferred = Vec::new();
-    for found in world
+    for node in world
         .observed
         .nodes
         .iter_mut()
-        .filter(|found| found.cluster == spec.id)
+        .filter(|node| node.cluster == spec.id)
     {
-        let Some(pool) = spec.pool(&found.pool) else {
+        let Some(pool) = spec.pool(&node.pool) else {
             continue;
         };
 
-        if found.ready.is_true() && found.joined_ms.is_none() {
-            found.joined_ms = Some(found.ready_since_ms.unwrap_or(found.created_ms));
+        if node.ready.is_true() && node.joined_ms.is_none() {
+            node.joined_ms = Some(node.ready_since_ms.unwrap_or(node.created_ms));
         }
-        if found.revision.is_none() {
-            let is_older = updating.is_some_and(|started_ms| found.created_ms < started_ms);
+        if node.revision.is_none() {
+            let is_older = updating.is_some_and(|started_ms| node.created_ms < started_ms);
             let revision = if is_older {
                 OLDER_REVISION
             } else {
                 &pool.revision
             };
-            found.revision = Some(revision.to_owned());
+            node.revision = Some(revision.to_owned());
         }
-        found.k8s_version = found.k8s_version.or(pool.k8s_version);
+        node.k8s_version = node.k8s_version.or(pool.k8s_version);
 
         let owner = Some(Owner {
             cluster: spec.id.clone(),
-            pool: Some(found.pool.clone()),
-            node: Some(found.id.clone()),
+            pool: Some(node.pool.clone()),
+            node: Some(node.id.clone()),
         });
         let mut machines = world.observed.machines.iter_mut();
-        let known = machines.find(|machine| found.system_id.as_ref() == Some(&machine.system_id));
+        let known = machines.find(|machine| node.system_id.as_ref() == Some(&machine.system_id));
         if let Some(machine) = known {
             machine.owner = owner;
-            if found.joined_ms.is_some() {
+            if node.joined_ms.is_some() {
                 machine.status = MachineStatus::Deployed;
                 machine.power = Power::On;
             }
         } else {
-            let system_id = format!("{}-{}", spec.id, found.id);
-            found.system_id = Some(system_id.clone());
-            let status = match found.joined_ms {
+            let system_id = format!("{}-{}", spec.id, node.id);
+            node.system_id = Some(system_id.clone());
+            let status = match node.joined_ms {
                 Some(_) => MachineStatus::Deployed,
                 None => MachineStatus::Deploying,
             };
@@ -87,7 +87,7 @@ fn infer_node_details(world: &mut World, spec: &ClusterSpec) {
                 status,
                 power: Power::On,
                 owner,
-                ..Machine::minimal_match(pool, found.zone.as_deref())
+                ..Machine::minimal_match(pool, node.zone.as_deref())
             });
         }
     }
@@ -103,15 +103,14 @@ fn infer_etcd_members(world: &mut World, spec: &ClusterSpec) {
         return;
     }
 
-    let is_member = |found: &&Node| {
-        found.cluster == spec.id && found.pool == cp.id && found.joined_ms.is_some()
-    };
+    let is_member =
+        |node: &&Node| node.cluster == spec.id && node.pool == cp.id && node.joined_ms.is_some();
     let nodes = world.observed.nodes.iter().filter(is_member);
-    let members = nodes.map(|found| EtcdMember {
-        member_id: found.id.clone(),
-        name: found.id.clone(),
-        node: Some(found.id.clone()),
-        healthy: found.ready.is_true().into(),
+    let members = nodes.map(|node| EtcdMember {
+        member_id: node.id.clone(),
+        name: node.id.clone(),
+        node: Some(node.id.clone()),
+        healthy: node.ready.is_true().into(),
         ..EtcdMember::default()
     });
     let mut members: Vec<EtcdMember> = members.collect();

@@ -257,22 +257,29 @@ impl fmt::Display for Blocker {
         f.write_str(match self {
             Self::Locked => "the machine is locked in MAAS",
             Self::InMaintenance => "the machine is in maintenance",
-            Self::BeingServiced => "a rolling restart or hardware test has taken the machine out of service",
+            Self::BeingServiced => {
+                "a rolling restart or hardware test has taken the machine out of service"
+            }
             Self::Status(status) => return write!(f, "the machine's status is {status}"),
             Self::VmHost => "the machine is a VM host, and its virtual machines would stop",
-            Self::RunsFromMemory => "the machine is deployed in memory, \
-                 and a restart would wipe its operating system",
+            Self::RunsFromMemory => {
+                "the machine is deployed in memory, \
+                 and a restart would wipe its operating system"
+            }
             Self::Cluster(reason) | Self::NotReleasable(reason) => reason,
             Self::Cordoned => "the machine's node is cordoned",
             Self::HealthUnknown => "the machine's ready check gave no result",
-Self::NotInService => "the machine is being deployed or released",
+            Self::NotInService => "the machine is being deployed or released",
             Self::NoPowerControl => "MAAS has no power control for this machine",
             Self::NoGracefulShutdown => {
-                "the machine cannot be shut down gracefully, and the repair policy does not allow a power cycle"
+                "the machine cannot be shut down gracefully, \
+                 and the repair policy does not allow a power cycle"
             }
             Self::UnknownSystem => "MAAS does not know the machine's operating system",
             Self::FailedTests => "the machine has failed its hardware tests",
-            Self::RegionErasesDisks => "MAAS would erase the disks in `keep_disks` when it releases the machine",
+            Self::RegionErasesDisks => {
+                "MAAS would erase the disks in `keep_disks` when it releases the machine"
+            }
             Self::TooManyUnhealthy => "more machines are unhealthy than `max_unhealthy` allows",
             Self::MaxParallel { unavailable, limit } => {
                 let verb = if *unavailable == 1 {

@@ -358,7 +358,7 @@ async fn list_resource_pool_machines(
     let filter = if wanted.contains("") {
         MachineFilter::new()
     } else {
-        MachineFilter::new().pool(wanted.collect::<Vec<_>>())
+        MachineFilter::new().pool(wanted.into_iter().collect::<Vec<_>>())
     };
     cache.list(maas, filter).await
 }

@@ -132,7 +132,10 @@ impl<'a> UpdateReconciler<'a> {
             unchanged_pools: if diff.resumes_approved_repave() {
                 BTreeSet::new()
             } else {
-                diff.stored.pool_names().collect::<BTreeSet<_>>()
+                diff.stored
+                    .pool_names()
+                    .into_iter()
+                    .collect::<BTreeSet<_>>()
             },
             ..Self::from_parts(context, source, watch, goal, status, permit)
         }

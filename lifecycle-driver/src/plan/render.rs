@@ -359,7 +359,7 @@ impl PlanView {
         };
         let title = format!("{} {}", self.kind, self.name);
         let line = Line::new(LineKind::Heading, &title, "", &endpoints);
-        self.intro.is_none().then_some(line).collect()
+        self.intro.is_none().then_some(line).into_iter().collect()
     }
 
     fn change_lines(&self) -> Vec<Line> {
@@ -434,7 +434,10 @@ impl PlanView {
     pub fn totals(&self) -> Vec<Line> {
         let totals = format!("{}. {}", self.summary, self.estimate);
         let totals = Line::new(LineKind::Heading, "Plan:", " ", totals.trim_end());
-        let mut lines: Vec<_> = (!self.summary.is_empty()).then_some(totals).collect();
+        let mut lines: Vec<_> = (!self.summary.is_empty())
+            .then_some(totals)
+            .into_iter()
+            .collect();
         if self.is_serial {
             lines.push(Line::plain(
                 "To replace several machines at once, raise the pool's `max_parallel`.",

@@ -78,7 +78,7 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     if !problems.is_empty() {
         return Check::new(NAME, "not found", problems);
     }
-    let arches = arches.collect::<Vec<_>>().join(", ");
+    let arches = arches.into_iter().collect::<Vec<_>>().join(", ");
     Check::passed(NAME, format!("{wanted} for {arches}"))
 }
 

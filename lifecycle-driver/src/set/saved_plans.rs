@@ -153,7 +153,7 @@ impl SetPlan {
                     .collect::<Vec<_>>(),
             )
         };
-        let mut unused: Vec<_> = (&self.plans).into_iter().collect();
+        let mut unused: Vec<_> = self.plans.iter().collect();
 
         let mut plans = Vec::new();
         for target in existing {

@@ -201,6 +201,7 @@ fn describe_pack_update(current: Option<&Pack>, pack: &Pack, values: &str) -> Ve
     };
     let mut changes: Vec<_> = (!current.has_version_of(pack))
         .then(|| format!("{} → {version}", current.resolved_version()))
+        .into_iter()
         .collect();
     match (Values::parse(&current.values), Values::parse(values)) {
         (Ok(old), Ok(new)) => changes.extend(old.changes_to(&new).iter().map(ToString::to_string)),

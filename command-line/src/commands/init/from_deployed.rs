@@ -226,7 +226,7 @@ fn render_pool(
     lines.extend(selection.tags.first().map(|_| {
         format!(
             "      tags: {}",
-            yaml_list((&selection.tags).into_iter().collect::<BTreeSet<_>>())
+            yaml_list(selection.tags.iter().collect::<BTreeSet<_>>())
         )
     }));
     lines.extend(hardware_minimums(machines));
@@ -281,7 +281,7 @@ fn hardware_minimums(machines: &[&Machine]) -> Vec<String> {
         .iter()
         .map(|machine| &machine.architecture)
         .collect();
-    if let [arch] = *architectures.collect::<Vec<_>>()
+    if let [arch] = *architectures.into_iter().collect::<Vec<_>>()
         && !arch.is_empty()
     {
         lines.push(format!("      arch: {}", quote_yaml(arch)));

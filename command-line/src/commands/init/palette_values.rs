@@ -94,7 +94,7 @@ pub(super) async fn fetch_cluster_values(
 
     Ok(TemplateValues::from([
         ("profile", profiles),
-        ("account", account.collect::<Vec<_>>()),
+        ("account", account.into_iter().collect::<Vec<_>>()),
         (
             "gateway",
             gateways

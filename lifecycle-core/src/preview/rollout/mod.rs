@@ -695,7 +695,7 @@ impl Cluster {
 fn world_before_pool_update(world: &World, cluster: &ClusterSpec, pool: &str) -> World {
     let mut world = world.clone();
     let nodes = world.observed.nodes.iter_mut();
-    for node in nodes.filter(|found| found.cluster == cluster.id && found.pool != pool) {
+    for node in nodes.filter(|node| node.cluster == cluster.id && node.pool != pool) {
         let target = cluster
             .pool(&node.pool)
             .and_then(|pool| approved_target(cluster, pool));
@@ -756,7 +756,7 @@ impl Rollout {
 
     fn record_statistics(&self, figures: &mut PreviewStatistics) {
         let mut seen = Decision::default();
-        let status = |spec: &Cluster| (spec.spec.id.clone(), spec.status());
+        let status = |cluster: &Cluster| (cluster.spec.id.clone(), cluster.status());
         seen.status.clusters = self.clusters.iter().map(status).collect();
         figures.sample_decision(&self.world, &seen, 0);
         for cluster in &self.clusters {
@@ -838,8 +838,8 @@ impl Rollout {
         plan.duration_p50_s = to_u32(took_ms / 1000);
         let is_halted = !plan.feasible;
 
-        let (delegated, own): (Vec<&Cluster>, Vec<&Cluster>) =
-            (self.clusters.iter()).partition(|spec| spec.spec.managed_by.follows_cluster_api());
+        let (delegated, own): (Vec<&Cluster>, Vec<&Cluster>) = (self.clusters.iter())
+            .partition(|cluster| cluster.spec.managed_by.follows_cluster_api());
         // For engine-managed clusters, compare with what the engine would do.
         for cluster in own {
             for pool in cluster.drained_pool_names(&plan) {

@@ -38,45 +38,50 @@ impl Simulation {
         }
     }
 
-    fn resume_node_operations(&mut self, n: &Node) {
-        let cluster = n.cluster.as_str();
-        let id = n.id.as_str();
-        if n.drain.by == DrainBy::Engine && n.drain.state != DrainState::Done {
-            let started_ms = n.drain.started_ms.unwrap_or(self.world.now_ms);
-            if let Some(n) = self.node_mut(cluster, id) {
-                n.drain.started_ms = Some(started_ms);
+    fn resume_node_operations(&mut self, observed_node: &Node) {
+        let cluster = observed_node.cluster.as_str();
+        let id = observed_node.id.as_str();
+        if observed_node.drain.by == DrainBy::Engine
+            && observed_node.drain.state != DrainState::Done
+        {
+            let started_ms = observed_node.drain.started_ms.unwrap_or(self.world.now_ms);
+            if let Some(observed_node) = self.node_mut(cluster, id) {
+                observed_node.drain.started_ms = Some(started_ms);
             }
             self.schedule_drain_end((cluster, id), started_ms);
         }
 
-        let machine = n
+        let machine = observed_node
             .system_id
             .as_deref()
             .and_then(|system_id| self.machine_mut(system_id));
-        let status = machine.map(|m| m.status);
+        let status = machine.map(|node_machine| node_machine.status);
         let is_deploying = status == Some(MachineStatus::Deploying);
         let is_there = is_deploying || status == Some(MachineStatus::Deployed);
-        if n.joined_ms.is_some() || !is_there {
+        if observed_node.joined_ms.is_some() || !is_there {
             return;
         }
 
         let spec = self.cluster(cluster);
         // A gateway has only a control plane, and machine pools have none.
-        let is_cp = spec.is_none_or(|found| {
-            found
+        let is_cp = spec.is_none_or(|cluster_spec| {
+            cluster_spec
                 .control_plane
                 .as_ref()
-                .is_some_and(|pool| pool.id == n.pool)
+                .is_some_and(|pool| pool.id == observed_node.pool)
         });
         let seen = self.world.observed.clusters.get(cluster);
-        let mode = match (is_cp, seen.is_some_and(|found| found.initialized)) {
+        let mode = match (
+            is_cp,
+            seen.is_some_and(|cluster_spec| cluster_spec.initialized),
+        ) {
             (false, _) => DeployMode::JoinWorker,
             (true, false) => DeployMode::Init,
             (true, true) => DeployMode::JoinControlPlane,
         };
 
         let mut members = self.etcd_members_mut(cluster).iter();
-        let is_member = members.any(|m| m.node.as_deref() == Some(id));
+        let is_member = members.any(|node_machine| node_machine.node.as_deref() == Some(id));
         let timings = &self.world.policy.timings;
         let deploy = self.step_duration_ms(timings.deploy);
         let join = self.step_duration_ms(timings.join);

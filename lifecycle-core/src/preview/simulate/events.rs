@@ -36,9 +36,9 @@ impl Simulation {
                 if self.broken.contains(&(cluster.clone(), node.clone())) => {}
             Effect::Ready { cluster, node } => {
                 let waits = self.waiting.contains(&(cluster.clone(), node.clone()));
-                if !waits && let Some(found) = self.running_node(&cluster, &node) {
-                    found.ready = Tri::True;
-                    found.ready_since_ms = Some(now);
+                if !waits && let Some(observed_node) = self.running_node(&cluster, &node) {
+                    observed_node.ready = Tri::True;
+                    observed_node.ready_since_ms = Some(now);
                 }
             }
             Effect::Promoted { cluster, node } => {
@@ -59,10 +59,11 @@ impl Simulation {
                 started_ms,
             } => {
                 let node = self.node_mut(&cluster, &node);
-                if let Some(found) = node.filter(|found| found.drain.started_ms == Some(started_ms))
+                if let Some(observed_node) =
+                    node.filter(|observed_node| observed_node.drain.started_ms == Some(started_ms))
                 {
-                    found.drain.state = DrainState::Done;
-                    found.drain.pods_left = 0;
+                    observed_node.drain.state = DrainState::Done;
+                    observed_node.drain.pods_left = 0;
                 }
             }
             Effect::Erasing(system_id) => {
@@ -138,14 +139,14 @@ impl Simulation {
             return;
         }
 
-        let Some(n) = self.running_node(cluster, node) else {
+        let Some(running_node) = self.running_node(cluster, node) else {
             return;
         };
-        n.object = true;
+        running_node.object = true;
 
         let now = self.world.now_ms;
         let spec = self.cluster(cluster);
-        let stacked = spec.is_none_or(|found| found.etcd == Etcd::Stacked);
+        let stacked = spec.is_none_or(|cluster_spec| cluster_spec.etcd == Etcd::Stacked);
         if mode == DeployMode::JoinWorker {
             return;
         }

@@ -84,7 +84,9 @@ impl Simulation {
         let cluster = cluster_and_node_names(action).0;
         let now = self.world.now_ms;
         let pool = action.pool().unwrap_or("");
-        let spec = self.cluster(cluster).and_then(|found| found.pool(pool));
+        let spec = self
+            .cluster(cluster)
+            .and_then(|cluster_spec| cluster_spec.pool(pool));
         let version = spec.and_then(|pool_spec| {
             if pool_spec.revision == revision {
                 pool_spec.k8s_version
@@ -92,15 +94,17 @@ impl Simulation {
                 pool_spec.approved_k8s_version
             }
         });
-        let is_alike = |n: &&Node| {
-            n.revision.as_deref() == Some(revision) && n.pool == pool && n.cluster == cluster
+        let is_alike = |observed_node: &&Node| {
+            observed_node.revision.as_deref() == Some(revision)
+                && observed_node.pool == pool
+                && observed_node.cluster == cluster
         };
         let alike = self.world.observed.nodes.iter().find(is_alike);
-        let version = version.or_else(|| alike.and_then(|n| n.k8s_version));
+        let version = version.or_else(|| alike.and_then(|observed_node| observed_node.k8s_version));
 
-        if let Some(n) = self.node_mut(cluster, node) {
-            n.revision = Some(revision.to_owned());
-            n.k8s_version = version;
+        if let Some(observed_node) = self.node_mut(cluster, node) {
+            observed_node.revision = Some(revision.to_owned());
+            observed_node.k8s_version = version;
         }
         if let Some(machine) = self.machine_mut(system_id) {
             machine.status = MachineStatus::Deploying;
@@ -134,9 +138,9 @@ impl Simulation {
 
     fn start_node_drain(&mut self, (cluster, node): (&str, &str)) {
         let started_ms = self.world.now_ms;
-        if let Some(found) = self.node_mut(cluster, node) {
-            found.cordoned = true;
-            found.drain = Drain {
+        if let Some(observed_node) = self.node_mut(cluster, node) {
+            observed_node.cordoned = true;
+            observed_node.drain = Drain {
                 by: DrainBy::Engine,
                 state: DrainState::Running,
                 started_ms: Some(started_ms),
@@ -169,9 +173,9 @@ impl Simulation {
         machine.power = Power::Off;
         let total = total_disk_gb(machine);
 
-        if let Some(found) = self.node_mut(cluster, node) {
-            found.ready = Tri::False;
-            found.ready_since_ms = Some(now);
+        if let Some(observed_node) = self.node_mut(cluster, node) {
+            observed_node.ready = Tri::False;
+            observed_node.ready_since_ms = Some(now);
         }
         if !self.world.policy.lease_held_while_returning {
             self.adjust_free_ips(cluster, action.pool().unwrap_or(""), AddressChange::Release);
@@ -238,24 +242,25 @@ impl Simulation {
 
         self.adjust_free_ips(cluster, pool, AddressChange::Allocate);
         let mut nodes = self.world.observed.nodes.iter();
-        let is_first = !nodes.any(|found| found.cluster == cluster && found.pool == pool);
+        let is_first = !nodes
+            .any(|observed_node| observed_node.cluster == cluster && observed_node.pool == pool);
         if is_first && self.endpoint_pool(cluster).as_deref() == Some(pool) {
             self.adjust_free_ips(cluster, pool, AddressChange::Allocate);
         }
 
-        let mut found = Node::new(cluster, pool, node);
-        found.system_id = Some(system_id.to_owned());
-        found.created_ms = now;
-        found.zone = Some(zone.to_owned());
-        found.object = false;
+        let mut observed_node = Node::new(cluster, pool, node);
+        observed_node.system_id = Some(system_id.to_owned());
+        observed_node.created_ms = now;
+        observed_node.zone = Some(zone.to_owned());
+        observed_node.object = false;
 
         let observed = &mut self.world.observed;
         let at = if self.sorted {
-            observed.node_insertion_index(&found.cluster, &found.id)
+            observed.node_insertion_index(&observed_node.cluster, &observed_node.id)
         } else {
             observed.nodes.len()
         };
-        observed.nodes.insert(at, found);
+        observed.nodes.insert(at, observed_node);
     }
 
     /// Applies the effect of a finished action to the observed state.
@@ -271,7 +276,9 @@ impl Simulation {
                 node: Some(node),
                 value,
                 ..
-            } => self.update_node(cluster, node, |found| found.joined_ms = Some(*value)),
+            } => self.update_node(cluster, node, |observed_node| {
+                observed_node.joined_ms = Some(*value)
+            }),
             Verb::Record { field, value, .. } => {
                 let obs = self.cluster_record_mut(cluster);
                 match field {
@@ -289,13 +296,13 @@ impl Simulation {
             }
             Verb::AttachEndpoint { node } | Verb::DetachEndpoint { node } => {
                 let attached = matches!(action.verb, Verb::AttachEndpoint { .. });
-                self.update_node(cluster, node, |found| {
-                    found.endpoint_attached = Some(attached)
+                self.update_node(cluster, node, |observed_node| {
+                    observed_node.endpoint_attached = Some(attached);
                 });
             }
-            Verb::CancelDrain { node } => self.update_node(cluster, node, |found| {
-                found.cordoned = found.facts.cordoned_by_operator;
-                found.drain = Drain::default();
+            Verb::CancelDrain { node } => self.update_node(cluster, node, |observed_node| {
+                observed_node.cordoned = observed_node.facts.cordoned_by_operator;
+                observed_node.drain = Drain::default();
             }),
             Verb::MoveEtcdLeader { to, .. } => {
                 for member in self.etcd_members_mut(cluster) {
@@ -308,14 +315,14 @@ impl Simulation {
                 view.members.retain(|member| member.member_id != *member_id);
             }
             Verb::DeleteNodeObject { node } => {
-                self.update_node(cluster, node, |found| found.object = false);
+                self.update_node(cluster, node, |observed_node| observed_node.object = false);
                 self.remove_node_if_gone(cluster, node);
             }
             Verb::ApplyInPlace {
                 node,
                 inplace_revision: revision,
-            } => self.update_node(cluster, node, |found| {
-                found.inplace_revision = Some(revision.clone());
+            } => self.update_node(cluster, node, |observed_node| {
+                observed_node.inplace_revision = Some(revision.clone());
             }),
             Verb::FinishDeleted { orphans, .. } => {
                 let held = self.world.observed.etcd.contains_key(cluster);
@@ -328,7 +335,7 @@ impl Simulation {
                 self.world
                     .observed
                     .nodes
-                    .retain(|found| found.cluster != cluster);
+                    .retain(|observed_node| observed_node.cluster != cluster);
                 self.world.observed.etcd.remove(cluster);
             }
             _ => {}

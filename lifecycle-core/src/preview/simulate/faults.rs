@@ -23,9 +23,9 @@ impl Simulation {
 
     fn mark_node_down(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        if let Some(found) = self.node_mut(cluster, node) {
-            found.ready = Tri::False;
-            found.ready_since_ms = Some(now);
+        if let Some(observed_node) = self.node_mut(cluster, node) {
+            observed_node.ready = Tri::False;
+            observed_node.ready_since_ms = Some(now);
         }
         for member in self
             .etcd_members_mut(cluster)
@@ -42,7 +42,8 @@ impl Simulation {
     pub fn failed_nodes(&self) -> impl Iterator<Item = (&str, &str)> {
         let is_there = |(cluster, node): &&(String, String)| {
             let mut nodes = self.world.observed.nodes.iter();
-            nodes.any(|found| found.cluster == *cluster && found.id == *node)
+            nodes
+                .any(|observed_node| observed_node.cluster == *cluster && observed_node.id == *node)
         };
         let failed = self.broken.iter().filter(is_there);
         failed.map(|(cluster, node)| (cluster.as_str(), node.as_str()))
@@ -58,9 +59,10 @@ impl Simulation {
     pub fn fail_deploy(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
         let machine = self.node_machine_mut(cluster, node);
-        if let Some(found) = machine.filter(|found| found.status == MachineStatus::Deploying) {
-            found.status = MachineStatus::FailedDeployment;
-            found.status_since_ms = Some(now);
+        if let Some(machine) = machine.filter(|machine| machine.status == MachineStatus::Deploying)
+        {
+            machine.status = MachineStatus::FailedDeployment;
+            machine.status_since_ms = Some(now);
         }
     }
 
@@ -117,9 +119,9 @@ impl Simulation {
 
     pub(super) fn mark_node_recovered(&mut self, cluster: &str, node: &str) {
         let now = self.world.now_ms;
-        if let Some(found) = self.running_node(cluster, node) {
-            found.ready = Tri::True;
-            found.ready_since_ms = Some(now);
+        if let Some(observed_node) = self.running_node(cluster, node) {
+            observed_node.ready = Tri::True;
+            observed_node.ready_since_ms = Some(now);
         }
 
         for member in self

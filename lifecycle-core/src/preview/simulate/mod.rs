@@ -202,7 +202,11 @@ impl Simulation {
     /// Advances the clock to `to`, applies all events that are due, and updates the observation timestamps.
     pub fn advance(&mut self, to: Millis) {
         self.world.now_ms = self.world.now_ms.max(to);
-        while let Some(entry) = self.effects.first_entry().filter(|e| e.key().0 <= to) {
+        while let Some(entry) = self
+            .effects
+            .first_entry()
+            .filter(|first| first.key().0 <= to)
+        {
             let effect = entry.remove();
             if !matches!(effect, Effect::Back(_)) {
                 self.remove_released_nodes();

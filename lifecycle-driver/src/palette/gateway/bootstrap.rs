@@ -187,6 +187,7 @@ impl BootstrapCluster {
         ];
         let data: Value = data
             .map(|(name, text)| (name, BASE64_STANDARD.encode(text)))
+            .into_iter()
             .collect();
         let metadata = json!({"name": PAIRING_SECRET, "namespace": "default"});
         self.apply_one(
@@ -253,7 +254,11 @@ impl BootstrapCluster {
         if pods.is_empty() {
             return format!(
                 "none in {}",
-                namespaces.clone().collect::<Vec<_>>().join(", ")
+                namespaces
+                    .clone()
+                    .into_iter()
+                    .collect::<Vec<_>>()
+                    .join(", ")
             );
         }
 

@@ -110,6 +110,7 @@ pub(super) async fn check_proxy(palette: &Client, document: &GatewayDocument) ->
     let credentials = proxy_values(palette, proxy).err();
     let mut problems: Vec<_> = credentials
         .map(|error| Problem::from_error(&error).with_path("/proxy/password"))
+        .into_iter()
         .collect();
     if proxy.ca_certificate.is_some() {
         let message = "the gateway's nodes will not trust `proxy.ca_certificate`".to_owned();

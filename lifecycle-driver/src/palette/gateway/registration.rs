@@ -38,7 +38,11 @@ impl Registration<'_> {
 
         let earlier = sdk_transport::file::read_to_string(self.file).unwrap_or_default();
         let earlier = Some(earlier).filter(|text| is_manifest_for_gateway(name, text));
-        let mut own: Vec<_> = earlier.as_deref().and_then(parse_gateway_uid).collect();
+        let mut own: Vec<_> = earlier
+            .as_deref()
+            .and_then(parse_gateway_uid)
+            .into_iter()
+            .collect();
         if let Some(at) = waiting
             .iter()
             .position(|gateway| own.contains(&gateway.metadata.uid))

@@ -256,7 +256,7 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
 
 async fn build_default_no_proxy_list(context: &Context) -> Result<Value, Error> {
     let host = context.maas.base_url().host_str();
-    let mut direct: Vec<_> = host.map(str::to_owned).collect();
+    let mut direct: Vec<_> = host.map(str::to_owned).into_iter().collect();
     let domains = context.maas.domains().list().await?.complete()?;
     direct.extend(domains.into_iter().map(|domain| domain.name));
     let subnets = list_subnet_cidrs(&context.maas).await?;

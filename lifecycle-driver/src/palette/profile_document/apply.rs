@@ -53,7 +53,7 @@ pub(crate) fn start_profile_apply(
                 }
                 context.clock.sleep(context.watch.poll_interval()).await;
                 plan = Box::pin(plan_profile(&context, &file)).await?;
-                attempts = attempts + 1;
+                attempts += 1;
             };
 
             if first.has_work() {

@@ -154,7 +154,7 @@ async fn export_pack(
             entry.append = append;
         }
         None => {
-            entry.values = Some(as_inline_values(pack.values)).filter(|values| !values.is_empty())
+            entry.values = Some(as_inline_values(pack.values)).filter(|values| !values.is_empty());
         }
     }
     Ok(entry)

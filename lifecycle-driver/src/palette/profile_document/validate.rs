@@ -147,6 +147,7 @@ pub(super) fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec
     let mut problems: Vec<_> = check_tags(&document.tags)
         .err()
         .map(|error| Problem::from_error(&error).with_path("/tags"))
+        .into_iter()
         .collect();
     if document.scope == Some(ProfileScope::System) {
         problems.push(

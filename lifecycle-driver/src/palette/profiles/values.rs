@@ -350,7 +350,10 @@ pub(crate) fn list_value_changes(
         return Vec::new();
     }
 
-    let overridden: BTreeSet<_> = changed_paths(defaults, new).unwrap_or_default().collect();
+    let overridden: BTreeSet<_> = changed_paths(defaults, new)
+        .unwrap_or_default()
+        .into_iter()
+        .collect();
     changes.sort_by_cached_key(|change| !overridden.contains(change.path()));
 
     changes

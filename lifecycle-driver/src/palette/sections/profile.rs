@@ -96,7 +96,9 @@ pub(crate) fn validate_profile(
         }
     };
 
-    let mut problems: Vec<_> = check_lxd_support(document, pack, stored).collect();
+    let mut problems: Vec<_> = check_lxd_support(document, pack, stored)
+        .into_iter()
+        .collect();
     if let (Some(desired), Ok(provided)) =
         (document.kubernetes_version, pack.version.parse::<Version>())
         && provided != desired

@@ -88,7 +88,7 @@ fn scan_policy_to_document(drivers: &Value) -> Value {
         let at = normalize_cron(&scanner["config"]["schedule"]["scheduledRunTime"]);
         (name, json!({ "schedule": at }))
     });
-    scans.collect()
+    scans.into_iter().collect()
 }
 
 pub(crate) fn schedules_to_document(sources: &DiffSources<'_>) -> Value {

@@ -297,7 +297,7 @@ pub(crate) fn undeclared_pools_error(file: &PoolsFile, snapshot: &Snapshot) -> O
     let message = format!("the document omits pools of \"{name}\" that still have machines");
     let hint = "to release their machines, list these pools with `size: 0`; if they belong to another document, change `name`";
     let error = Error::refused(NOT_MENTIONED, message)
-        .with_evidence("pools", missing.collect::<Vec<_>>().join(", "))
+        .with_evidence("pools", missing.into_iter().collect::<Vec<_>>().join(", "))
         .with_hint(hint);
     let mut problem = Problem::from_error(&error);
     problem.position = file.positions.locate("/pools");

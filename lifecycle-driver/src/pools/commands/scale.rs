@@ -98,6 +98,9 @@ fn not_scalable_error(name: &str, pool: &str, snapshot: &Snapshot) -> Error {
     }
     let message = format!("pool \"{pool}\" not found in \"{name}\"");
     Error::new(ErrorKind::NotFound, message)
-        .with_evidence("available", pools.collect::<Vec<_>>().join(", "))
+        .with_evidence(
+            "available",
+            pools.into_iter().collect::<Vec<_>>().join(", "),
+        )
         .with_hint("pass the name of one of these pools")
 }

@@ -433,7 +433,7 @@ impl Reconciler for ContinuousReconciler<'_> {
             if plan.is_progressing {
                 self.last = Some(plan);
             } else {
-                self.warn_and_reset_after_failure(&paused_error(&plan.snapshot), report)
+                self.warn_and_reset_after_failure(&paused_error(&plan.snapshot), report);
             }
             return Ok(Requeue::AfterInterval);
         }

@@ -127,7 +127,7 @@ fn free_machine_filter(spec: &ClusterSpec) -> Option<MachineFilter> {
     Some(if pools.first()?.is_empty() {
         ready
     } else {
-        ready.pool(pools.collect::<Vec<_>>())
+        ready.pool(pools.into_iter().collect::<Vec<_>>())
     })
 }
 

@@ -194,7 +194,7 @@ fn warnings_by_pool<'a>(
     let warnings = pools
         .into_iter()
         .map(|(pool, (same_machine, disks, mut hostnames))| {
-            let disks = disks.collect::<Vec<_>>().join(", ");
+            let disks = disks.into_iter().collect::<Vec<_>>().join(", ");
             let (loss, fields) = match (same_machine, disks.is_empty()) {
                 (true, true) => ("its machines".to_owned(), "`same_machine`"),
                 (true, false) => (

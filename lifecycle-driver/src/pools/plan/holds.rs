@@ -142,9 +142,9 @@ fn hold_members(
         node.must_stay = Some(obstacle.describe().to_owned());
         node.facts.release_held = true;
         if is_due {
-            held.push(obstacle.to_problem(machine))
+            held.push(obstacle.to_problem(machine));
         } else {
-            optional.push(obstacle.to_problem(machine))
+            optional.push(obstacle.to_problem(machine));
         }
     }
 

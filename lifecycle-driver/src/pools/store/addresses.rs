@@ -31,7 +31,7 @@ fn auto_assigned_addresses(machine: &Member) -> BTreeSet<&str> {
 
 /// Returns the annotation that records a new member's automatic addresses, so that any process can detect their loss.
 pub(crate) fn auto_addresses_annotation(machine: &Member) -> Option<(&'static str, String)> {
-    let addresses: Vec<_> = auto_assigned_addresses(machine).collect();
+    let addresses: Vec<_> = auto_assigned_addresses(machine).into_iter().collect();
     (!addresses.is_empty()).then(|| (ADDRESSES, addresses.join(" ")))
 }
 
@@ -40,7 +40,7 @@ pub(crate) async fn annotate_auto_ips(ctx: &Context, machine: &Member) -> Result
     if auto_assigned_addresses(machine).len() == machine.auto_addresses.len() {
         return Ok(());
     }
-    let updates: Vec<_> = auto_addresses_annotation(machine).collect();
+    let updates: Vec<_> = auto_addresses_annotation(machine).into_iter().collect();
     ctx.annotate_machine(&machine.system_id, updates).await
 }
 

@@ -204,7 +204,7 @@ fn has_active_controller(machine: &Member, now_ms: Millis) -> bool {
         let renewed_ms = machine.renewed.at_ms().unwrap_or(since);
         Some((machine.controller.as_ref()?.clone(), renewed_ms))
     });
-    let mut leases: Vec<_> = drain.collect();
+    let mut leases: Vec<_> = drain.into_iter().collect();
     if let Some(job) = &machine.job
         && machine.is_being_serviced()
     {

@@ -101,6 +101,7 @@ pub(crate) fn plan_adoption<'a>(
             notes: new_members
                 .first()
                 .map(|_| pool.user_data_note().to_owned())
+                .into_iter()
                 .collect(),
             blockers,
             warnings: new_members
@@ -126,13 +127,13 @@ pub(crate) fn plan_adoption<'a>(
             .preview;
             for (problem, fix) in pool.replacements(&new_members, &snapshot, &next.releases) {
                 if options.allow_replacement || new_members.is_empty() {
-                    preview.warnings.push(problem.into_warning())
+                    preview.warnings.push(problem.into_warning());
                 } else {
                     preview.blockers.push(problem.hint(message![
                         fix,
                         ", or accept this with ",
                         Suggestion::Option("allow_replacement")
-                    ]))
+                    ]));
                 }
             }
 
@@ -369,7 +370,7 @@ impl<'a> TargetPool<'a> {
                     }));
                 }
                 (_, obstacle) => {
-                    problems.extend(obstacle.map(|obstacle| obstacle_warning(machine, &obstacle)))
+                    problems.extend(obstacle.map(|obstacle| obstacle_warning(machine, &obstacle)));
                 }
             }
 

@@ -73,7 +73,7 @@ pub(crate) async fn local_volume_warnings(
         }
     }
 
-    let released: BTreeSet<_> = released.collect();
+    let released: BTreeSet<_> = released.iter().collect();
     let mut by_pool: BTreeMap<_, BTreeSet<String>> = BTreeMap::new();
     for (machine, owner) in snapshot
         .members()

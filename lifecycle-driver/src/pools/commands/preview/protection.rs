@@ -28,7 +28,7 @@ pub(crate) fn protection_problems(
     let mut removals = removal_warnings(protections, snapshot);
     let mut problems = Vec::new();
     for (index, pool) in file.document.pools.iter().enumerate() {
-        let mut found: Vec<_> = removals.remove(&pool.name).collect();
+        let mut found: Vec<_> = removals.remove(&pool.name).into_iter().collect();
 
         let members = snapshot
             .pool_members(&pool.name)

@@ -132,7 +132,10 @@ impl<'a> Index<'a> {
     /// A MAAS provider ID is final, even if it names an unknown machine.
     fn find_by_provider_id(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let machine = self.by_system_id.get(provider_system_id(node)?);
-        Some((Evidence::ProviderId, machine.copied().collect::<Vec<_>>()))
+        Some((
+            Evidence::ProviderId,
+            machine.copied().into_iter().collect::<Vec<_>>(),
+        ))
     }
 
     fn find_by_uuid(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
