@@ -222,7 +222,7 @@ pub struct CreateBond {
     pub bond_downdelay: Option<u32>,
     /// The delay before a bond member is enabled after its link recovers, in milliseconds.
     pub bond_updelay: Option<u32>,
-    /// The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
+    /// The LACP packet rate: `slow` (every 30 seconds) or `fast` (every second, the default).
     pub bond_lacp_rate: Option<String>,
     /// The transmit hash policy, which selects the bond member for a flow.
     pub bond_xmit_hash_policy: Option<XmitHashPolicy>,

@@ -21,6 +21,7 @@ use crate::input::documents::parse_name_or_document_file_argument;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::apply_report::RunReport;
 use crate::output::document_results::is_human_readable_format;
+use crate::output::node_table::UPDATE_SUSPENDED;
 use crate::output::progress::describe_leftover_resources;
 use crate::output::progress::run_with_progress_and_event_callback;
 use crate::output::shell_exports_and_hooks;
@@ -310,7 +311,16 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
 
         let ready_text = (ready > 0).then(|| format!("{ready} ready"));
         let paused = snapshot.is("Paused").then(|| "paused".to_owned());
-        let state = paused.into_iter().chain(ready_text).chain(states);
+        let suspended = snapshot
+            .conditions
+            .iter()
+            .any(|condition| condition.name == UPDATE_SUSPENDED && condition.reason == pool)
+            .then(|| "update suspended".to_owned());
+        let state = paused
+            .into_iter()
+            .chain(suspended)
+            .chain(ready_text)
+            .chain(states);
         PoolRow {
             name: name.to_owned(),
             pool: pool.to_owned(),

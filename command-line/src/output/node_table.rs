@@ -1,7 +1,7 @@
 //! The table of a cluster's nodes, or of the machines in machine pools.
 
 use lifecycle_driver::any::AnyDriver;
-use lifecycle_driver::{ObservedNode, RepairStatus, Status, UnreadyPack};
+use lifecycle_driver::{ObservedCondition, ObservedNode, RepairStatus, Status, UnreadyPack};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
 use sdk_transport::text::into_one_line;
@@ -24,6 +24,21 @@ pub(crate) struct NodeTable {
     packs: Vec<UnreadyPack>,
 }
 
+/// The condition of a pool whose rolling update is suspended. Its reason is the pool's name.
+pub(crate) const UPDATE_SUSPENDED: &str = "UpdateSuspended";
+
+fn describe_pool_condition(name: &str, condition: &ObservedCondition) -> String {
+    let line = format!("{name}: {}", condition.message);
+    if condition.name == UPDATE_SUSPENDED {
+        format!(
+            "{line}. To retry it, run `{}`.",
+            command!("pools", "resume", name)
+        )
+    } else {
+        line
+    }
+}
+
 impl NodeTable {
     pub(crate) fn new(driver: &AnyDriver, name: &str, snapshot: &Status) -> Self {
         let is_machine_pools = matches!(driver, AnyDriver::Pools(_));
@@ -41,10 +56,12 @@ impl NodeTable {
         } else if snapshot.nodes.is_empty() {
             Some(format!("{name} has no machines"))
         } else if !snapshot.is("Paused") {
-            snapshot
+            let lines: Vec<String> = snapshot
                 .conditions
-                .first()
-                .map(|condition| format!("{name}: {}", condition.message))
+                .iter()
+                .map(|condition| describe_pool_condition(name, condition))
+                .collect();
+            (!lines.is_empty()).then(|| lines.join(" "))
         } else {
             Some(format!(
                 "{name} is paused. To allow changes again, run `{}`.",

@@ -84,7 +84,8 @@ impl TableWriter {
             .collect();
         let names = NAME_POINTERS
             .iter()
-            .filter_map(|place| place.split('/').nth(1));
+            .filter_map(|place| place.split('/').nth(1))
+            .chain(["fabric", "vid"]);
         Some(read?.into_iter().chain(names.map(str::to_owned)).collect())
     }
 
@@ -243,6 +244,13 @@ pub(crate) fn extract_object_name(value: &Value) -> Option<String> {
         && let Some(name) = sdk_transport::definition::name_of(value)
     {
         return Some(name.to_owned());
+    }
+
+    // Some calls take a VLAN's ID and others its tag. With its fabric, the tag works in both.
+    if let (Some(fabric), Some(vid)) = (value["fabric"].as_str(), value["vid"].as_i64())
+        && value["name"].as_str().is_none_or(str::is_empty)
+    {
+        return Some(format!("{fabric}/{vid}"));
     }
 
     let found = NAME_POINTERS

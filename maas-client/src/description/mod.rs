@@ -94,7 +94,7 @@ pub struct RaidDescription {
     /// The RAID level of the array.
     #[spelt(raid_level)]
     pub level: RaidLevel,
-    /// The names of the member disks and partitions.
+    /// The names of the member disks and partitions. If omitted, an existing RAID keeps its members.
     pub devices: Vec<String>,
     /// The names of the spare disks and partitions.
     pub spare_devices: Vec<String>,
@@ -119,7 +119,7 @@ pub struct VolumeDescription {
 pub struct VolumeGroupDescription {
     /// The name of the volume group.
     pub name: String,
-    /// The names of the disks, partitions and RAIDs to use as physical volumes.
+    /// The names of the disks, partitions and RAIDs to use as physical volumes. If omitted, an existing group keeps them.
     pub devices: Vec<String>,
     /// The logical volumes in the group.
     pub volumes: Vec<VolumeDescription>,
@@ -185,7 +185,7 @@ pub struct InterfaceDescription {
 pub struct BondDescription {
     /// The name of the bond, such as `bond0`.
     pub name: String,
-    /// The names of the interfaces to bond.
+    /// The names of the interfaces to bond. If omitted, an existing bond keeps its members.
     pub parents: Vec<String>,
     /// The Linux bonding mode of the bond.
     pub mode: Option<BondMode>,
@@ -364,6 +364,14 @@ impl MachineDescription {
     }
 
     /// The lists of links of all interfaces.
+    fn mtus_mut(&mut self) -> impl Iterator<Item = &mut Option<u32>> {
+        let nics = self.interfaces.iter_mut().flatten();
+        nics.map(|nic| &mut nic.mtu)
+            .chain(self.bonds.iter_mut().map(|bond| &mut bond.mtu))
+            .chain(self.vlans.iter_mut().map(|vlan| &mut vlan.mtu))
+            .chain(self.bridges.iter_mut().map(|bridge| &mut bridge.mtu))
+    }
+
     fn links_mut(&mut self) -> impl Iterator<Item = &mut Vec<LinkDescription>> {
         let nics = self.interfaces.iter_mut().flatten();
         let nics = nics.map(|nic| &mut nic.links);

@@ -7,6 +7,7 @@ use super::MachineDescription;
 use crate::RaidLevel;
 
 const LACP_RATES: [&str; 2] = ["slow", "fast"];
+const MIN_MTU: u32 = 552;
 const MAX_GRATUITOUS_ARPS: u32 = 255;
 
 /// Returns the description in the form that the planners compare with a machine.
@@ -36,6 +37,12 @@ pub(super) fn normalize(description: &MachineDescription) -> Result<MachineDescr
         .flat_map(|bridge| &mut bridge.kind)
     {
         *kind = known_value("bridges", "kind", kind.as_str())?;
+    }
+
+    if let Some(mtu) = description.mtus_mut().flatten().find(|mtu| **mtu < MIN_MTU) {
+        return Err(Error::invalid_input(format!(
+            "`mtu` must be at least {MIN_MTU}, not {mtu}"
+        )));
     }
 
     for bond in &mut description.bonds {

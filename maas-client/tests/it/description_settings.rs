@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use maas_client::{Client, CreatePhysical, Error, ErrorKind, MachineDescription, UpdateInterface};
 use sdk_transport::Environment;
 use serde_json::{Value, json};
+use testbed::{Fault, FaultKind};
 
 use crate::operations::start_testbed;
 
@@ -161,5 +162,77 @@ async fn power_password_is_read_from_the_environment_before_any_write() {
             .unwrap();
         let stored = client.machine(MACHINE).power_parameters().await.unwrap();
         assert_eq!(stored.expose("power_pass"), Some("example-value"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn rollback_leaves_no_mtu_on_interfaces_that_had_none() {
+    let (testbed, client) = start_testbed().await;
+    apply(
+        &client,
+        json!({"bonds": [{"name": "bond0", "parents": ["eth0", "eth1"]}]}),
+    )
+    .await
+    .unwrap();
+    let before = describe(&client).await;
+    assert_eq!(before["bonds"][0]["mtu"], Value::Null);
+
+    for mode in [Value::Null, "802.3ad".into()] {
+        testbed
+            .faults()
+            .inject(Fault::new("POST", "/MAAS/api/2.0/tags/", FaultKind::Refuse).times(1));
+        let changed =
+            json!({"bonds": [{"name": "bond0", "mode": mode, "mtu": 9000}], "tags": ["new"]});
+        apply(&client, changed).await.unwrap_err();
+        assert_eq!(describe(&client).await, before);
+    }
+
+    let error = apply(&client, json!({"bonds": [{"name": "bond0", "mtu": 0}]}))
+        .await
+        .unwrap_err();
+    assert!(error.message().contains("at least 552"), "{error}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn existing_device_needs_only_its_name_and_the_change() {
+    let (_testbed, client) = start_testbed().await;
+    let partition = json!({"size": "10G"});
+    let filesystem = json!({"fstype": "ext4", "label": "data", "mount_point": "/srv"});
+    let layout = json!({
+        "disks": [{"name": "sdb", "partitions": vec![partition; 4]}],
+        "raids": [{"name": "md0", "level": 1, "devices": ["sdb-part1", "sdb-part2"]}],
+        "bcaches": [{"name": "bc", "backing_device": "sdb-part3", "cache_device": "sdb-part4"}],
+        "volume_groups": [{"name": "vg", "devices": ["bc"], "volumes": [{"name": "lv", "size": "1G", "filesystem": filesystem}]}],
+        "bonds": [{"name": "bond0", "parents": ["eth0", "eth1"]}],
+        "bridges": [{"name": "br0", "parent": "bond0"}],
+    });
+    apply(&client, layout).await.unwrap();
+
+    let volume = json!({"name": "lv", "size": "1G", "filesystem": {"fstype": "xfs"}});
+    let changes = json!({
+        "raids": [{"name": "md0", "level": 1, "filesystem": {"fstype": "ext4"}}],
+        "bcaches": [{"name": "bc", "cache_mode": "writearound"}],
+        "volume_groups": [{"name": "vg", "volumes": [volume]}],
+        "bonds": [{"name": "bond0", "updelay": 200}],
+        "bridges": [{"name": "br0", "stp": true}],
+    });
+    let steps = apply(&client, changes).await.unwrap();
+    assert!(
+        steps.iter().all(|step| !step.starts_with("delete")),
+        "{steps:?}"
+    );
+
+    let described = describe(&client).await;
+    assert_eq!(described["bcaches"][0]["cache_mode"], "writearound");
+    assert_eq!(
+        described["volume_groups"][0]["volumes"][0]["filesystem"],
+        json!({"fstype": "xfs", "label": "data", "mount_point": "/srv"})
+    );
+
+    for (section, field) in [("bonds", "`parents`"), ("volume_groups", "`devices`")] {
+        let error = apply(&client, json!({section: [{"name": "other"}]}))
+            .await
+            .unwrap_err();
+        assert!(error.message().contains(field), "{error}");
     }
 }

@@ -101,3 +101,39 @@ async fn matching_description_says_that_nothing_changes() {
         assert!(output.contains("No changes"), "{output}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn printed_name_of_an_unnamed_vlan_works_in_every_command() {
+    let shell = Shell::start().await;
+    shell.succeed("maas vlans create fabric-0 77").await;
+    let names = shell.succeed("maas vlans list fabric-0 -o name").await;
+    assert!(names.lines().any(|name| name == "fabric-0/77"), "{names}");
+
+    for command in [
+        "vlans get fabric-0 fabric-0/77",
+        "interfaces update node02 eth1 --vlan fabric-0/77",
+        "vlans delete fabric-0 fabric-0/77",
+    ] {
+        shell.succeed(&format!("maas {command}")).await;
+    }
+    assert!(
+        !shell
+            .succeed("maas vlans list fabric-0 -o name")
+            .await
+            .contains("/77")
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn description_file_accepts_sizes_with_units_and_numeric_raid_levels() {
+    let shell = Shell::start().await;
+    shell.write(
+        "machine.yaml",
+        "disks: [{name: sdb, partitions: [{size: 500M}, {size: 500M}]}]\n\
+         raids: [{name: md0, level: 1, devices: [sdb-part1, sdb-part2]}]\n",
+    );
+    let steps = shell
+        .succeed("maas machine apply node02 -f machine.yaml")
+        .await;
+    assert!(steps.contains("create md0: raid-1"), "{steps}");
+}

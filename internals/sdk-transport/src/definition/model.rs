@@ -146,7 +146,7 @@ fn set_options(
 }
 
 /// Converts another spelling of a value to the JSON type of its field, such as the size `500M` to a number.
-fn respell(field: &Field, value: Value) -> Value {
+pub(super) fn respell(field: &Field, value: Value) -> Value {
     let Some(spell) = field.spelt else {
         return value;
     };

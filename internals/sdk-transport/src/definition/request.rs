@@ -10,6 +10,7 @@ use serde_json::{Map, Value};
 use super::{
     arguments::CallArgs,
     block::{BytesAs, Definition, Operation},
+    model::respell,
     reference::{KIND, objects_to_keys, replace_objects_in_fields, tagged_type_name, unmarked},
     schema::{Choices, Field, Input, Record, Type},
 };
@@ -507,7 +508,7 @@ impl RequestWriter {
         } else {
             objects_to_keys(field.of, &field.kind, value, place)?
         };
-        let value = encode_as_type(&field.kind, value, place, request)?;
+        let value = encode_as_type(&field.kind, respell(field, value), place, request)?;
         Ok(match (field.written, field.spelt) {
             (Some(write), _) => write(&value)
                 .map_err(|what| place.invalid_argument_error(what))?

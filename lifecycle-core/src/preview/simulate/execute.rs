@@ -277,7 +277,7 @@ impl Simulation {
                 value,
                 ..
             } => self.update_node(cluster, node, |observed_node| {
-                observed_node.joined_ms = Some(*value)
+                observed_node.joined_ms = Some(*value);
             }),
             Verb::Record { field, value, .. } => {
                 let obs = self.cluster_record_mut(cluster);

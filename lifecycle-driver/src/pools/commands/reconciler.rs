@@ -11,7 +11,8 @@ use crate::WatchOptions;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{OTHER_CLUSTER, STUCK};
 use crate::pools::context::{Context, is_worth_retrying};
-use crate::pools::execute::release::release_machines_of_deleted_pools;
+use crate::pools::execute::nodes::cordon_report::list_cordoned_nodes;
+use crate::pools::execute::release::{give_up_drain_leases, release_machines_of_deleted_pools};
 use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::execute::sync::observe_and_sync;
@@ -119,6 +120,11 @@ impl<'a> PoolsReconciler<'a> {
         {
             let repairs = std::mem::take(&mut self.state.repairs);
             Box::pin(end_own_steps(ctx, desired, repairs, report)).await;
+
+            let leases = give_up_drain_leases(ctx, &desired.spec.id, &mut self.state.lease, report);
+            if let Err(error) = Box::pin(leases).await {
+                report.report_poll_failure(&error);
+            }
         }
 
         outcome?;
@@ -287,7 +293,17 @@ fn with_causes(error: Error, plan: &TickPlan, state: &ReconcileState) -> Error {
 
 fn stuck_error(name: &str, plan: &TickPlan, state: &ReconcileState) -> Error {
     let message = format!("machine pools \"{name}\" are blocked and need intervention");
-    let error = with_causes(Error::refused(STUCK, message), plan, state);
+    let mut error = with_causes(Error::refused(STUCK, message), plan, state);
+    let cordoned: Vec<String> = plan
+        .snapshot
+        .workers
+        .iter()
+        .flat_map(list_cordoned_nodes)
+        .collect();
+    if !cordoned.is_empty() {
+        error = error.with_evidence("still cordoned", cordoned.join(", "));
+    }
+
     if plan.is_update_suspended() {
         return error.with_hint(suspension_hint(name));
     }

@@ -206,6 +206,25 @@ pub(crate) async fn renew_drain_leases(tick: Tick<'_>, lease: &mut Lease) -> Res
     Ok(())
 }
 
+/// Gives up the leases on unfinished drains, so that the next run need not wait for them to expire.
+pub(crate) async fn give_up_drain_leases(
+    ctx: &Context,
+    name: &str,
+    lease: &mut Lease,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let own = lease.controller_id(report).to_string();
+    for machine in read_snapshot(ctx, name).await?.modifiable_member_machines() {
+        let is_draining =
+            machine.leaving.is_set() && !is_releasing(machine) && !machine.is_out_of_service();
+        if is_draining && machine.controller.as_ref() == Some(&own) {
+            ctx.annotate_machine(&machine.system_id, transitions::give_up_drain_lease())
+                .await?;
+        }
+    }
+    Ok(())
+}
+
 pub(crate) async fn cancel_drain(
     tick: Tick<'_>,
     lease: &mut Lease,

@@ -3,12 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::repair::{Membership, Retirement};
-use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Verb, arg};
+use lifecycle_core::{Action, ClusterSpec, Memory, Millis, Owner, PoolSpec, Verb, arg};
 use maas_client::NodeStatus;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::nodes::workers::Workers;
 use super::unready::Unready;
+use crate::ObservedCondition;
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
 use crate::pools::context::Context;
@@ -402,7 +403,37 @@ impl Snapshot {
     }
 
     pub(crate) fn to_status_with_pause(&self) -> Status {
-        self.to_status(self.is_paused().then(|| "Paused".to_owned()))
+        let mut status = self.to_status(self.is_paused().then(|| "Paused".to_owned()));
+        status.conditions.extend(self.suspended_updates());
+        status
+    }
+
+    /// Returns a condition for each pool whose rolling update is suspended, according to the engine's stored memory.
+    fn suspended_updates(&self) -> Vec<ObservedCondition> {
+        let stored = self
+            .member_machines()
+            .filter_map(Member::stored_memory)
+            .max();
+        let memory: Option<Memory> = stored.and_then(|(_, text)| serde_json::from_str(text).ok());
+        let resumed_ms = self.stored_times(|member| member.resumed).max();
+
+        let pools = memory.into_iter().flat_map(|memory| memory.pools);
+        let conditions = pools.filter_map(|(key, pool)| {
+            let rollout = pool.rollout?;
+            let is_suspended = Some(rollout.frozen_ms?) >= resumed_ms;
+            let (_, name) = key.rsplit_once('/')?;
+            let cause = match rollout.failures {
+                0 => "it made no progress".to_owned(),
+                count => format!("{count} of its new machines failed"),
+            };
+            is_suspended.then(|| ObservedCondition {
+                name: "UpdateSuspended".to_owned(),
+                status: "True".to_owned(),
+                reason: name.to_owned(),
+                message: format!("the update of pool \"{name}\" is suspended because {cause}"),
+            })
+        });
+        conditions.collect()
     }
 
     pub(crate) fn to_status(&self, state: Option<String>) -> Status {

@@ -6,8 +6,8 @@ use lifecycle_core::{Erase, Millis};
 
 use super::addresses::auto_addresses_annotation;
 use super::annotations::{
-    ADOPTED, BROKEN, COMPLETE, CREATED, DRAIN_PAUSE, ERASE, JOINED, LEAVING, MEMBERS, MEMORY, NEW,
-    NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED, REJOINING, REMOVED, RENEWED, REPAIR,
+    ADOPTED, BROKEN, BY, COMPLETE, CREATED, DRAIN_PAUSE, ERASE, JOINED, LEAVING, MEMBERS, MEMORY,
+    NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED, REJOINING, REMOVED, RENEWED, REPAIR,
     RESERVED_ADDRESSES, RESUMED, RETIRING, REVISION, SAVED_PLAN_ID, SIZES, STARTED, TESTED, WORKER,
     erase_annotation,
 };
@@ -151,6 +151,11 @@ pub(crate) fn lease_drain(
         updates.push((NODE_ANNOTATION, document.to_owned()));
     }
     updates
+}
+
+/// Lets another controller continue or cancel a drain at once.
+pub(crate) fn give_up_drain_lease() -> Updates {
+    vec![cleared(BY)]
 }
 
 pub(crate) fn cancel_drain(machine: &Member) -> Updates {

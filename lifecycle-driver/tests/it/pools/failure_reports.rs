@@ -51,6 +51,16 @@ async fn suspended_update_gives_the_failed_machines_their_cause_and_the_way_to_r
         preview.blockers[0].hint.contains("retry the update with"),
         "{preview}"
     );
+
+    let status = lab.admin.status("lab").await.unwrap();
+    let [condition] = &status.conditions[..] else {
+        panic!("{status:?}");
+    };
+    assert_eq!(condition.name, "UpdateSuspended");
+    assert!(condition.message.ends_with("2 of its new machines failed"));
+
+    lab.admin.resume("lab").await.unwrap();
+    assert!(lab.admin.status("lab").await.unwrap().conditions.is_empty());
 }
 
 #[tokio::test]

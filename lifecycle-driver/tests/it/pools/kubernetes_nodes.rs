@@ -305,6 +305,20 @@ async fn expired_drain_timeout_overrides_a_disruption_budget_only_with_force() {
     assert!(names.iter().any(is_reported), "{error}");
     assert_eq!(fixture.kubernetes.state().deleted, 0);
 
+    // The run says what it leaves, and the next one need not wait for its lease.
+    let drained = names.iter().find(|name| is_reported(name)).unwrap();
+    assert!(
+        error.contains(&format!("still cordoned: {drained}")),
+        "{error}"
+    );
+    let machine = fixture.client.machine(drained).get().await.unwrap();
+    assert!(
+        machine
+            .workload_annotations
+            .contains_key("palette-maas.leaving")
+    );
+    assert!(!machine.workload_annotations.contains_key("palette-maas.by"));
+
     let forces = workers("a: 2", OnDrainDeadline::Force);
     let (result, events) = run_with_events(fixture.driver.apply(&forces)).await;
     result.unwrap();

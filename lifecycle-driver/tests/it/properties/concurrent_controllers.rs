@@ -411,7 +411,7 @@ fn interrupted_concurrent_controllers_converge_without_leftovers() {
     let outcomes = run_in_parallel(
         &cases,
         async |(): &mut (), (back_end, seed, is_deletion)| {
-            if is_deletion {
+            if *is_deletion {
                 let outcome = delete_during_apply(*back_end, *seed).await;
                 (format!("{back_end:?}, deletion {seed}"), outcome)
             } else {

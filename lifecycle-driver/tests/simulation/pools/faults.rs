@@ -29,9 +29,9 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
             let is_lost = matches!(fault, Fault::LoseBmc(_));
             let host = hosts.pick(index, |it| it.is_member() || !is_lost)?;
             if is_lost {
-                lab.region.lose_power_controller(host.name(), true)
+                lab.region.lose_power_controller(host.name(), true);
             } else {
-                lab.region.fail_power_actions(host.name(), true)
+                lab.region.fail_power_actions(host.name(), true);
             }
             hosts.get_mut(host.id()).has_dead_bmc = true;
             faults.has_dead_bmc = true;

@@ -167,9 +167,9 @@ impl Lab {
         if let Some(host) = host.filter(|_| write.kind == Kind::Deploy) {
             if self.faults.lock().unwrap().deployments.remove(host.id()) {
                 self.region
-                    .fail_next_deploy(host.name(), "a cable is loose")
+                    .fail_next_deploy(host.name(), "a cable is loose");
             } else {
-                self.region.pass_next_deploy(host.name())
+                self.region.pass_next_deploy(host.name());
             }
         }
 

@@ -20,7 +20,8 @@ pub(in crate::description) enum Action {
     Create(Kind, Option<i64>, Parameters),
     Configure(Parameters),
     Vlan(i64),
-    Mtu(u32),
+    /// Sets or clears the interface's own MTU.
+    Mtu(Option<u32>),
     /// Removes the link with this ID.
     Unlink(i64),
     Link(Address),
@@ -55,7 +56,7 @@ impl Network {
                     let parents: Vec<_> = parents.iter().map(number).collect();
                     interfaces.create_bond(name, &parents, &options).await?
                 }
-                Kind::Vlan { parent, vlan } => {
+                Kind::Vlan { parent, vlan, .. } => {
                     let mut options = CreateVlanInterface::new();
                     options.extra = parameters.to_form();
                     interfaces
@@ -98,7 +99,7 @@ impl Network {
             }
             Action::Mtu(mtu) => {
                 let mut options = UpdateInterface::new();
-                options.mtu = Patch::Set(*mtu);
+                options.mtu = mtu.map_or(Patch::Clear, Patch::Set);
                 interfaces.update_unchecked(interface, &options).await?
             }
             Action::Configure(parameters) => {

@@ -16,7 +16,9 @@ pub(in crate::description) enum Kind {
     },
     Vlan {
         parent: String,
+        /// The database ID.
         vlan: i64,
+        vid: i64,
     },
     Bridge {
         parent: String,
@@ -101,7 +103,7 @@ impl fmt::Display for Kind {
                 write!(f, "bond of {}", list(parents))?;
                 mode.as_ref().map_or(Ok(()), |mode| write!(f, ", {mode}"))
             }
-            Self::Vlan { parent, vlan } => write!(f, "VLAN {vlan} on {parent}"),
+            Self::Vlan { parent, vid, .. } => write!(f, "VLAN {vid} on {parent}"),
             Self::Bridge { parent, kind } => {
                 write!(f, "bridge on {parent}")?;
                 kind.as_ref().map_or(Ok(()), |kind| write!(f, ", {kind}"))
@@ -126,6 +128,7 @@ pub(super) fn interface_kind(interface: &Interface) -> Kind {
         InterfaceType::Vlan => Kind::Vlan {
             parent: parent(),
             vlan: interface.vlan.as_ref().map_or(0, |vlan| vlan.id),
+            vid: interface.vlan.as_ref().map_or(0, |vlan| vlan.vid),
         },
         InterfaceType::Bridge => Kind::Bridge {
             parent: parent(),
@@ -144,6 +147,7 @@ pub(super) fn interface_kind(interface: &Interface) -> Kind {
 pub(in crate::description) struct Address {
     pub(super) mode: LinkMode,
     pub(super) subnet: Option<i64>,
+    pub(super) cidr: Option<String>,
     /// The IP address of a static link.
     pub(super) ip: Option<String>,
     /// Whether commissioning discovered the subnet. For DHCP, MAAS reports that subnet instead of the requested one,
@@ -168,8 +172,8 @@ impl fmt::Display for Address {
         if let Some(ip) = &self.ip {
             write!(f, " {ip}")?;
         }
-        match self.subnet {
-            Some(subnet) => write!(f, " on subnet {subnet}"),
+        match &self.cidr {
+            Some(cidr) => write!(f, " on subnet {cidr}"),
             None => Ok(()),
         }
     }
@@ -184,6 +188,7 @@ pub(super) fn address_assignments(interface: &Interface) -> Vec<(Address, i64)> 
     let address = |link: &crate::Link| Address {
         mode: link.mode.clone(),
         subnet: link.subnet.as_ref().map(|subnet| subnet.id),
+        cidr: link.subnet.as_ref().map(|subnet| subnet.cidr.clone()),
         ip: if link.mode == LinkMode::Static {
             link.ip_address.clone()
         } else {

@@ -23,6 +23,9 @@ use super::{
 };
 use crate::{Client, Interface, IpRangeType, LinkMode, Machine, Subnet, UsedAddressOptions, Vlan};
 
+/// In the description of a snapshot, the MTU of an interface that follows its VLAN. A rollback clears any other MTU.
+const INHERITED_MTU: u32 = 0;
+
 /// The interfaces of a machine, and the available subnets and VLANs.
 #[derive(Clone, Debug)]
 pub(super) struct Network {
@@ -155,29 +158,24 @@ impl Network {
         self.vlans.iter().find(|vlan| vlan.id == number)
     }
 
-    /// The MTU that was set explicitly, as opposed to one inherited from the VLAN or a child interface.
-    fn explicit_mtu(&self, is_it: impl Fn(&Interface) -> bool) -> Option<u32> {
-        let interface = self.interfaces.iter().find(|interface| is_it(interface));
-        u32::try_from(configured_mtu(interface?)?).ok()
+    /// Names a VLAN by its fabric and tag, such as `fabric-0/10`.
+    fn vlan_name(&self, id: Option<i64>) -> String {
+        match id.and_then(|id| self.vlan_by_id(id)) {
+            Some(vlan) => format!("{}/{}", vlan.fabric, vlan.vid),
+            None => "none".to_owned(),
+        }
     }
 
     /// Replaces region-specific IDs with VLAN tags and CIDRs, and omits settings that follow from the subnets.
     pub(super) fn replace_ids_with_names(&self, description: &mut MachineDescription) {
-        let of_name = |name: &str| self.explicit_mtu(|interface| interface.name == name);
-        for nic in description.interfaces.iter_mut().flatten() {
-            nic.mtu = of_name(&nic.name);
+        for mtu in description.mtus_mut() {
+            *mtu = mtu.filter(|mtu| *mtu != INHERITED_MTU);
         }
         for bond in &mut description.bonds {
-            bond.mtu = of_name(&bond.name);
             bond.mac_address = None;
         }
         for bridge in &mut description.bridges {
-            bridge.mtu = of_name(&bridge.name);
             bridge.mac_address = None;
-        }
-        for it in &mut description.vlans {
-            let is_it = |interface: &Interface| matches!(interface_kind(interface), Kind::Vlan { parent, vlan } if parent == it.parent && vlan == it.vlan);
-            it.mtu = self.explicit_mtu(is_it);
         }
 
         let tag = |number: i64| {
@@ -242,7 +240,8 @@ impl Network {
         let mut nics = Vec::new();
         for interface in &self.interfaces {
             let name = interface.name.clone();
-            let mtu = u32::try_from(interface.effective_mtu).ok();
+            let own_mtu = configured_mtu(interface).and_then(|mtu| u32::try_from(mtu).ok());
+            let mtu = Some(own_mtu.unwrap_or(INHERITED_MTU));
             let vlan = interface.vlan.as_ref().map(|vlan| vlan.id);
             let links = address_assignments(interface);
             let addresses = links.iter().map(|(address, link)| LinkDescription {
@@ -274,7 +273,7 @@ impl Network {
                     links,
                     ..parameters.to_bond()
                 }),
-                Kind::Vlan { parent, vlan } => description.vlans.push(VlanDescription {
+                Kind::Vlan { parent, vlan, .. } => description.vlans.push(VlanDescription {
                     parent,
                     vlan,
                     mtu,

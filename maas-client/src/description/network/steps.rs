@@ -235,13 +235,10 @@ impl Network {
                             None | Some(Kind::Physical)
                         );
                     if is_fixed {
-                        let number = |vlan: Option<i64>| {
-                            vlan.map_or("none".to_owned(), |vlan| vlan.to_string())
-                        };
                         return refuse(format!(
                             "it is on VLAN {}, but its member \"{parent}\" is on VLAN {}",
-                            number(vlan),
-                            number(below)
+                            self.vlan_name(vlan),
+                            self.vlan_name(below)
                         ));
                     }
                     vlans.insert(parent.clone(), vlan);
@@ -354,10 +351,10 @@ impl<'a> Planner<'a> {
         let is = self
             .network
             .find_interface(name)
-            .map(|interface| InterfaceDisplay(interface).to_string());
+            .map(|interface| self.network.format_present_interface(interface));
         let should = self.wanted.get(name).map(|wanted| {
             let vlan = self.vlans.get(name).copied().flatten();
-            format_interface(
+            self.network.format_interface(
                 &wanted.kind,
                 vlan,
                 wanted.mtu,
@@ -367,7 +364,10 @@ impl<'a> Planner<'a> {
         let should = should.or_else(|| {
             let stays = self.kept_interface(name)?;
             let vlan = self.vlans.get(name).copied().flatten();
-            Some(format_interface(&interface_kind(stays), vlan, None, &[]))
+            Some(
+                self.network
+                    .format_interface(&interface_kind(stays), vlan, None, &[]),
+            )
         });
         self.steps.push(Step {
             what,
@@ -383,7 +383,7 @@ impl<'a> Planner<'a> {
         wanted: &str,
     ) {
         let differences = others.map(|other| {
-            let is = InterfaceDisplay(other).to_string();
+            let is = self.network.format_present_interface(other);
             Difference::new(other.name.as_str(), Some(is), Some(wanted.to_owned()))
         });
         if let Some(step) = self.steps.last_mut() {
@@ -442,7 +442,7 @@ impl<'a> Planner<'a> {
                 name,
                 &wanted.kind,
                 vlan,
-                format!("move {name} to VLAN {vlan}"),
+                format!("move {name} to VLAN {}", self.network.vlan_name(Some(vlan))),
             );
         }
 
@@ -452,7 +452,12 @@ impl<'a> Planner<'a> {
 
         // A recreated interface keeps the settings that the description omits.
         let old = if is.is_none() { before } else { None };
-        let old_mtu = old.and_then(configured_mtu);
+        if wanted.inherits_mtu && is.and_then(configured_mtu).is_some() {
+            self.push_step(name, format!("clear the MTU of {name}"), Action::Mtu(None));
+        }
+        let old_mtu = old
+            .and_then(configured_mtu)
+            .filter(|_| !wanted.inherits_mtu);
         let mtu = wanted.mtu.or_else(|| u32::try_from(old_mtu?).ok());
         if let Some(mtu) = mtu
             && is.is_none_or(|is| {
@@ -463,7 +468,7 @@ impl<'a> Planner<'a> {
             self.push_step(
                 name,
                 format!("set the MTU of {name} to {mtu}"),
-                Action::Mtu(mtu),
+                Action::Mtu(Some(mtu)),
             );
 
             // MAAS keeps the MTU of an interface at or below that of its parent.
@@ -590,6 +595,7 @@ impl<'a> Planner<'a> {
         if kind.uses_parents_exclusively() {
             let parts = kind.parent_names().into_iter();
             let parts = parts.filter_map(|part| self.network.find_interface(part));
+            let vlan = self.network.vlan_name(Some(vlan));
             self.record_side_effects(parts, &format!("on VLAN {vlan}, same as {name}"));
         }
     }
@@ -603,7 +609,8 @@ impl<'a> Planner<'a> {
         if is.vlan.as_ref().map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
         {
-            let what = format!("move {nic} to VLAN {vlan} to match {bond_or_bridge}");
+            let target = self.network.vlan_name(Some(vlan));
+            let what = format!("move {nic} to VLAN {target} to match {bond_or_bridge}");
             self.plan_vlan_move(nic, &interface_kind(is), vlan, what);
         }
     }
@@ -634,36 +641,34 @@ fn check_parent_conflicts(wanted: &[DesiredInterface]) -> Result<(), Error> {
     Ok(())
 }
 
-/// Formats the current state of an interface.
-struct InterfaceDisplay<'a>(&'a Interface);
-
-impl std::fmt::Display for InterfaceDisplay<'_> {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let links: Vec<_> = address_assignments(self.0)
+impl Network {
+    fn format_present_interface(&self, interface: &Interface) -> String {
+        let links: Vec<_> = address_assignments(interface)
             .into_iter()
             .map(|(address, _)| address)
             .collect();
-        let vlan = self.0.vlan.as_ref().map(|vlan| vlan.id);
-        let mtu = u32::try_from(self.0.effective_mtu).ok();
-        f.write_str(&format_interface(
-            &interface_kind(self.0),
-            vlan,
-            mtu,
-            &links,
-        ))
+        let vlan = interface.vlan.as_ref().map(|vlan| vlan.id);
+        let mtu = u32::try_from(interface.effective_mtu).ok();
+        self.format_interface(&interface_kind(interface), vlan, mtu, &links)
     }
-}
 
-fn format_interface(kind: &Kind, vlan: Option<i64>, mtu: Option<u32>, links: &[Address]) -> String {
-    let mut text = kind.to_string();
-    if let (Some(vlan), false) = (vlan, matches!(kind, Kind::Vlan { .. })) {
-        text += &format!(" on VLAN {vlan}");
+    fn format_interface(
+        &self,
+        kind: &Kind,
+        vlan: Option<i64>,
+        mtu: Option<u32>,
+        links: &[Address],
+    ) -> String {
+        let mut text = kind.to_string();
+        if vlan.is_some() && !matches!(kind, Kind::Vlan { .. }) {
+            text += &format!(" on VLAN {}", self.vlan_name(vlan));
+        }
+        if let Some(mtu) = mtu {
+            text += &format!(", MTU {mtu}");
+        }
+        for link in links {
+            text += &format!(", {link}");
+        }
+        text
     }
-    if let Some(mtu) = mtu {
-        text += &format!(", MTU {mtu}");
-    }
-    for link in links {
-        text += &format!(", {link}");
-    }
-    text
 }

@@ -9,7 +9,7 @@ use ipnet::IpNet;
 use sdk_transport::Error;
 
 use super::{
-    Network,
+    INHERITED_MTU, Network,
     kind::{Address, Kind, interface_kind},
     parameters::Parameters,
 };
@@ -26,6 +26,8 @@ pub(super) struct DesiredInterface {
     pub(super) kind: Kind,
     pub(super) vlan: Option<i64>,
     pub(super) mtu: Option<u32>,
+    /// Whether the interface must have no MTU of its own.
+    pub(super) inherits_mtu: bool,
     pub(super) links: Option<Vec<Address>>,
     pub(super) parameters: Parameters,
 }
@@ -91,6 +93,7 @@ impl Network {
             addresses.push(Address {
                 mode: link.mode.clone(),
                 subnet: subnet.map(|subnet| subnet.id),
+                cidr: subnet.map(|subnet| subnet.cidr.clone()),
                 ip: link.ip_address.clone(),
                 is_discovered: false,
                 is_default_gateway: link.default_gateway,
@@ -182,10 +185,12 @@ impl Network {
         let known = self.vlans.iter().filter(|vlan| vlan.vid != 0);
         let known: Vec<_> = known
             .map(|vlan| {
-                format!(
-                    "{} (ID {}, {} in {})",
-                    vlan.vid, vlan.id, vlan.name, vlan.fabric
-                )
+                let name = if vlan.name.is_empty() {
+                    "unnamed"
+                } else {
+                    &vlan.name
+                };
+                format!("{} (ID {}, {name} in {})", vlan.vid, vlan.id, vlan.fabric)
             })
             .collect();
         let what = if tagged.is_empty() {
@@ -268,8 +273,9 @@ impl Network {
             wanted.push(DesiredInterface {
                 name,
                 kind: Kind::Physical,
-                vlan: consistent_vlan(&nic.name, own, vlan)?,
-                mtu: nic.mtu,
+                vlan: self.consistent_vlan(&nic.name, own, vlan)?,
+                mtu: nic.mtu.filter(|mtu| *mtu != INHERITED_MTU),
+                inherits_mtu: nic.mtu == Some(INHERITED_MTU),
                 parameters: Parameters::default(),
                 links,
             });
@@ -281,11 +287,16 @@ impl Network {
             wanted.push(DesiredInterface {
                 name: bond.name.clone(),
                 kind: Kind::Bond {
-                    parents: bond.parents.iter().map(real).collect(),
+                    parents: self.parents_or_present(
+                        &bond.name,
+                        bond.parents.iter().map(real).collect(),
+                        "parents",
+                    )?,
                     mode: bond.mode.clone(),
                 },
                 vlan,
-                mtu: bond.mtu,
+                mtu: bond.mtu.filter(|mtu| *mtu != INHERITED_MTU),
+                inherits_mtu: bond.mtu == Some(INHERITED_MTU),
                 parameters: Parameters::of_bond(bond),
                 links,
             });
@@ -297,15 +308,17 @@ impl Network {
             let found = self.resolve_vlan("vlans", vlan.vlan, &parent, below)?;
             let name = format!("{parent}.{}", found.vid);
             let (links, of_links) = self.resolve_addresses(&name, vlan.links.as_ref(), is_exact)?;
-            consistent_vlan(&name, Some(found.id), of_links)?;
+            self.consistent_vlan(&name, Some(found.id), of_links)?;
             wanted.push(DesiredInterface {
                 name,
                 kind: Kind::Vlan {
                     parent,
                     vlan: found.id,
+                    vid: found.vid,
                 },
                 vlan: Some(found.id),
-                mtu: vlan.mtu,
+                mtu: vlan.mtu.filter(|mtu| *mtu != INHERITED_MTU),
+                inherits_mtu: vlan.mtu == Some(INHERITED_MTU),
                 parameters: Parameters::of_vlan(vlan),
                 links,
             });
@@ -314,20 +327,40 @@ impl Network {
         for bridge in &description.bridges {
             let (links, vlan) =
                 self.resolve_addresses(&bridge.name, bridge.links.as_ref(), is_exact)?;
+            let parent = Some(real(&bridge.parent)).filter(|parent| !parent.is_empty());
+            let mut parents =
+                self.parents_or_present(&bridge.name, parent.into_iter().collect(), "parent")?;
             wanted.push(DesiredInterface {
                 name: bridge.name.clone(),
                 kind: Kind::Bridge {
-                    parent: real(&bridge.parent),
+                    parent: parents.pop_first().unwrap_or_default(),
                     kind: bridge.kind.clone(),
                 },
                 vlan,
-                mtu: bridge.mtu,
+                mtu: bridge.mtu.filter(|mtu| *mtu != INHERITED_MTU),
+                inherits_mtu: bridge.mtu == Some(INHERITED_MTU),
                 parameters: Parameters::of_bridge(bridge),
                 links,
             });
         }
 
         self.sort_by_dependency(wanted)
+    }
+
+    /// Returns the described parents of a bond or bridge. If there are none, it keeps those that it has.
+    fn parents_or_present(
+        &self,
+        name: &str,
+        described: BTreeSet<String>,
+        field: &str,
+    ) -> Result<BTreeSet<String>, Error> {
+        if !described.is_empty() {
+            return Ok(described);
+        }
+        let present = self.find_interface(name).ok_or_else(|| {
+            Error::invalid_input(format!("the new interface \"{name}\" needs `{field}`"))
+        })?;
+        Ok(present.parents.iter().cloned().collect())
     }
 
     /// Validates the interfaces and sorts each after its parents.
@@ -390,18 +423,21 @@ impl Network {
         }
         Ok(ordered)
     }
-}
 
-/// The VLAN of an interface, which must match that of its subnets.
-fn consistent_vlan(
-    name: &str,
-    own: Option<i64>,
-    of_links: Option<i64>,
-) -> Result<Option<i64>, Error> {
-    match (own, of_links) {
-        (Some(own), Some(other)) if own != other => Err(Error::invalid_input(format!(
-            "interface \"{name}\" is on VLAN {own}, but the subnets of its links are on VLAN {other}"
-        ))),
-        _ => Ok(own.or(of_links)),
+    /// The VLAN of an interface, which must match that of its subnets.
+    fn consistent_vlan(
+        &self,
+        name: &str,
+        own: Option<i64>,
+        of_links: Option<i64>,
+    ) -> Result<Option<i64>, Error> {
+        if own.is_some() && of_links.is_some() && own != of_links {
+            return Err(Error::invalid_input(format!(
+                "interface \"{name}\" is on VLAN {}, but the subnets of its links are on VLAN {}",
+                self.vlan_name(own),
+                self.vlan_name(of_links)
+            )));
+        }
+        Ok(own.or(of_links))
     }
 }

@@ -114,7 +114,7 @@ impl fmt::Display for Kind {
             } => {
                 write!(f, "{level} of {}", join_names(devices))?;
                 if !spares.is_empty() {
-                    write!(f, ", {} as spare", join_names(spares))?;
+                    write!(f, " (spare: {})", join_names(spares))?;
                 }
                 Ok(())
             }

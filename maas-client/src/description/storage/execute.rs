@@ -9,8 +9,8 @@ use super::{
     device::{Device, Kind},
 };
 use crate::{
-    BcacheOptions, CacheSetOptions, Client, CreateLogicalVolume, CreatePartition, CreateRaid,
-    CreateVolumeGroup, Filesystem,
+    BcacheOptions, CacheMode, CacheSetOptions, Client, CreateLogicalVolume, CreatePartition,
+    CreateRaid, CreateVolumeGroup, Filesystem,
     description::{
         FilesystemDescription,
         seen::{Component, WriteEffect, filesystem_fingerprint},
@@ -28,6 +28,7 @@ pub(in crate::description) enum Action {
     Format(FilesystemDescription),
     Mount(FilesystemDescription),
     BootFrom,
+    CacheMode(CacheMode),
     AddTag(String),
 }
 
@@ -89,6 +90,12 @@ impl Storage {
             };
             self.devices.remove(name);
             return Ok(written);
+        }
+
+        if let Action::CacheMode(mode) = action {
+            let options = BcacheOptions::new().cache_mode(mode.clone());
+            client.bcaches(system_id).update(id, &options).await?;
+            return Ok(WriteEffect::default());
         }
 
         if let Action::BootFrom = action {

@@ -2,11 +2,66 @@
 
 use std::collections::BTreeSet;
 
+use sdk_transport::Error;
+
 use super::Storage;
 use super::device::{Device, Kind};
 use crate::description::MachineDescription;
 
 impl Storage {
+    /// Adds the present members of the RAIDs, volume groups and bcaches whose descriptions name none.
+    ///
+    /// # Errors
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if such a device does not exist yet.
+    pub(super) fn with_present_members(
+        &self,
+        description: &MachineDescription,
+    ) -> Result<MachineDescription, Error> {
+        let mut present = MachineDescription::new();
+        self.add_to_description(&mut present);
+        let missing = |name: &str, field: &str| {
+            Error::invalid_input(format!("the new device \"{name}\" needs `{field}`"))
+        };
+
+        let mut description = description.clone();
+        for raid in description
+            .raids
+            .iter_mut()
+            .filter(|raid| raid.devices.is_empty())
+        {
+            let found = present.raids.iter().find(|other| other.name == raid.name);
+            let found = found.ok_or_else(|| missing(&raid.name, "devices"))?;
+            raid.devices.clone_from(&found.devices);
+        }
+        for group in description
+            .volume_groups
+            .iter_mut()
+            .filter(|group| group.devices.is_empty())
+        {
+            let found = present
+                .volume_groups
+                .iter()
+                .find(|other| other.name == group.name);
+            let found = found.ok_or_else(|| missing(&group.name, "devices"))?;
+            group.devices.clone_from(&found.devices);
+        }
+        for bcache in &mut description.bcaches {
+            let found = present
+                .bcaches
+                .iter()
+                .find(|other| other.name == bcache.name);
+            if bcache.backing_device.is_empty() {
+                let found = found.ok_or_else(|| missing(&bcache.name, "backing_device"))?;
+                bcache.backing_device.clone_from(&found.backing_device);
+            }
+            if bcache.cache_device.is_empty() {
+                let found = found.ok_or_else(|| missing(&bcache.name, "cache_device"))?;
+                bcache.cache_device.clone_from(&found.cache_device);
+            }
+        }
+        Ok(description)
+    }
+
     /// Adds the present cache modes and RAID spares. With `only`, the description is complete.
     pub(super) fn inherit_omitted_settings(
         &self,

@@ -303,6 +303,10 @@ impl<'a> Planner<'a> {
                     && is_near(*size, disk)
             }
             (Kind::Volume { group, .. }, Kind::Volume { size, .. }) => is_near(*size, group),
+            // The cache mode is changed in place.
+            (Kind::Bcache { .. }, Kind::Bcache { .. }) => {
+                is.kind.parent_names() == should.kind.parent_names()
+            }
             (is, should) => is == should,
         }
     }
@@ -398,12 +402,20 @@ impl<'a> Planner<'a> {
             })
             .collect();
         let remove = remove.into_iter().collect::<Vec<_>>().join(", ");
+        let has_partition = lost
+            .iter()
+            .any(|(_, device)| matches!(device.kind, Kind::Partition { .. }));
+        let consequence = if has_partition {
+            ", which leaves only the partitions and filesystems that the description gives such a disk"
+        } else {
+            ""
+        };
         Err(Error::invalid_input(format!(
             "applying the description would delete {}, which it does not mention",
             shown.join(", ")
         ))
         .with_hint(format!(
-            "add them to the description to keep them, or confirm the deletion with `remove: [{remove}]`"
+            "add them to the description to keep them, or confirm the deletion with `remove: [{remove}]`{consequence}"
         )))
     }
 
@@ -426,18 +438,19 @@ impl<'a> Planner<'a> {
     /// Returns the filesystem of a recreated device, unless the description gives its mount point to another device.
     fn inherited_filesystem(&self, name: &str) -> Option<&'a FilesystemDescription> {
         let filesystem = self.recreated_device(name)?.filesystem.as_ref()?;
-        let mount_point = filesystem
-            .mount_point
-            .as_ref()
-            .filter(|path| *path != "none");
-        let is_moved = self.wanted.iter().any(|(other, device)| {
+        (!self.is_mount_point_reassigned(name, filesystem)).then_some(filesystem)
+    }
+
+    /// Whether the description gives the mount point of a device's present filesystem to another device.
+    fn is_mount_point_reassigned(&self, name: &str, present: &FilesystemDescription) -> bool {
+        let mount_point = present.mount_point.as_ref().filter(|path| *path != "none");
+        self.wanted.iter().any(|(other, device)| {
             let described = device
                 .filesystem
                 .as_ref()
                 .and_then(|filesystem| filesystem.mount_point.as_ref());
             other != name && mount_point.is_some() && described == mount_point
-        });
-        (!is_moved).then_some(filesystem)
+        })
     }
 
     /// Returns the final filesystem of a device.
@@ -458,12 +471,23 @@ impl<'a> Planner<'a> {
         };
 
         let mut filesystem = should.clone();
-        if let Some(is) = is.filter(|is| !is_exact && is.fstype == should.fstype) {
+        // A new type keeps the label and the mount point, but swap space and mounted filesystems share nothing.
+        let is_comparable = |is: &&FilesystemDescription| {
+            is.fstype == should.fstype
+                || is.fstype != "swap"
+                    && should.fstype != "swap"
+                    && !self.is_mount_point_reassigned(name, is)
+        };
+        if let Some(is) = is.filter(is_comparable).filter(|_| !is_exact) {
             filesystem.label = should.label.clone().or_else(|| is.label.clone());
             if should.mount_point.is_none() {
                 filesystem.mount_point.clone_from(&is.mount_point);
             }
-            if filesystem.mount_point == is.mount_point && should.mount_options.is_none() {
+
+            // Mount options depend on the type.
+            let is_same_mount =
+                is.fstype == should.fstype && filesystem.mount_point == is.mount_point;
+            if is_same_mount && should.mount_options.is_none() {
                 filesystem.mount_options.clone_from(&is.mount_options);
             }
         }
@@ -663,6 +687,13 @@ impl<'a> Planner<'a> {
             if is.is_none() {
                 capacity.add_new(name, &device.kind)?;
                 self.plan_creation(name, device.kind.clone(), steps);
+            }
+
+            if let (Some(is), Kind::Bcache { mode, .. }) = (is, &device.kind)
+                && is.kind != device.kind
+            {
+                let what = format!("set the cache mode of {name} to {mode}");
+                steps.push(self.build_step(name, &what, Action::CacheMode(mode.clone())));
             }
 
             let Some(should) = self.final_filesystem(name) else {

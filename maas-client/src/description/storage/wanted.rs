@@ -16,6 +16,7 @@ impl Storage {
         &self,
         description: &MachineDescription,
     ) -> Result<Vec<(String, Device)>, Error> {
+        let description = &self.with_present_members(description)?;
         let disks = description.disks.as_deref().unwrap_or_default();
         let chosen = self.select_disks(disks)?;
         let mut wanted: Vec<(String, Device)> = Vec::new();

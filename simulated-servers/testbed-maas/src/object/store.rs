@@ -91,6 +91,16 @@ impl State {
         if let ([specifier], "Subnet") = (arguments, kind.model) {
             subnet::check_path_specifier(self, specifier)?;
         }
+        if let ([_, vid], "VLAN") = (arguments, kind.model)
+            && vid
+                .parse::<i64>()
+                .is_ok_and(|vid| !(0..=4094).contains(&vid))
+        {
+            return Err(Reply::error(
+                400,
+                "VLAN tag (VID) out of range (0-4094; 0 for untagged.)",
+            ));
+        }
 
         let found = match (arguments, kind.within) {
             ([parent, wanted], Some((kind_of_parent, field))) => {

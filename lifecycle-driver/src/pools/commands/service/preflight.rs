@@ -509,7 +509,13 @@ fn max_parallel_blocker(decisions: &RepairPlan, unavailable: &[String]) -> Optio
 /// A machine that the user has named is never skipped silently.
 fn unavailable_machine_problem(machine: &Member, reason: &str) -> Problem {
     let message = format!("cannot restart or test {}: {reason}", machine.hostname);
-    restart_blocked_error(message, "remove the cause, or omit this machine")
+    let hint = if machine.locked {
+        let unlock = Suggestion::maas("machine", format!("unlock {}", machine.hostname));
+        message!["unlock it with `", unlock, "`, or omit this machine"]
+    } else {
+        "remove the cause, or omit this machine".into()
+    };
+    restart_blocked_error(message, hint)
         .with_arg(arg::MACHINE, &*machine.hostname)
         .with_arg(arg::REASON, reason)
 }

@@ -10,13 +10,17 @@ pub(crate) fn report_observed_cordons(tick: Tick<'_>) {
     let Some(workers) = &tick.snapshot.workers else {
         return;
     };
-    let cordoned = workers
+    tick.report
+        .update_cordoned_nodes(|names| *names = list_cordoned_nodes(workers).collect());
+}
+
+/// Lists the Nodes that are cordoned for a release or a restart.
+pub(crate) fn list_cordoned_nodes(workers: &Workers) -> impl Iterator<Item = String> {
+    workers
         .by_machine
         .values()
         .filter(|worker| matches!(worker.cordon, Some(Cordon::ForRelease | Cordon::ForRestart)))
-        .map(|worker| worker.node.metadata.name.clone());
-    tick.report
-        .update_cordoned_nodes(|names| *names = cordoned.collect());
+        .map(|worker| worker.node.metadata.name.clone())
 }
 
 /// Call it before the request, whose response may never arrive. A cordon of a user is not reported.
