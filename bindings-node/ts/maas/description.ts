@@ -44,7 +44,7 @@ export interface BcacheDescription {
 export interface BondDescription {
   /** The name of the bond, such as `bond0`. */
   name: string;
-  /** The names of the interfaces to bond. */
+  /** The names of the interfaces to bond. If omitted, an existing bond keeps its members. */
   parents?: Many<string> | undefined;
   /** The Linux bonding mode of the bond. */
   mode?: BondMode | undefined;
@@ -329,7 +329,7 @@ export interface RaidDescription {
   name: string;
   /** The RAID level of the array. */
   level: RaidLevel;
-  /** The names of the member disks and partitions. */
+  /** The names of the member disks and partitions. If omitted, an existing RAID keeps its members. */
   devices?: Many<string> | undefined;
   /** The names of the spare disks and partitions. */
   spare_devices?: Many<string> | undefined;
@@ -378,7 +378,10 @@ export interface VolumeDescription {
 export interface VolumeGroupDescription {
   /** The name of the volume group. */
   name: string;
-  /** The names of the disks, partitions and RAIDs to use as physical volumes. */
+  /**
+   * The names of the disks, partitions and RAIDs to use as physical volumes. If omitted, an existing group keeps
+   * them.
+   */
   devices?: Many<string> | undefined;
   /** The logical volumes in the group. */
   volumes?: Many<VolumeDescription> | undefined;

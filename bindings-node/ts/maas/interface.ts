@@ -117,7 +117,7 @@ export interface CreateBond {
   bond_downdelay?: number | undefined;
   /** The delay before a bond member is enabled after its link recovers, in milliseconds. */
   bond_updelay?: number | undefined;
-  /** The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second). */
+  /** The LACP packet rate: `slow` (every 30 seconds) or `fast` (every second, the default). */
   bond_lacp_rate?: string | undefined;
   /** The transmit hash policy, which selects the bond member for a flow. */
   bond_xmit_hash_policy?: XmitHashPolicy | undefined;

@@ -149,8 +149,6 @@ export interface Cluster {
   readonly conditions: Condition[];
   /** The UID of the cluster's cloud configuration. This property is not enumerable. */
   readonly cloud_config_uid: string | null;
-  /** When the cluster's deletion was requested, if it is Deleting or Deleted. This property is not enumerable. */
-  readonly deleted_at: string | null;
   /** The attached cluster profiles. This property is not enumerable. */
   readonly profiles: ClusterProfileTemplate[];
   /** The packs of all attached profiles. This property is not enumerable. */

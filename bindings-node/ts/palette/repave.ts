@@ -41,8 +41,6 @@ export interface Repave {
   spec: RepaveSpec;
   /** The current status of the repave. */
   status: RepaveStatus;
-  /** The state that Palette reports. This property is not enumerable. */
-  readonly state: RepaveState | null;
   /** The tags, each as `key` or `key:value`. This property is not enumerable. */
   readonly tags: string[];
   /** Alias of `metadata.name`. This property is not enumerable. */

@@ -7,6 +7,7 @@ use sdk_transport::Environment;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
+use crate::common::recordings_dir;
 use crate::operations::start_testbed;
 
 const MACHINE: &str = "node02";
@@ -235,4 +236,16 @@ async fn existing_device_needs_only_its_name_and_the_change() {
             .unwrap_err();
         assert!(error.message().contains(field), "{error}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn simulator_refuses_a_vlan_tag_out_of_range_as_maas_does() {
+    let file = recordings_dir().join("maas-3.7.3-layouts/008-vlan-by-a-vid-out-of-range.json");
+    let recorded: Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
+
+    let (_testbed, client) = start_testbed().await;
+    let error = client.vlans(0).get(5007).await.unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::BadRequest);
+    let text = recorded["response"]["text"].as_str().unwrap();
+    assert!(text.starts_with(error.message()), "{error}");
 }

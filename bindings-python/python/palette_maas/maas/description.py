@@ -67,7 +67,7 @@ class BondDescription(TypedDict):
     name: str
     """The name of the bond, such as `bond0`."""
     parents: NotRequired[str | Sequence[str]]
-    """The names of the interfaces to bond."""
+    """The names of the interfaces to bond. If omitted, an existing bond keeps its members."""
     mode: NotRequired[maas.BondMode]
     """The Linux bonding mode of the bond."""
     mtu: NotRequired[int]
@@ -316,7 +316,7 @@ class RaidDescription(TypedDict):
     level: maas.RaidLevel
     """The RAID level of the array."""
     devices: NotRequired[str | Sequence[str]]
-    """The names of the member disks and partitions."""
+    """The names of the member disks and partitions. If omitted, an existing RAID keeps its members."""
     spare_devices: NotRequired[str | Sequence[str]]
     """The names of the spare disks and partitions."""
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
@@ -367,7 +367,7 @@ class VolumeGroupDescription(TypedDict):
     name: str
     """The name of the volume group."""
     devices: NotRequired[str | Sequence[str]]
-    """The names of the disks, partitions and RAIDs to use as physical volumes."""
+    """The names of the disks, partitions and RAIDs to use as physical volumes. If omitted, an existing group keeps them."""
     volumes: NotRequired[Sequence[VolumeDescription | Mapping[str, Any]]]
     """The logical volumes in the group."""
     extra: NotRequired[Mapping[str, Any]]

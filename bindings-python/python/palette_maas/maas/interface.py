@@ -365,7 +365,7 @@ class Interfaces(Handle):
             bond_miimon: How often the bond checks the links of its members, in milliseconds. Default: 100.
             bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
             bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
-            bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
+            bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds) or `fast` (every second, the default).
             bond_xmit_hash_policy: The transmit hash policy, which selects the bond member for a flow.
             bond_num_grat_arp: The number of gratuitous ARP messages to send after a failover. Default: 1.
             extra: Additional request parameters that this version has no argument for.
@@ -848,7 +848,7 @@ class AsyncInterfaces(Handle):
             bond_miimon: How often the bond checks the links of its members, in milliseconds. Default: 100.
             bond_downdelay: The delay before a bond member is disabled after its link fails, in milliseconds.
             bond_updelay: The delay before a bond member is enabled after its link recovers, in milliseconds.
-            bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds, the default) or `fast` (every second).
+            bond_lacp_rate: The LACP packet rate: `slow` (every 30 seconds) or `fast` (every second, the default).
             bond_xmit_hash_policy: The transmit hash policy, which selects the bond member for a flow.
             bond_num_grat_arp: The number of gratuitous ARP messages to send after a failover. Default: 1.
             extra: Additional request parameters that this version has no argument for.

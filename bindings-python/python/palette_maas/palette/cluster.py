@@ -188,11 +188,6 @@ class Cluster(Model):
         return self._get("cloud_config_uid")
 
     @other_name
-    def deleted_at(self) -> datetime | None:
-        """When the cluster's deletion was requested, if it is Deleting or Deleted."""
-        return self._get("deleted_at")
-
-    @other_name
     def profiles(self) -> list[palette.ClusterProfileTemplate]:
         """The attached cluster profiles."""
         return self._get("profiles")

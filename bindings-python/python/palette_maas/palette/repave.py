@@ -67,11 +67,6 @@ class Repave(Model):
         return self._get("status")
 
     @other_name
-    def state(self) -> RepaveState | None:
-        """The state that Palette reports."""
-        return self._get("state")
-
-    @other_name
     def tags(self) -> list[str]:
         """The tags, each as `key` or `key:value`."""
         return self._get("tags")

@@ -105,20 +105,20 @@ async fn matching_description_says_that_nothing_changes() {
 #[tokio::test(flavor = "multi_thread")]
 async fn printed_name_of_an_unnamed_vlan_works_in_every_command() {
     let shell = Shell::start().await;
-    shell.succeed("maas vlans create fabric-0 77").await;
-    let names = shell.succeed("maas vlans list fabric-0 -o name").await;
-    assert!(names.lines().any(|name| name == "fabric-0/77"), "{names}");
+    shell.succeed("maas vlans create fabric-lab 77").await;
+    let names = shell.succeed("maas vlans list fabric-lab -o name").await;
+    assert!(names.lines().any(|name| name == "fabric-lab/77"), "{names}");
 
     for command in [
-        "vlans get fabric-0 fabric-0/77",
-        "interfaces update node02 eth1 --vlan fabric-0/77",
-        "vlans delete fabric-0 fabric-0/77",
+        "vlans get fabric-lab fabric-lab/77",
+        "interfaces update node02 eth1 --vlan fabric-lab/77",
+        "vlans delete fabric-lab fabric-lab/77",
     ] {
         shell.succeed(&format!("maas {command}")).await;
     }
     assert!(
         !shell
-            .succeed("maas vlans list fabric-0 -o name")
+            .succeed("maas vlans list fabric-lab -o name")
             .await
             .contains("/77")
     );

@@ -84,9 +84,9 @@ async fn cordoned_or_tainted_node_counts_as_unavailable_in_a_rolling_restart() {
         let lab = WorkersFixture::start(2, "").await;
         let (driver, name) = (lab.driver(), &lab.names[1]);
         if is_tainted {
-            taint_out_of_service(&lab, name)
+            taint_out_of_service(&lab, name);
         } else {
-            lab.set_cordoned(name, true)
+            lab.set_cordoned(name, true);
         }
         let spec = lab.node(name)["spec"].clone();
         let error = driver

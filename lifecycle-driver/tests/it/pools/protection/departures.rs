@@ -157,9 +157,9 @@ async fn kept_disks_are_hidden_after_an_interruption_at_any_write() {
             pool.testbed.clock().advance(HOUR).await;
             if deletes {
                 // The first run may have finished with its last write.
-                drop(pool.new_driver().delete("lab").await)
+                drop(pool.new_driver().delete("lab").await);
             } else {
-                drop(pool.new_driver().apply(&empty).await.unwrap())
+                drop(pool.new_driver().apply(&empty).await.unwrap());
             }
             pool.assert_data_survives_next_deployment(&pool.hosts[0])
                 .await;

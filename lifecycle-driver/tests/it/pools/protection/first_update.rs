@@ -157,14 +157,14 @@ async fn server_with_unreported_hardware_can_be_replaced_or_deleted() {
             .await
             .unwrap();
         if fields == same_machine {
-            drop(pool.admin.delete("lab").await.unwrap())
+            drop(pool.admin.delete("lab").await.unwrap());
         } else {
             drop(
                 pool.admin
                     .apply(&document(1, "noble", fields))
                     .await
                     .unwrap(),
-            )
+            );
         }
         assert_eq!(pool.machine("legacy").await.status_name, "New");
     }

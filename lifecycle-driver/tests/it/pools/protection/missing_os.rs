@@ -70,9 +70,9 @@ async fn fixed_machine_is_powered_on_restarted_and_updated_in_place() {
                     .repair(&file, &RepairOptions::new())
                     .await
                     .unwrap(),
-            )
+            );
         } else {
-            drop(pool.admin.apply(&file).await.unwrap())
+            drop(pool.admin.apply(&file).await.unwrap());
         }
         assert_powered_on_and_kept(&pool, host).await;
 
@@ -107,9 +107,9 @@ async fn enlisted_server_that_is_off_is_powered_on() {
                     .repair(&file, &RepairOptions::new())
                     .await
                     .unwrap(),
-            )
+            );
         } else {
-            drop(pool.admin.apply(&file).await.unwrap())
+            drop(pool.admin.apply(&file).await.unwrap());
         }
         assert_powered_on_and_kept(&pool, "legacy").await;
     }
