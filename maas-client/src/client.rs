@@ -694,6 +694,10 @@ impl Api for Client {
         &self.remembered
     }
 
+    fn without_cached_names(&self) -> Self {
+        self.for_handle()
+    }
+
     fn look_up<'a>(&'a self, record: &'static Record, names: &'a [String]) -> Option<LookUp<'a>> {
         (record.key == Some(SYSTEM_ID_FIELD))
             .then(|| Box::pin(node_names::look_up_hostnames(self, names)) as LookUp<'a>)

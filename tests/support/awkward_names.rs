@@ -68,11 +68,8 @@ pub(crate) trait FrontEnd {
 pub(crate) async fn send(testbed: &Testbed, call: &Call) -> Result<Value, Error> {
     if call.on[0] == "maas" {
         let builder = maas_client::Client::builder(testbed.maas_url());
-        send_with(
-            builder.api_key(testbed.maas_api_key().parse()?).build()?,
-            call,
-        )
-        .await
+        let client = builder.api_key(testbed.maas_api_key().parse()?).build()?;
+        send_with(client.for_handle(), call).await
     } else {
         let builder = palette_client::Client::builder(testbed.palette_url());
         let builder = builder.api_key(testbed.palette_api_key()).no_rate_limits();

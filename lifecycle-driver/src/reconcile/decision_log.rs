@@ -2,15 +2,9 @@
 
 use std::fmt::Display;
 
-use super::Next;
 use super::operation::TRACE_TARGET;
 
-pub(super) fn log_decision<S>(next: &Next<S>, describe: impl FnOnce() -> String) {
-    let decision = match next {
-        Next::Execute(_) => "execute",
-        Next::Wait => "wait",
-        Next::Done => "done",
-    };
+pub(super) fn log_decision(decision: &str, describe: impl FnOnce() -> String) {
     tracing::debug!(target: TRACE_TARGET, decision, detail = describe(), "tick");
 }
 

@@ -34,6 +34,16 @@ pub(crate) enum Next<S> {
     Done,
 }
 
+impl<S> Next<S> {
+    const fn name(&self) -> &'static str {
+        match self {
+            Self::Execute(_) => "execute",
+            Self::Wait => "wait",
+            Self::Done => "done",
+        }
+    }
+}
+
 pub(crate) enum Requeue {
     Now,
     AfterInterval,
@@ -169,7 +179,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             && has_polled;
 
         if let Ok(next) = &planned {
-            log_decision(next, || reconciler.describe_decision(next));
+            log_decision(next.name(), || reconciler.describe_decision(next));
             report.mark_first_poll_done();
             // The state before the first step does not count as progress.
             has_started |= !matches!(next, Next::Execute(_));

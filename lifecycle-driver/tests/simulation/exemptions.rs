@@ -31,8 +31,8 @@ exemptions! {
     UpdateOnlyWarns: [Maintenance],
         "The SDK methods `update` and `install_gateway` only warn about a machine in maintenance mode.";
     ClientCall: [Maintenance, ReadBeforeWrite],
-        "Calls of the MAAS and Palette clients, such as `borrow`, ignore maintenance mode. Client calls also do not \
-         read a machine again before each request.";
+        "Direct calls to the MAAS and Palette clients, such as `borrow`, ignore maintenance mode. They also do not \
+         check a machine's current state before each request.";
     FailedOrRemoved: [MaxLost],
         "`max_lost` does not count machines that have failed, or machines that you have removed from their pool.";
     Deletion: [Availability, ParallelDrains, Pause],
@@ -51,12 +51,13 @@ exemptions! {
          maintenance ends. If you cordon its node during that time, the machine stays off until you uncordon the \
          node.";
     Unreachable: [BackOn],
-        "If MAAS or the BMC is unreachable, or the machine is locked, a later run powers the machine on.";
+        "If MAAS or the BMC is unreachable, or the machine is locked, the machine stays off until a later run can \
+         power it on.";
     Interference: [
         BlockedPlan, OneVerdict, FeasiblePlan, PlannedLosses, PlannedAllocations, PlannedSettings, ProfilePlan,
         Describe,
     ],
-        "If nothing interferes, a run does what its plan said.";
+        "A run does what its plan said, unless an outside change or a failure interferes.";
     UnhealthyOrBudget: [BlockedPlan, FeasiblePlan, PlannedLosses, PlannedAllocations, Describe],
         "A plan cannot predict whether an unhealthy machine will recover, or whether a PodDisruptionBudget will allow \
          an eviction.";

@@ -680,7 +680,7 @@ async fn apply_preserves_configuration_that_description_omits() {
     assert_eq!(
         refusal.hint(),
         Some(
-            "add them to the description to keep them, or confirm the deletion with `remove: [\"sdb\"]`"
+            "add them to the description to keep them, or confirm the deletion with `remove: [\"sdb\"]`; a removed disk keeps only the partitions and filesystems that the description lists"
         )
     );
     handle.apply(&smaller.remove(["sdb"])).await.unwrap();

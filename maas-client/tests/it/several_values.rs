@@ -83,7 +83,7 @@ async fn vlan_is_resolved_by_vid_or_id() {
             .await
             .unwrap();
         let wanted = plan[0].wanted.as_deref().unwrap();
-        assert!(wanted.contains(&made.id.to_string()), "{plan:?}");
+        assert!(wanted.ends_with("VLAN fabric-lab/220"), "{plan:?}");
     }
     let unknown = VlanDescription::new().parent("eth0").vlan(77);
     let plan = handle

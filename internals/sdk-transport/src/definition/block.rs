@@ -203,6 +203,12 @@ pub trait Api: Clone + Send + Sync + 'static {
         const { &NameCache::disabled() }
     }
 
+    /// Returns a copy of the client that does not share the handle's cache.
+    #[must_use]
+    fn without_cached_names(&self) -> Self {
+        self.clone()
+    }
+
     /// Looks up objects by name. Returns `None` to fall back to listing all objects of the type.
     fn look_up<'a>(&'a self, _record: &'static Record, _names: &'a [String]) -> Option<LookUp<'a>> {
         None

@@ -18,9 +18,9 @@ pub(crate) mod repair;
 pub(crate) mod shutdown;
 pub(crate) mod state;
 pub(crate) mod sync;
-pub(crate) mod tick;
 #[cfg(test)]
-mod tick_tests;
+mod tests;
+pub(crate) mod tick;
 
 use sdk_transport::Error;
 

@@ -214,10 +214,10 @@ pub(crate) async fn give_up_drain_leases(
     report: &Reporter,
 ) -> Result<(), Error> {
     let own = lease.controller_id(report).to_string();
-    for machine in read_snapshot(ctx, name).await?.modifiable_member_machines() {
+    for machine in read_snapshot(ctx, name).await?.member_machines() {
         let is_draining =
             machine.leaving.is_set() && !is_releasing(machine) && !machine.is_out_of_service();
-        if is_draining && machine.controller.as_ref() == Some(&own) {
+        if is_draining && !machine.locked && machine.controller.as_ref() == Some(&own) {
             ctx.annotate_machine(&machine.system_id, transitions::give_up_drain_lease())
                 .await?;
         }

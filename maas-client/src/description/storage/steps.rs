@@ -406,7 +406,7 @@ impl<'a> Planner<'a> {
             .iter()
             .any(|(_, device)| matches!(device.kind, Kind::Partition { .. }));
         let consequence = if has_partition {
-            ", which leaves only the partitions and filesystems that the description gives such a disk"
+            "; a removed disk keeps only the partitions and filesystems that the description lists"
         } else {
             ""
         };

@@ -56,7 +56,9 @@ pub(super) async fn find_keys_once<A: Api>(
         return Ok(BTreeMap::from([(name.clone(), key)]));
     }
 
-    let mut found = match find_keys(client, field, names, parent).await {
+    // Listing the parent's objects must not bind the handle to a parent such as `master`, which a deletion rejects.
+    let lookup_client = client.without_cached_names();
+    let mut found = match find_keys(&lookup_client, field, names, parent).await {
         // Without a list there are no names. The call itself reports a missing parent.
         Err(error) if error.kind() == ErrorKind::NotFound && !requires_numeric_key(field) => {
             BTreeMap::new()
