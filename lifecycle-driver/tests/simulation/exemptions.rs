@@ -31,8 +31,7 @@ exemptions! {
     UpdateOnlyWarns: [Maintenance],
         "The SDK methods `update` and `install_gateway` only warn about a machine in maintenance mode.";
     ClientCall: [Maintenance, ReadBeforeWrite],
-        "Direct calls to the MAAS and Palette clients, such as `borrow`, ignore maintenance mode. They also do not \
-         check a machine's current state before each request.";
+        "Direct API calls ignore maintenance mode, and do not check a machine's state before each request.";
     FailedOrRemoved: [MaxLost],
         "`max_lost` does not count machines that have failed, or machines that you have removed from their pool.";
     Deletion: [Availability, ParallelDrains, Pause],
@@ -71,13 +70,13 @@ exemptions! {
     NewGatewayTags: [MatchesDocument],
         "gets its machine tags only from a second `apply`.";
     DroppedAnnotation: [MatchesDocument],
-        "If Palette drops a cluster's annotations, an add-on profile that you remove from the document stays \
+        "If Palette drops those annotations, an add-on profile that you remove from the document stays \
          attached.";
     StalledMachine: [MaxParallel],
         "When palette-maas repairs an unhealthy machine, these other machines do not count towards `max_parallel`: \
          - A machine that is in maintenance mode, or whose node you have cordoned or tainted `out-of-service`. \
          - A machine whose BMC has failed. \
-         - A machine that has waited 20 minutes for a spare machine to replace it.";
+         - A machine that is due for replacement, but has waited 20 minutes because no spare machine is available.";
     RequestedNow: [Window],
         "A command with `--ignore-windows` does not wait for a window. \
          - Deleting the machine pools does not wait for a window. \
