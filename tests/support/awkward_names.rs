@@ -178,6 +178,12 @@ async fn check_kind(kind: &Kind, front_end: &impl FrontEnd) {
     for name in &kind.id_like_names {
         assert_needs_id(kind.call("get", Some(name))).await;
         assert_needs_id(kind.call("delete", Some(name))).await;
-        assert!(is_listed(name).await, "{:?} lacks {name}", kind.on);
+        let listed = front_end.json(&kind.call("list", None)).await.unwrap();
+        let mut objects = listed.as_array().unwrap().iter();
+        assert!(
+            objects.any(|object| object["name"] == **name),
+            "{:?} lacks {name}",
+            kind.on
+        );
     }
 }

@@ -209,6 +209,8 @@ export interface InterfaceDescription {
    * one link with the mode `link_up`.
    */
   links?: Many<LinkDescription> | undefined;
+  /** The name of the interface's fabric. `vlan` is then a VID in this fabric. Default VID: 0, the untagged VLAN. */
+  fabric?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -366,7 +368,10 @@ export interface VlanDescription {
 export interface VolumeDescription {
   /** The name of the logical volume. */
   name: string;
-  /** The volume size, in bytes. A file may give it as `20G`. Default: the remaining space in the volume group. */
+  /**
+   * The volume size, in bytes. A file may give it as `20G`. Default: the present size, or the remaining space in the
+   * volume group if the volume is new or fills the group.
+   */
   size?: number | undefined;
   /** The filesystem on the logical volume. */
   filesystem?: FilesystemDescription | undefined;

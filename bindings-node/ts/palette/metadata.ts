@@ -43,11 +43,11 @@ export interface Metadata {
   /** When the resource was last modified. */
   last_modified_timestamp: string | null;
   /** The UID of the gateway that the resource belongs to. This property is not enumerable. */
-  readonly gateway_uid: string | null;
+  readonly gateway_uid?: string | null;
   /** The UID of the project that the resource belongs to. This property is not enumerable. */
-  readonly project_uid: string | null;
+  readonly project_uid?: string | null;
   /** The labels as tags, each as `key` or `key:value`. This property is not enumerable. */
-  readonly tags: string[];
+  readonly tags?: string[];
 }
 
 /** The name, labels and annotations of a workspace or cluster group. Mirrors `v1ObjectMeta`. */

@@ -300,16 +300,20 @@ fn build_pool_table_rows(name: &str, snapshot: &Status) -> Vec<PoolRow> {
         let unready = healthy()
             .filter(|node| !node.ready)
             .map(|node| node.state.clone());
+        let cordoned = healthy().filter(|node| node.ready && node.cordoned).count();
+        let cordoned = std::iter::repeat_n("out of service".to_owned(), cordoned);
+        let in_service = ready - cordoned.len();
 
         let mut states: BTreeMap<String, usize> = BTreeMap::new();
-        for state in unready.chain(repairs().map(|repair| repair.state.to_string())) {
+        let in_repair = repairs().map(|repair| repair.state.to_string());
+        for state in unready.chain(cordoned).chain(in_repair) {
             *states.entry(state).or_default() += 1;
         }
         let states = states
             .into_iter()
             .map(|(state, count)| format!("{count} {state}"));
 
-        let ready_text = (ready > 0).then(|| format!("{ready} ready"));
+        let ready_text = (in_service > 0).then(|| format!("{in_service} ready"));
         let paused = snapshot.is("Paused").then(|| "paused".to_owned());
         let suspended = snapshot
             .conditions

@@ -190,7 +190,7 @@ pub(crate) async fn run(
         .map_err(|error| match error.kind() {
             ErrorKind::NotFound if document.is_none() && options.machines.is_empty() => {
                 error.with_hint(format!(
-                    "pass a document or the name of a cluster; if {name} is a machine, add `--machine {name}`"
+                    "pass a document or the name of a cluster; if {name} is a machine, pass its document and `--machine {name}`"
                 ))
             }
             _ => error,

@@ -1,6 +1,6 @@
 //! Prints the response of an API command in the selected format.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
@@ -141,7 +141,8 @@ impl<'a> ResponsePrinter<'a> {
             (Some(Format::Yaml), value) => self.output.print_serialized(Format::Yaml, value),
             (_, Value::String(text)) => self.output.print_text(text),
             (Some(Format::Name), value) => {
-                self.output.print_text(&one_line(&row_display_name(value)))
+                let names = reusable_names(&self.row, std::slice::from_ref(value));
+                self.output.print_text(&one_line(&names.concat()))
             }
             (Some(Format::Wide | Format::Csv | Format::CustomColumns), Value::Object(_)) => self
                 .output
@@ -218,7 +219,9 @@ impl<'a> ResponsePrinter<'a> {
             Some(format @ (Format::Json | Format::Yaml | Format::Html)) => {
                 self.output.print_serialized(format, &rows)
             }
-            Some(Format::Name) => self.output.print_lines(rows.iter().map(row_display_name)),
+            Some(Format::Name) => self
+                .output
+                .print_lines(reusable_names(&self.row, &rows).into_iter()),
             Some(Format::Csv) => self.output.print_text(&self.table_writer.render(&rows)),
             _ if rows.is_empty() => {
                 log!("{}", self.empty_message);
@@ -303,6 +306,32 @@ fn drop_nulls_and_collapse_nested_objects(kind: &Type, value: Value) -> Value {
 
 fn row_display_name(row: &Value) -> String {
     extract_object_name(row).unwrap_or_else(|| format_json_as_cell(row))
+}
+
+/// Returns the name of each row, or its ID if a command would take the name for another object.
+fn reusable_names(row_type: &Type, rows: &[Value]) -> Vec<String> {
+    let names: Vec<String> = rows.iter().map(row_display_name).collect();
+    // MAAS addresses a zone only by its name.
+    if !matches!(row_type, Type::Record(record) if record().name != "Zone") {
+        return names;
+    }
+
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for name in &names {
+        *counts.entry(name).or_default() += 1;
+    }
+
+    let reusable = rows.iter().zip(&names).map(|(row, name)| {
+        let is_ambiguous = name.parse::<u64>().is_ok() || counts[name.as_str()] > 1;
+        let has_own_key = row.get("hostname").is_some() || row.get("username").is_some();
+        match (row["id"].as_i64(), row["fabric"].as_str(), &row["vid"]) {
+            _ if !is_ambiguous || has_own_key => name.clone(),
+            (_, Some(fabric), Value::Number(vid)) => format!("{fabric}/{vid}"),
+            (Some(id), ..) => id.to_string(),
+            _ => name.clone(),
+        }
+    });
+    reusable.collect()
 }
 
 fn decode_base64(value: &Value) -> Result<Vec<u8>, Error> {

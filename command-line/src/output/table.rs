@@ -85,7 +85,7 @@ impl TableWriter {
         let names = NAME_POINTERS
             .iter()
             .filter_map(|place| place.split('/').nth(1))
-            .chain(["fabric", "vid"]);
+            .chain(["fabric", "vid", "kind", "path"]);
         Some(read?.into_iter().chain(names.map(str::to_owned)).collect())
     }
 

@@ -3,11 +3,13 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use lifecycle_core::PoolSpec;
 use sdk_transport::Error;
 
 use super::files::{ReadNote, ReadOptions, SetReader};
 use crate::ProfileSelector;
 use crate::any::{AnyDocument, Described, DocumentKind};
+use crate::palette::gateway::to_cluster_document;
 
 /// Cluster profiles, gateways, clusters and machine pools that are planned and applied together.
 ///
@@ -224,4 +226,15 @@ pub(super) fn label_resources(resources: &[(String, (DocumentKind, String))]) ->
         format!("{kind}/{full_name}")
     });
     labels.collect()
+}
+
+/// Returns the pools of a document, with the constraints that it states.
+pub(super) fn pools_of(document: &AnyDocument) -> Vec<PoolSpec> {
+    let spec = match &document.described {
+        Described::Cluster(cluster) => Some(cluster.plan()),
+        Described::Gateway(gateway) => Some(to_cluster_document(gateway).plan()),
+        Described::Pools(_) => document.pools().and_then(|file| file.to_spec()).ok(),
+        Described::Profile(_) => None,
+    };
+    spec.iter().flat_map(|spec| spec.pools().cloned()).collect()
 }

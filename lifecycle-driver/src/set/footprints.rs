@@ -4,26 +4,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{Erase, Machine, ManagedBy, PoolRole, PoolSpec};
 
+use super::documents::pools_of;
 use super::planner::SetMember;
 use super::schedule::{Footprint, Lock, Need};
 use crate::Unfinished;
-use crate::any::{AnyDocument, AnyDriver, AnyPreview, Described};
+use crate::any::{AnyDriver, AnyPreview, Described};
 use crate::gate::Assessment;
 use crate::inventory::vm_hosts::is_vm_pool;
-use crate::palette::gateway::to_cluster_document;
 use crate::preflight::maas::least_sent_constraints;
 use crate::status::count;
-
-/// Returns the pools of a document, with the constraints that it states.
-pub(super) fn pools_of(document: &AnyDocument) -> Vec<PoolSpec> {
-    let spec = match &document.described {
-        Described::Cluster(cluster) => Some(cluster.plan()),
-        Described::Gateway(gateway) => Some(to_cluster_document(gateway).plan()),
-        Described::Pools(_) => document.pools().and_then(|file| file.to_spec()).ok(),
-        Described::Profile(_) => None,
-    };
-    spec.iter().flat_map(|spec| spec.pools().cloned()).collect()
-}
 
 /// The machines that a pool gives up, of which `count` go if the back end chooses.
 #[derive(Default)]

@@ -5,8 +5,7 @@ use std::convert::Infallible;
 
 use sdk_transport::Error;
 
-use super::documents::uses_profile;
-use super::footprints::pools_of;
+use super::documents::{pools_of, uses_profile};
 use super::planned_set::PlannedSet;
 use super::shortages::{
     LateRelease, Scarcity, awaited_release_warning, is_shortage, name_earlier_allocations,

@@ -243,6 +243,7 @@ impl MachineHandle {
         loop {
             let mut now = Snapshot::read(self, &original).await?;
             seen.detect_external_changes(now.machine());
+            now.restore_device_tags_of(before);
             let wanted = before.rollback_description_preserving(&now, seen.external_changes());
             if is_over || rounds == MAX_REPLANS {
                 let own = now.plan_differences(&wanted)?;

@@ -107,7 +107,8 @@ pub struct RaidDescription {
 pub struct VolumeDescription {
     /// The name of the logical volume.
     pub name: String,
-    /// The volume size, in bytes. A file may give it as `20G`. Default: the remaining space in the volume group.
+    /// The volume size, in bytes. A file may give it as `20G`. Default: the present size, or the remaining space in the
+    /// volume group if the volume is new or fills the group.
     #[spelt(byte_size)]
     pub size: Option<u64>,
     /// The filesystem on the logical volume.
@@ -178,6 +179,8 @@ pub struct InterfaceDescription {
     /// The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
     /// one link with the mode `link_up`.
     pub links: Option<Vec<LinkDescription>>,
+    /// The name of the interface's fabric. `vlan` is then a VID in this fabric. Default VID: 0, the untagged VLAN.
+    pub fabric: Option<String>,
 }
 
 /// The desired state of a network bond.
@@ -363,7 +366,7 @@ impl MachineDescription {
         links.flatten().flatten()
     }
 
-    /// The lists of links of all interfaces.
+    /// The MTUs of all interfaces.
     fn mtus_mut(&mut self) -> impl Iterator<Item = &mut Option<u32>> {
         let nics = self.interfaces.iter_mut().flatten();
         nics.map(|nic| &mut nic.mtu)
@@ -372,6 +375,7 @@ impl MachineDescription {
             .chain(self.bridges.iter_mut().map(|bridge| &mut bridge.mtu))
     }
 
+    /// The lists of links of all interfaces.
     fn links_mut(&mut self) -> impl Iterator<Item = &mut Vec<LinkDescription>> {
         let nics = self.interfaces.iter_mut().flatten();
         let nics = nics.map(|nic| &mut nic.links);

@@ -175,6 +175,13 @@ impl Snapshot {
         }
     }
 
+    /// Makes the next plan restore the tags of storage devices, which a description cannot state.
+    pub(super) fn restore_device_tags_of(&mut self, earlier: &Self) {
+        if let (Some(storage), Some(earlier)) = (&mut self.storage, &earlier.storage) {
+            storage.restore_tags_of(earlier);
+        }
+    }
+
     /// Returns the components that a step may have changed.
     pub(super) fn affected_components(&self, step: &Step) -> Vec<Component> {
         match &step.action {

@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use maas_client::{Client, CreatePhysical, Error, ErrorKind, MachineDescription, UpdateInterface};
+use maas_client::{
+    Client, CreatePhysical, Error, ErrorKind, FabricOptions, MachineDescription, UpdateInterface,
+};
 use sdk_transport::Environment;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
@@ -248,4 +250,121 @@ async fn simulator_refuses_a_vlan_tag_out_of_range_as_maas_does() {
     assert_eq!(error.kind(), ErrorKind::BadRequest);
     let text = recorded["response"]["text"].as_str().unwrap();
     assert!(text.starts_with(error.message()), "{error}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn rollback_restores_the_tags_of_recreated_devices() {
+    let (testbed, client) = start_testbed().await;
+    let layout = |size: &str| {
+        json!({
+            "disks": [{"name": "sdb", "partitions": [{"size": size}]}],
+            "volume_groups": [{"name": "vg", "devices": ["sdb-part1"], "volumes": [{"name": "lv", "size": "1G"}]}],
+        })
+    };
+    apply(&client, layout("10G")).await.unwrap();
+    let devices = client.block_devices(MACHINE);
+    devices.add_tag("vg-lv", "logs").await.unwrap();
+    let partitions = client.partitions(MACHINE, "sdb");
+    let partition = partitions.list().await.unwrap()[0].id;
+    partitions.add_tag(partition, "data").await.unwrap();
+
+    testbed
+        .faults()
+        .inject(Fault::new("POST", "/MAAS/api/2.0/tags/", FaultKind::Refuse).times(1));
+    let mut larger = layout("20G");
+    larger["tags"] = json!(["new"]);
+    let error = apply(&client, larger).await.unwrap_err();
+
+    assert!(error.to_string().contains("was restored"), "{error}");
+    assert_eq!(devices.get("vg-lv").await.unwrap().tags, ["logs"]);
+    assert_eq!(partitions.list().await.unwrap()[0].tags, ["data"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn volume_without_a_size_grows_only_if_it_fills_its_group() {
+    let (_testbed, client) = start_testbed().await;
+    let layout = |devices: &[&str], volumes: Value| {
+        json!({
+            "disks": [{"name": "sdb", "partitions": vec![json!({"size": "10G"}); 2]}],
+            "volume_groups": [{"name": "vg", "devices": devices, "volumes": volumes}],
+        })
+    };
+    let devices = client.block_devices(MACHINE);
+    let gigabytes = async |name: &str| {
+        devices
+            .get(name)
+            .await
+            .unwrap()
+            .size
+            .div_ceil(1_000_000_000)
+    };
+
+    let sized = json!([{"name": "logs", "size": "2G"}]);
+    apply(&client, layout(&["sdb-part1"], sized)).await.unwrap();
+    let without_size = layout(&["sdb-part1"], json!([{"name": "logs"}]));
+    assert!(apply(&client, without_size).await.unwrap().is_empty());
+
+    let both = json!([{"name": "logs"}, {"name": "data"}]);
+    apply(&client, layout(&["sdb-part1"], both.clone()))
+        .await
+        .unwrap();
+    assert_eq!(gigabytes("vg-data").await, 8);
+
+    apply(&client, layout(&["sdb-part1", "sdb-part2"], both))
+        .await
+        .unwrap();
+    assert_eq!(gigabytes("vg-logs").await, 2);
+    assert_eq!(gigabytes("vg-data").await, 18);
+}
+
+#[tokio::test(start_paused = true)]
+async fn filesystem_with_a_new_type_and_mount_point_inherits_no_label() {
+    let (_testbed, client) = start_testbed().await;
+    for filesystem in [
+        json!({"fstype": "fat32", "label": "efi", "mount_point": "/mnt"}),
+        json!({"fstype": "ext4", "mount_point": "/srv"}),
+    ] {
+        let disk = json!({"name": "sdb", "filesystem": filesystem});
+        apply(&client, json!({"disks": [disk]})).await.unwrap();
+        assert_eq!(
+            describe(&client).await["disks"][1]["filesystem"],
+            filesystem
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_bond_mode_keeps_the_vlan_interfaces_of_the_bond() {
+    let (_testbed, client) = start_testbed().await;
+    let layout = json!({
+        "bonds": [{"name": "bond0", "parents": ["eth0", "eth1"], "mode": "802.3ad", "updelay": 200}],
+        "vlans": [{"parent": "bond0", "vlan": 10}],
+    });
+    apply(&client, layout).await.unwrap();
+    let mut expected = describe(&client).await;
+
+    let change = json!({"bonds": [{"name": "bond0", "mode": "active-backup"}]});
+    let steps = apply(&client, change).await.unwrap();
+
+    assert_eq!(steps, ["set the mode of bond0 to active-backup"]);
+    expected["bonds"][0]["mode"] = "active-backup".into();
+    assert_eq!(describe(&client).await, expected);
+}
+
+#[tokio::test(start_paused = true)]
+async fn description_names_the_fabric_of_a_nic_without_a_subnet() {
+    let (_testbed, client) = start_testbed().await;
+    let fabric = FabricOptions::new().name("fast");
+    client.fabrics().create(&fabric).await.unwrap();
+    let nic = |fabric: &str| json!({"interfaces": [{"name": "eth1", "fabric": fabric}]});
+    apply(&client, nic("fast")).await.unwrap();
+    let described = describe(&client).await;
+    assert_eq!(described["interfaces"][1]["fabric"], "fast");
+
+    apply(&client, nic("fabric-lab")).await.unwrap();
+    let steps = apply(&client, described).await.unwrap();
+    assert_eq!(steps, ["move eth1 to VLAN fast/0"]);
+
+    let error = apply(&client, nic("slow")).await.unwrap_err();
+    assert!(error.hint().unwrap().contains("0 in fast"), "{error}");
 }

@@ -305,7 +305,9 @@ impl<'a> File<'a> {
                 &format!("{} This property is not enumerable.", property.doc),
                 "  ",
             )?;
-            self.append_text(format!("  readonly {}: {kind};\n", property.name));
+            // Calls accept any object with `metadata`, which a program may have written without these properties.
+            let mark = if record.name == "Metadata" { "?" } else { "" };
+            self.append_text(format!("  readonly {}{mark}: {kind};\n", property.name));
         }
 
         for (name, place, field) in clients::field_aliases(record) {

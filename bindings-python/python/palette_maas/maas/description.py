@@ -245,6 +245,8 @@ class InterfaceDescription(TypedDict):
     """The complete list of the interface's subnet links. An empty list changes nothing. To remove all addresses, give
     one link with the mode `link_up`.
     """
+    fabric: NotRequired[str]
+    """The name of the interface's fabric. `vlan` is then a VID in this fabric. Default VID: 0, the untagged VLAN."""
     extra: NotRequired[Mapping[str, Any]]
     """Additional request values that this version has no field for, keyed by their path in the request."""
 
@@ -354,7 +356,9 @@ class VolumeDescription(TypedDict):
     name: str
     """The name of the logical volume."""
     size: NotRequired[int]
-    """The volume size, in bytes. A file may give it as `20G`. Default: the remaining space in the volume group."""
+    """The volume size, in bytes. A file may give it as `20G`. Default: the present size, or the remaining space in the
+    volume group if the volume is new or fills the group.
+    """
     filesystem: NotRequired[FilesystemDescription | Mapping[str, Any]]
     """The filesystem on the logical volume."""
     extra: NotRequired[Mapping[str, Any]]

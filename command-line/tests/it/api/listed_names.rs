@@ -137,3 +137,25 @@ async fn description_file_accepts_sizes_with_units_and_numeric_raid_levels() {
         .await;
     assert!(steps.contains("create md0: raid-1"), "{steps}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn name_that_is_the_id_of_another_object_is_printed_as_an_id() {
+    let shell = Shell::start().await;
+    let id = shell
+        .succeed("maas resource-pools create other -o jsonpath={.id}")
+        .await;
+    let id = id.trim();
+    shell
+        .succeed(&format!("maas resource-pools create {id}"))
+        .await;
+
+    let printed = shell.succeed("maas resource-pools list -o name").await;
+    let mut names = Vec::new();
+    for name in printed.lines() {
+        let command = format!("maas resource-pools get {name} -o jsonpath={{.name}}");
+        names.push(shell.succeed(&command).await.trim().to_owned());
+    }
+
+    assert_eq!(names.iter().filter(|name| *name == "other").count(), 1);
+    assert!(names.iter().any(|name| name == id), "{names:?}");
+}

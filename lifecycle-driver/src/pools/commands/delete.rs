@@ -102,7 +102,12 @@ pub(crate) async fn preview_delete(
     );
     let mut proposal = propose_deletion(ctx, &snapshot, &settings).await?;
 
-    if let Some(file) = file.filter(|file| file.document.kubernetes.is_some())
+    let with_kubeconfig = file.filter(|file| file.document.kubernetes.is_some());
+    if with_kubeconfig.is_none() {
+        warn_about_undrained_workers(&snapshot);
+    }
+
+    if let Some(file) = with_kubeconfig
         && !matches!(proposal.progress, Progress::Cleanup)
         && proposal.review(&ctx.limits).is_feasible()
     {
@@ -111,6 +116,21 @@ pub(crate) async fn preview_delete(
         proposal.blockers.extend(drains.await?.preview.blockers);
     }
     Ok(DeletionPreview::with_erasure(proposal, &ctx.maas).await)
+}
+
+fn warn_about_undrained_workers(snapshot: &Snapshot) {
+    let workers: Vec<&str> = snapshot
+        .member_machines()
+        .filter(|machine| machine.is_worker)
+        .map(|machine| machine.hostname.as_str())
+        .collect();
+    if !workers.is_empty() {
+        warn(&format!(
+            "these Kubernetes workers will be released without a drain: {}; to drain them first, delete the pools \
+             through the document that has their `kubernetes` section",
+            workers.join(", ")
+        ));
+    }
 }
 
 async fn propose_deletion(

@@ -38,13 +38,8 @@ impl Kind {
     /// Whether this existing interface satisfies the desired one.
     pub(super) fn satisfies(&self, wanted: &Self) -> bool {
         match (self, wanted) {
-            (
-                Self::Bond { parents, mode },
-                Self::Bond {
-                    parents: nics,
-                    mode: should,
-                },
-            ) => parents == nics && (should.is_none() || mode == should),
+            // The mode is changed in place.
+            (Self::Bond { parents, .. }, Self::Bond { parents: nics, .. }) => parents == nics,
             (
                 Self::Bridge { parent, kind },
                 Self::Bridge {

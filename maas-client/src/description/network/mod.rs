@@ -187,7 +187,21 @@ impl Network {
             let links = nic.links.as_deref().unwrap_or_default();
             // The subnets determine the VLAN.
             let is_implied = links.iter().any(|link| link.subnet.is_some());
-            nic.vlan = if is_implied { None } else { nic.vlan.map(tag) };
+            nic.vlan = nic.vlan.filter(|_| !is_implied);
+
+            let Some(own) = nic.vlan.and_then(|id| self.vlan_by_id(id)) else {
+                continue;
+            };
+            let is_vid_shared = self
+                .vlans
+                .iter()
+                .any(|other| other.vid == own.vid && other.id != own.id);
+            if is_vid_shared {
+                nic.fabric = Some(own.fabric.clone());
+                nic.vlan = Some(own.vid);
+            } else {
+                nic.vlan = Some(tag(own.id));
+            }
         }
         for vlan in &mut description.vlans {
             vlan.vlan = tag(vlan.vlan);

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::kind::Kind;
 use crate::description::{BondDescription, BridgeDescription, VlanDescription};
 use crate::interface::mac_address;
-use crate::{Interface, InterfaceType};
+use crate::{BondMode, Interface, InterfaceType};
 
 const ACCEPT_RA: &str = "accept_ra";
 const MAC_ADDRESS: &str = "mac_address";
@@ -68,6 +68,10 @@ impl Parameters {
             ),
             (TAGS, json!(bond.tags.as_deref().and_then(join_tags))),
         ])
+    }
+
+    pub(super) fn of_bond_mode(mode: &BondMode) -> Self {
+        Self::new([("bond_mode", json!(mode))])
     }
 
     pub(super) fn of_bridge(bridge: &BridgeDescription) -> Self {

@@ -447,6 +447,7 @@ impl<'a> Planner<'a> {
         }
 
         if let Some(is) = is {
+            self.plan_bond_mode_change(is, &wanted.kind);
             self.plan_parameter_changes(is, &wanted.parameters);
         }
 
@@ -539,6 +540,18 @@ impl<'a> Planner<'a> {
             what += &format!(", {}", wanted.parameters);
         }
         self.push_step(name, what, Action::Create(kind, vlan, parameters));
+    }
+
+    fn plan_bond_mode_change(&mut self, is: &Interface, wanted: &Kind) {
+        if let Kind::Bond {
+            mode: Some(mode), ..
+        } = wanted
+            && interface_kind(is) != *wanted
+        {
+            let what = format!("set the mode of {} to {mode}", is.name);
+            let action = Action::Configure(Parameters::of_bond_mode(mode));
+            self.push_step(&is.name, what, action);
+        }
     }
 
     fn plan_parameter_changes(&mut self, is: &Interface, wanted: &Parameters) {

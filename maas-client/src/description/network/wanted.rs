@@ -204,6 +204,24 @@ impl Network {
             .with_hint(format!("use one of: {}", known.join(", "))))
     }
 
+    /// Finds a VLAN of a fabric by VID, or else by ID.
+    fn find_vlan_in_fabric(&self, fabric: &str, number: i64) -> Result<&Vlan, Error> {
+        let mut in_fabric = self.vlans.iter().filter(|vlan| vlan.fabric == fabric);
+        let found = in_fabric.clone().find(|vlan| vlan.vid == number);
+        let found = found.or_else(|| in_fabric.find(|vlan| vlan.id == number));
+        found.ok_or_else(|| {
+            let known: Vec<_> = self
+                .vlans
+                .iter()
+                .map(|vlan| format!("{} in {}", vlan.vid, vlan.fabric))
+                .collect();
+            Error::invalid_input(format!(
+                "`interfaces`: VLAN {number} not found in fabric \"{fabric}\""
+            ))
+            .with_hint(format!("use one of: {}", known.join(", ")))
+        })
+    }
+
     /// Selects the NIC for each entry, keyed by the name that other entries use for it.
     pub(super) fn select_nics(
         &self,
@@ -266,9 +284,12 @@ impl Network {
         for nic in nics {
             let (links, vlan) = self.resolve_addresses(&nic.name, nic.links.as_ref(), is_exact)?;
             let name = real(&nic.name);
-            let own = match nic.vlan {
-                Some(given) => Some(self.resolve_vlan("interfaces", given, &name, None)?.id),
-                None => None,
+            let own = match (&nic.fabric, nic.vlan) {
+                (Some(fabric), vid) => Some(self.find_vlan_in_fabric(fabric, vid.unwrap_or(0))?.id),
+                (None, Some(given)) => {
+                    Some(self.resolve_vlan("interfaces", given, &name, None)?.id)
+                }
+                (None, None) => None,
             };
             wanted.push(DesiredInterface {
                 name,

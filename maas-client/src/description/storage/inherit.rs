@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use sdk_transport::Error;
 
 use super::Storage;
-use super::device::{Device, Kind};
+use super::device::{ALIGNMENT, Device, Kind};
 use crate::description::MachineDescription;
 
 impl Storage {
@@ -62,7 +62,7 @@ impl Storage {
         Ok(description)
     }
 
-    /// Adds the present cache modes and RAID spares. With `only`, the description is complete.
+    /// Adds the present cache modes, RAID spares and volume sizes. With `only`, the description is complete.
     pub(super) fn inherit_omitted_settings(
         &self,
         description: &MachineDescription,
@@ -93,24 +93,69 @@ impl Storage {
         };
 
         for (name, device) in wanted {
-            let present = self.devices.get(name).map(|device| &device.kind);
-            match (&mut device.kind, present) {
-                (Kind::Bcache { mode, .. }, Some(Kind::Bcache { mode: present, .. }))
+            let Some(existing) = self.devices.get(name) else {
+                continue;
+            };
+            match (&mut device.kind, &existing.kind) {
+                (
+                    Kind::Volume {
+                        group,
+                        size: size @ None,
+                    },
+                    Kind::Volume { .. },
+                ) if !self.fills_group(existing, group)
+                    && !description.remove.contains(name)
+                    && !description.remove.contains(group) =>
+                {
+                    *size = Some(existing.size);
+                }
+                (Kind::Bcache { mode, .. }, Kind::Bcache { mode: present, .. })
                     if omits_mode(name) =>
                 {
                     *mode = present.clone();
                 }
                 (
                     Kind::Raid { spares, .. },
-                    Some(Kind::Raid {
+                    Kind::Raid {
                         spares: present, ..
-                    }),
+                    },
                 ) if spares.is_empty() => {
                     spares.extend(present.iter().filter(is_available).cloned());
                 }
                 _ => {}
             }
         }
+    }
+
+    /// Makes the next plan restore the tags of the devices that have been recreated since `earlier`.
+    pub(in crate::description) fn restore_tags_of(&mut self, earlier: &Self) {
+        for (name, device) in &earlier.devices {
+            let tags = earlier.tags_of(device).to_vec();
+            self.earlier_tags
+                .insert(name.clone(), (device.components(), tags));
+        }
+    }
+
+    /// Returns the tags that a rollback must add to a device. `kept` is the present device, unless the plan creates it.
+    pub(super) fn tags_to_restore(&self, name: &str, kept: Option<&Device>) -> Vec<&String> {
+        let Some((components, tags)) = self.earlier_tags.get(name) else {
+            return Vec::new();
+        };
+        if kept.is_some_and(|device| device.components() == *components) {
+            return Vec::new();
+        }
+
+        let present = kept.map_or(&[][..], |device| self.tags_of(device));
+        tags.iter().filter(|tag| !present.contains(tag)).collect()
+    }
+
+    /// Whether an existing logical volume is the one that takes the remaining space: the newest in a full group.
+    fn fills_group(&self, volume: &Device, group: &str) -> bool {
+        let is_newer = |other: &Device| {
+            matches!(&other.kind, Kind::Volume { group: own, .. } if own == group)
+                && other.id > volume.id
+        };
+        self.free_bytes(group) < ALIGNMENT && !self.devices.values().any(is_newer)
     }
 
     /// Returns the tags of an existing partition or block device.

@@ -63,6 +63,8 @@ pub(super) struct Storage {
     mount_points: Vec<String>,
     /// The devices that a partly applied plan deletes.
     pending_deletions: BTreeSet<Component>,
+    /// In a rollback, the components and the tags that each device had before the failed change.
+    earlier_tags: BTreeMap<String, (Vec<Component>, Vec<String>)>,
 }
 
 fn cache_set_name(device: &str) -> String {
@@ -250,6 +252,7 @@ impl Storage {
                 .filter_map(|found| non_empty_string(found.mount_point.as_deref()))
                 .collect(),
             pending_deletions: BTreeSet::new(),
+            earlier_tags: BTreeMap::new(),
             disks,
         }
     }

@@ -471,11 +471,12 @@ impl<'a> Planner<'a> {
         };
 
         let mut filesystem = should.clone();
-        // A new type keeps the label and the mount point, but swap space and mounted filesystems share nothing.
+        // A new type keeps the label and the mount point, unless the device gets another purpose.
         let is_comparable = |is: &&FilesystemDescription| {
             is.fstype == should.fstype
                 || is.fstype != "swap"
                     && should.fstype != "swap"
+                    && (should.mount_point.is_none() || should.mount_point == is.mount_point)
                     && !self.is_mount_point_reassigned(name, is)
         };
         if let Some(is) = is.filter(is_comparable).filter(|_| !is_exact) {
@@ -668,9 +669,13 @@ impl<'a> Planner<'a> {
         ));
 
         for tag in old.iter().flat_map(|old| self.storage.tags_of(old)) {
-            let what = format!("add tag {tag} to {name}");
-            steps.push(self.build_step(name, &what, Action::AddTag(tag.clone())));
+            steps.push(self.tag_step(name, tag));
         }
+    }
+
+    fn tag_step(&self, name: &str, tag: &str) -> Step {
+        let what = format!("add tag {tag} to {name}");
+        self.build_step(name, &what, Action::AddTag(tag.to_owned()))
     }
 
     /// Creates the missing devices and their filesystems in dependency order.
@@ -687,6 +692,10 @@ impl<'a> Planner<'a> {
             if is.is_none() {
                 capacity.add_new(name, &device.kind)?;
                 self.plan_creation(name, device.kind.clone(), steps);
+            }
+
+            for tag in self.storage.tags_to_restore(name, is) {
+                steps.push(self.tag_step(name, tag));
             }
 
             if let (Some(is), Kind::Bcache { mode, .. }) = (is, &device.kind)

@@ -22,8 +22,8 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::STUCK;
 use crate::pools::context::{Context, ReportOnce};
-use crate::pools::execute::repair::state::Failure;
-use crate::pools::execute::repair::state::Repairs;
+use crate::pools::execute::repair::actions::DRAIN_TIMED_OUT;
+use crate::pools::execute::repair::state::{Failure, Repairs};
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::repairs::{MachinePlan, too_many_unhealthy_warnings};
@@ -192,6 +192,9 @@ fn repair_error(desired: &DesiredState, hostname: &str, failure: &Failure) -> Er
         Failure::Blocked(Blocker::InMaintenance) => Some("take the machine out of maintenance"),
         Failure::Blocked(Blocker::Cordoned) => Some("uncordon the node"),
         Failure::Blocked(Blocker::BeingServiced) => Some("let its `service` run finish"),
+        Failure::Step(reason) if reason.starts_with(DRAIN_TIMED_OUT) => {
+            Some("move the node's pods, or relax their PodDisruptionBudget")
+        }
         Failure::Blocked(_) | Failure::Step(_) => None,
     };
     let hint = match (remedy, &desired.manager) {

@@ -512,6 +512,9 @@ fn unavailable_machine_problem(machine: &Member, reason: &str) -> Problem {
     let hint = if machine.locked {
         let unlock = Suggestion::maas("machine", format!("unlock {}", machine.hostname));
         message!["unlock it with `", unlock, "`, or omit this machine"]
+    } else if machine.is_in_maintenance {
+        let end = Suggestion::command(["pools", "maintenance", &machine.hostname, "--end"]);
+        message!["end its maintenance with `", end, "`, or omit this machine"]
     } else {
         "remove the cause, or omit this machine".into()
     };

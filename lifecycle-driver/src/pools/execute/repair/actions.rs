@@ -50,6 +50,9 @@ use crate::status::machine_label;
 /// The agent name under which a replaced machine is allocated until it is marked Broken.
 const RETIREMENT_AGENT: &str = "palette-maas-repair";
 
+/// How the reason for a failed repair step begins if its drain has missed the deadline.
+pub(crate) const DRAIN_TIMED_OUT: &str = "the drain timed out";
+
 /// The state that one action of an attempt passes to the next.
 #[derive(Default)]
 pub(crate) struct ActionMemory {
@@ -337,7 +340,7 @@ impl ActionTarget {
     fn drain_timeout_error(&self, wait: DrainWait) -> Error {
         // A repair reports the message alone, as the reason why its step has failed.
         if self.service.is_none() {
-            return Error::refused(NOT_SERVICED, wait.reason);
+            return Error::refused(NOT_SERVICED, format!("{DRAIN_TIMED_OUT}: {}", wait.reason));
         }
         let name = self.name();
         // A cluster document does not always control the deadline.

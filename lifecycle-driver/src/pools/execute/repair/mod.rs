@@ -266,6 +266,8 @@ impl Progress {
         let is_labelled = matches!(plan.input.label, Label::Restart | Label::Replace);
         match blocker {
             Blocker::TooManyUnhealthy | Blocker::NotInService | Blocker::Paused => {}
+            // The requested step of a healthy machine has failed, and has reported why.
+            Blocker::NoStepLeft if !is_labelled && plan.input.health_failure.is_none() => {}
             Blocker::OtherController | Blocker::RetryAt(_) | Blocker::OutsideWindow(_) => {
                 report.report_step(format!("{label}: repair delayed: {blocker}"));
             }
