@@ -73,6 +73,7 @@ pub(crate) async fn send(testbed: &Testbed, call: &Call) -> Result<Value, Error>
     } else {
         let builder = palette_client::Client::builder(testbed.palette_url());
         let builder = builder.api_key(testbed.palette_api_key()).no_rate_limits();
+        let builder = builder.project("Default");
         send_with(builder.build()?, call).await
     }
 }

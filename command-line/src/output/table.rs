@@ -222,9 +222,10 @@ pub(crate) fn format_json_as_cell(value: &Value) -> String {
 }
 
 /// JSON pointers to the fields that can name an object, in order of preference.
-const NAME_POINTERS: [&str; 12] = [
+const NAME_POINTERS: [&str; 13] = [
     "/hostname",
     "/name",
+    "/fqdn",
     "/metadata/name",
     "/username",
     "/title",

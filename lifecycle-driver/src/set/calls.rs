@@ -7,7 +7,8 @@ use super::deletion::{DeletionTarget, is_gone, is_missing, preview_deletions};
 use super::documents::DocumentSet;
 use super::event_forwarder::EventForwarder;
 use super::options::SetOptions;
-use super::planner::{SetMember, check_members, plan_members};
+use super::planned_set::plan_members;
+use super::planner::{SetMember, check_members};
 use super::results::{
     DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview,
 };

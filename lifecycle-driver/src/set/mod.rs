@@ -54,8 +54,8 @@ pub mod stepwise {
     pub use super::offline::{Versions, pair_versions, preview_versions};
     pub use super::offline_estimate::estimate_offline;
     pub use super::plan_file::PlanFile;
-    pub use super::planned_set::PlannedSet;
-    pub use super::planner::{SetMember, check_members, plan_members};
+    pub use super::planned_set::{PlannedSet, plan_members};
+    pub use super::planner::{SetMember, check_members};
     pub use super::run::{
         ApplyApproval, ApplyReviewer, ApplyRun, DeletionApproval, DeletionReviewer, DeletionRun,
         RunObserver, RunState,

@@ -7,7 +7,7 @@ use sdk_transport::Error;
 
 use super::documents::{label_documents, uses_gateway, uses_profile};
 use super::footprints::PlannedMember;
-use super::planner::{SetMember, SetPlanner};
+use super::planner::{SetMember, SetPlanner, assess_members};
 use super::schedule::{Footprint, RunEstimate, ScheduleOptions};
 use super::shared_clusters::{Drainer, lock_drained_clusters};
 use super::shortages::Scarcity;
@@ -23,6 +23,15 @@ use crate::{ApplyOptions, Problem};
 pub struct PlannedSet {
     planner: SetPlanner,
     assessments: Vec<Result<Assessment<AnyPreview>, Error>>,
+}
+
+/// Plans each document, and counts its losses towards the limit of the set.
+pub async fn plan_members(members: &[SetMember]) -> PlannedSet {
+    let (planner, assessments) = assess_members(members).await;
+    PlannedSet {
+        planner,
+        assessments,
+    }
 }
 
 impl std::fmt::Debug for PlannedSet {
@@ -44,16 +53,6 @@ pub(super) struct AdmittedMember {
 }
 
 impl PlannedSet {
-    pub(super) const fn new(
-        planner: SetPlanner,
-        assessments: Vec<Result<Assessment<AnyPreview>, Error>>,
-    ) -> Self {
-        Self {
-            planner,
-            assessments,
-        }
-    }
-
     /// Returns the preview of each document.
     #[must_use]
     pub fn into_previews(self) -> Vec<Result<AnyPreview, Error>> {
@@ -81,7 +80,10 @@ impl PlannedSet {
         let is_complete = assessments.len() == previews.len();
         (
             previews,
-            is_complete.then(|| Self::new(self.planner, assessments)),
+            is_complete.then(|| Self {
+                planner: self.planner,
+                assessments,
+            }),
         )
     }
 

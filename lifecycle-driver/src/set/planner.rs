@@ -6,7 +6,6 @@ use std::convert::Infallible;
 use sdk_transport::Error;
 
 use super::documents::{pools_of, uses_profile};
-use super::planned_set::PlannedSet;
 use super::shortages::{
     LateRelease, Scarcity, awaited_release_warning, is_shortage, name_earlier_allocations,
     name_fitting, name_later_releases,
@@ -224,8 +223,10 @@ pub async fn check_members(members: &[SetMember]) -> Vec<Result<Preflight, Error
     SetPlanner::new(members).plan_all(check).await
 }
 
-/// Plans each document, and counts its losses towards the limit of the set.
-pub async fn plan_members(members: &[SetMember]) -> PlannedSet {
+/// Assesses each document, and records its losses in the limit of the set.
+pub(super) async fn assess_members(
+    members: &[SetMember],
+) -> (SetPlanner, Vec<Result<Assessment<AnyPreview>, Error>>) {
     let mut planner = SetPlanner::new(members);
     let assess = |driver: AnyDriver, document: AnyDocument| async move {
         let assessed = driver.assess(&document).await;
@@ -244,7 +245,7 @@ pub async fn plan_members(members: &[SetMember]) -> PlannedSet {
             limit.record(index, member.document.name(), lost, proposal.in_use);
         }
     }
-    PlannedSet::new(planner, assessments)
+    (planner, assessments)
 }
 
 impl SetMember {

@@ -170,6 +170,25 @@ async fn machine_pools_can_be_inspected_with_list_status_and_describe() {
         "{out}{err}"
     );
     assert!(testbed.history().requests().len() <= 3);
+
+    let (_, names, _) = palette_maas(&["status", "lab", "-o", "name"]).await;
+    let member = names.lines().next().unwrap();
+    palette_maas(&["pools", "maintenance", member]).await;
+    let (_, out, _) = palette_maas(&["pools", "list"]).await;
+    assert!(out.ends_with("1 ready, 1 out of service\n"), "{out}");
+    let restart = [
+        "service",
+        "pools.yaml",
+        "--reboot",
+        "--machine",
+        member,
+        "--yes",
+    ];
+    let (_, out, err) = palette_maas(&restart).await;
+    let end = format!("`palette-maas pools maintenance {member} --end`");
+    assert!((out + &err).contains(&end), "{err}");
+    palette_maas(&["pools", "maintenance", member, "--end"]).await;
+
     assert_eq!(
         palette_maas(&["status", "lab", "-o", "name"])
             .await

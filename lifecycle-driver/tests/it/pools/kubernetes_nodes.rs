@@ -2,13 +2,15 @@
 
 use std::collections::BTreeSet;
 use std::process::Command;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use lifecycle_core::OnDrainDeadline;
 use lifecycle_core::spec::KubernetesWorkers;
-use lifecycle_driver::pools::{PoolDriver, PoolsFile, ServiceOptions};
+use lifecycle_driver::pools::{PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
 use maas_client::Client;
 use sdk_transport::ErrorKind;
+use sdk_transport::warning::heard;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use testbed::{Fault, FaultKind, Testbed};
@@ -326,6 +328,43 @@ async fn expired_drain_timeout_overrides_a_disruption_budget_only_with_force() {
     fixture.assert_nodes_match_machines().await;
     assert!(fixture.kubernetes.state().deleted > 0);
     assert!(fixture.kubernetes.state().lost.is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn repair_whose_drain_is_blocked_does_not_blame_the_machine() {
+    let fixture = start_workers_fixture().await;
+    let mut file = fixture.workers_document(1, "a: 1");
+    file.document.pools[0].drain_deadline_s = 60;
+    fixture.driver.apply(&file).await.unwrap();
+    fixture.kubernetes.state().add_web_pod();
+    fixture.kubernetes.state().min_available = 1;
+
+    let options = RepairOptions::new().machines(allocated_hostnames(&fixture.client).await);
+    let (result, events) = run_with_events(fixture.driver.repair(&file, &options)).await;
+
+    let error = result.unwrap_err();
+    let hint = error.hint().unwrap();
+    assert!(hint.contains("relax their PodDisruptionBudget"), "{error}");
+    assert!(!format_events(&events).contains("24 hours"));
+    fixture.assert_nodes_match_machines().await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn deletion_by_name_warns_that_it_cannot_drain() {
+    let fixture = start_workers_fixture().await;
+    let file = fixture.workers_document(1, "a: 1");
+    fixture.driver.apply(&file).await.unwrap();
+
+    for (document, expected) in [(Some(&file), false), (None, true)] {
+        let warnings = Arc::new(Mutex::new(String::new()));
+        let sink = Arc::clone(&warnings);
+        let listener = move |text: &str| sink.lock().unwrap().push_str(text);
+        let preview = fixture.driver.preview_delete(&file.name, document);
+        heard(listener, preview).await.unwrap();
+
+        let warnings = warnings.lock().unwrap();
+        assert_eq!(warnings.contains("without a drain"), expected, "{warnings}");
+    }
 }
 
 #[tokio::test(start_paused = true)]

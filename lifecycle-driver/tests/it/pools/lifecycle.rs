@@ -333,3 +333,19 @@ repeat_with_adopted_members!(
     image_for_the_wrong_architecture_releases_no_machine,
     invalid_cloud_config_replaces_no_machine,
 );
+
+#[tokio::test(start_paused = true)]
+async fn update_without_a_spare_machine_suggests_contract_first() {
+    let (_testbed, driver, client) = start_region().await;
+    driver.apply(&storage_pool(2, "a: 1")).await.unwrap();
+    let constraints = maas_client::AllocateOptions::new().pool("pool-a");
+    while client.machines().allocate(&constraints).await.is_ok() {}
+
+    for (size, is_suggested) in [(2, true), (3, false)] {
+        let mut file = storage_pool(size, "a: 2");
+        file.document.pools[0].rolling_update = lifecycle_core::Strategy::ExpandFirst;
+        let preview = driver.preview(&file).await.unwrap();
+        let hint = &preview.blockers[0].hint;
+        assert_eq!(hint.contains("contract_first"), is_suggested, "{preview}");
+    }
+}

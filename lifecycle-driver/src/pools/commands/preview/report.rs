@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{
-    Code, Finding, Plan, Strategy, Verb, World, arg, cluster_pool_key, decide, moment_text,
+    Change, Code, Finding, Plan, Strategy, Verb, World, arg, cluster_pool_key, decide, moment_text,
 };
 use sdk_transport::Error;
 
@@ -103,7 +103,7 @@ impl PreviewReport<'_> {
         blockers.extend(
             plan.blockers
                 .iter()
-                .map(|blocker| locate_blocker(file, snapshot, blocker)),
+                .map(|blocker| locate_blocker(file, &plan, blocker)),
         );
         self.state.candidates.add_unusable_reasons(&mut blockers);
 
@@ -267,7 +267,7 @@ impl PreviewReport<'_> {
 }
 
 /// Points a blocker that concerns a pool at that pool's `size`.
-fn locate_blocker(file: &PoolsFile, snapshot: &Snapshot, finding: &Finding) -> Problem {
+fn locate_blocker(file: &PoolsFile, plan: &Plan, finding: &Finding) -> Problem {
     let index = file
         .pools
         .iter()
@@ -279,13 +279,13 @@ fn locate_blocker(file: &PoolsFile, snapshot: &Snapshot, finding: &Finding) -> P
     }
     let mut problem = problem.with_path(path).with_position(&file.positions);
 
-    let lacks_only_a_spare = index.map(|index| &file.pools[index]).is_some_and(|pool| {
-        let members = snapshot
-            .member_machines()
-            .filter(|machine| machine.pool_name() == pool.name);
-        pool.rolling_update == Strategy::ExpandFirst && members.count() >= pool.size as usize
-    });
-    if finding.code == Code::Capacity && lacks_only_a_spare {
+    let expands_first =
+        index.is_some_and(|index| file.pools[index].rolling_update == Strategy::ExpandFirst);
+    let is_feasible_without_spare = plan
+        .alternatives
+        .iter()
+        .any(|other| other.change == Change::OtherStrategy && other.feasible);
+    if finding.code == Code::Capacity && expands_first && is_feasible_without_spare {
         problem.hint += "; to update without a spare machine, set `rolling_update: contract_first`";
     }
     problem
