@@ -90,7 +90,7 @@ exemptions! {
         "palette-maas reads a machine again directly before it changes the machine, but cannot see a change between \
          that read and its request.";
     FreeForAMoment: [KeptDisksSurvive],
-        "Until palette-maas has hidden the kept disks of a released machine, another user can allocate that machine.";
+        "If another user allocates and deploys the machine between these two steps, MAAS wipes the disk.";
     DeletedRecord: [KeptDisksSurvive, Pause, ScaledSize],
         "If you delete a MAAS tag that palette-maas created, you lose the information that only this tag recorded";
     OldPowerState: [MaxParallel, Availability],
