@@ -58,9 +58,9 @@ async fn main() {
     let (mut looks, mut events) = (0, 0);
     for request in testbed.history().requests() {
         if request.path.contains("/events/") {
-            events += 1
+            events += 1;
         } else {
-            looks += 1
+            looks += 1;
         }
     }
     let cost = f64::from(looks) * 0.1 + f64::from(events) * 0.01;

@@ -187,6 +187,8 @@ async fn machine_pools_can_be_inspected_with_list_status_and_describe() {
     let (_, out, err) = palette_maas(&restart).await;
     let end = format!("`palette-maas pools maintenance {member} --end`");
     assert!((out + &err).contains(&end), "{err}");
+    let (_, out, err) = palette_maas(&["plan", "pools.yaml"]).await;
+    assert!((out + &err).contains(&end), "{err}");
     palette_maas(&["pools", "maintenance", member, "--end"]).await;
 
     assert_eq!(

@@ -10,6 +10,9 @@ use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::store::lease::is_lease_alive;
 use crate::pools::store::member::Member;
 
+/// The engine's reason for skipping a machine that has the maintenance tag.
+const IN_MAINTENANCE_MODE: &str = "tagged for maintenance in MAAS";
+
 /// Returns a warning for each outdated machine that the engine skips because it is locked or in maintenance.
 pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
     let skipped = decision.explain.iter().filter(|entry| {
@@ -20,13 +23,24 @@ pub(crate) fn skipped_machine_warnings(decision: &Decision) -> Vec<Problem> {
             && entry.path().is_node()
     });
     let warnings = skipped.map(|entry| {
-        let unblock = entry.unblocks_when.first().map(ToString::to_string);
-        let warning =
-            Problem::warning(LEFT_ALONE, &entry.message).hint(unblock.unwrap_or_default());
         let node = entry.path().node().unwrap_or_default();
-        warning
+        let reason = entry.facts.read(arg::WHY).unwrap_or_default();
+        let hint = if reason == IN_MAINTENANCE_MODE {
+            let end = Suggestion::command(["pools", "maintenance", node, "--end"]);
+            message![
+                "when the work is done, end maintenance mode with `",
+                end,
+                "`"
+            ]
+        } else {
+            let unblock = entry.unblocks_when.first().map(ToString::to_string);
+            unblock.unwrap_or_default().into()
+        };
+
+        Problem::warning(LEFT_ALONE, &entry.message)
+            .hint(hint)
             .with_arg(arg::MACHINE, node)
-            .with_arg(arg::REASON, entry.facts.read(arg::WHY).unwrap_or_default())
+            .with_arg(arg::REASON, reason)
     });
     warnings.collect()
 }
