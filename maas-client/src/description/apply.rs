@@ -49,6 +49,7 @@ impl MachineHandle {
         let description =
             &normalize(description).map_err(|error| error.with_operation("machine.plan"))?;
         let snapshot = Snapshot::read(self, description).await?;
+        snapshot.warn_about_recreation(description);
         let differences = snapshot.plan_differences(description);
         differences.map_err(|error| error.with_operation("machine.plan"))
     }
@@ -61,6 +62,7 @@ impl MachineHandle {
     ) -> Result<(), Error> {
         let description = &normalize(description)?;
         let mut snapshot = Snapshot::read(self, description).await?;
+        snapshot.warn_about_recreation(description);
         let before = snapshot.clone();
         let mut seen = ChangeTracker::new(snapshot.machine());
         let mut rounds = 0;
@@ -376,9 +378,10 @@ fn remove_empty_values(value: &mut Value) {
     match value {
         Value::Object(fields) => {
             fields.values_mut().for_each(remove_empty_values);
-            // `accept_ra: false` differs from the default, which depends on the kernel.
+            // If one of these flags is omitted, `apply` keeps its value, so `false` has a meaning.
             fields.retain(|name, value| {
-                has_content(value) || name == "accept_ra" && value.is_boolean()
+                has_content(value)
+                    || ["accept_ra", "stp"].contains(&name.as_str()) && value.is_boolean()
             });
         }
         Value::Array(values) => values.iter_mut().for_each(remove_empty_values),

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, warning::warn};
 
 use super::{
     MachineDescription, describes_network, describes_storage,
-    network::Network,
+    network::{self, Network},
     seen::{Component, WriteEffect, externally_changed_hardware, setting_values as settings_of},
     settings::{self, KERNEL_TAG_PREFIX, RegionObjects},
     step::{Action, Difference, Step, collect_differences},
@@ -251,6 +251,40 @@ impl Snapshot {
                 .unwrap_or_default(),
             &found_by_name.transpose()?.unwrap_or_default(),
         ))
+    }
+
+    /// Warns that only this process knows the omitted settings of a device between its deletion and its creation.
+    pub(super) fn warn_about_recreation(&self, description: &MachineDescription) {
+        if description.only {
+            return;
+        }
+
+        let mut deleted = BTreeSet::new();
+        let mut recreated = Vec::new();
+        for step in self.plan_steps(description).unwrap_or_default() {
+            match step.action {
+                Action::Device(name, storage::Action::Delete)
+                | Action::Interface(name, network::Action::Delete) => {
+                    deleted.insert(name);
+                }
+                Action::Device(name, storage::Action::Create(_))
+                | Action::Interface(name, network::Action::Create(..))
+                    if deleted.contains(&name) =>
+                {
+                    recreated.push(name);
+                }
+                _ => {}
+            }
+        }
+
+        if !recreated.is_empty() {
+            warn(&format!(
+                "applying the description recreates {} on {}; if that is interrupted, the settings that the \
+                 description omits are lost, so save the output of `describe` first",
+                recreated.join(", "),
+                self.machine.hostname
+            ));
+        }
     }
 
     fn check_status_allows(&self, steps: &[Step]) -> Result<(), Error> {

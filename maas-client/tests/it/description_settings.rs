@@ -1,11 +1,13 @@
 //! The settings that a description states, omits or spells in another tool's way.
 
 use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
 
 use maas_client::{
     Client, CreatePhysical, Error, ErrorKind, FabricOptions, MachineDescription, UpdateInterface,
 };
 use sdk_transport::Environment;
+use sdk_transport::warning::heard;
 use serde_json::{Value, json};
 use testbed::{Fault, FaultKind};
 
@@ -367,4 +369,56 @@ async fn description_names_the_fabric_of_a_nic_without_a_subnet() {
 
     let error = apply(&client, nic("slow")).await.unwrap_err();
     assert!(error.hint().unwrap().contains("0 in fast"), "{error}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn new_mount_point_keeps_the_mount_options() {
+    let (_testbed, client) = start_testbed().await;
+    let layout = |filesystem: Value| json!({"disks": [{"name": "sdb", "filesystem": filesystem}]});
+    let first = json!({"fstype": "xfs", "mount_point": "/a", "mount_options": "nodev"});
+    apply(&client, layout(first)).await.unwrap();
+
+    let moved = layout(json!({"fstype": "xfs", "mount_point": "/b"}));
+    let description = serde_json::from_value(moved.clone()).unwrap();
+    let plan = client.machine(MACHINE).plan(&description).await.unwrap();
+    assert_eq!(plan[0].wanted.as_deref(), Some("disk, xfs at /b (nodev)"));
+
+    apply(&client, moved).await.unwrap();
+    let described = describe(&client).await;
+    assert_eq!(
+        described["disks"][1]["filesystem"]["mount_options"],
+        "nodev"
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn exported_description_turns_spanning_tree_off_again() {
+    let (_testbed, client) = start_testbed().await;
+    let bridge = |stp: bool| json!({"bridges": [{"name": "br0", "parent": "eth0", "stp": stp}]});
+    apply(&client, bridge(false)).await.unwrap();
+    let described = describe(&client).await;
+
+    apply(&client, bridge(true)).await.unwrap();
+    let steps = apply(&client, described).await.unwrap();
+
+    assert_eq!(steps, ["set on br0: stp false"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn recreation_warns_that_an_interruption_loses_omitted_settings() {
+    let (_testbed, client) = start_testbed().await;
+    for (parents, is_recreated) in [(json!(["eth0"]), false), (json!(["eth0", "eth1"]), true)] {
+        let warnings = Arc::new(Mutex::new(String::new()));
+        let sink = Arc::clone(&warnings);
+        let listener = move |text: &str| sink.lock().unwrap().push_str(text);
+        let bond = json!({"bonds": [{"name": "bond0", "parents": parents}]});
+        heard(listener, apply(&client, bond)).await.unwrap();
+
+        let warnings = warnings.lock().unwrap();
+        assert_eq!(
+            warnings.contains("recreates bond0"),
+            is_recreated,
+            "{warnings}"
+        );
+    }
 }

@@ -273,7 +273,7 @@ impl Network {
                     "interface \"{name}\" is a member of \"{}\" and cannot have its own VLAN or IP address",
                     bond_or_bridge.name
                 ))
-                .with_hint(format!("set the VLAN and links on \"{}\" instead", bond_or_bridge.name)));
+                .with_hint(format!("set `links` on \"{}\" instead; their subnets determine the VLAN", bond_or_bridge.name)));
             }
         }
         Ok(vlans)

@@ -184,6 +184,9 @@ impl fmt::Display for Device {
             if let Some(place) = filesystem.mount_point.as_ref().filter(|at| *at != "none") {
                 write!(f, " at {place}")?;
             }
+            if let Some(options) = &filesystem.mount_options {
+                write!(f, " ({options})")?;
+            }
         }
         Ok(())
     }

@@ -486,9 +486,11 @@ impl<'a> Planner<'a> {
             }
 
             // Mount options depend on the type.
-            let is_same_mount =
-                is.fstype == should.fstype && filesystem.mount_point == is.mount_point;
-            if is_same_mount && should.mount_options.is_none() {
+            let is_mounted = filesystem
+                .mount_point
+                .as_ref()
+                .is_some_and(|path| !path.is_empty());
+            if is.fstype == should.fstype && is_mounted && should.mount_options.is_none() {
                 filesystem.mount_options.clone_from(&is.mount_options);
             }
         }
