@@ -259,12 +259,18 @@ impl Snapshot {
             return;
         }
 
+        let has_omitted_settings = |name: &str| {
+            let storage = self.storage.as_ref();
+            storage.is_some_and(|storage| storage.has_omitted_settings(description, name))
+        };
         let mut deleted = BTreeSet::new();
         let mut recreated = Vec::new();
         for step in self.plan_steps(description).unwrap_or_default() {
             match step.action {
-                Action::Device(name, storage::Action::Delete)
-                | Action::Interface(name, network::Action::Delete) => {
+                Action::Device(name, storage::Action::Delete) if has_omitted_settings(&name) => {
+                    deleted.insert(name);
+                }
+                Action::Interface(name, network::Action::Delete) => {
                     deleted.insert(name);
                 }
                 Action::Device(name, storage::Action::Create(_))

@@ -407,18 +407,23 @@ async fn exported_description_turns_spanning_tree_off_again() {
 #[tokio::test(start_paused = true)]
 async fn recreation_warns_that_an_interruption_loses_omitted_settings() {
     let (_testbed, client) = start_testbed().await;
-    for (parents, is_recreated) in [(json!(["eth0"]), false), (json!(["eth0", "eth1"]), true)] {
+    let bond = |parents: &[&str]| json!({"bonds": [{"name": "bond0", "parents": parents}]});
+    let disk = |partition: Value| json!({"disks": [{"name": "sdb", "partitions": [partition]}]});
+    let filesystem = json!({"fstype": "xfs", "mount_point": "/srv"});
+
+    for (description, is_at_risk) in [
+        (bond(&["eth0"]), false),
+        (bond(&["eth0", "eth1"]), true),
+        (disk(json!({"size": "1G", "filesystem": filesystem})), false),
+        (disk(json!({"size": "2G", "filesystem": filesystem})), false),
+        (disk(json!({"size": "3G"})), true),
+    ] {
         let warnings = Arc::new(Mutex::new(String::new()));
         let sink = Arc::clone(&warnings);
         let listener = move |text: &str| sink.lock().unwrap().push_str(text);
-        let bond = json!({"bonds": [{"name": "bond0", "parents": parents}]});
-        heard(listener, apply(&client, bond)).await.unwrap();
+        heard(listener, apply(&client, description)).await.unwrap();
 
         let warnings = warnings.lock().unwrap();
-        assert_eq!(
-            warnings.contains("recreates bond0"),
-            is_recreated,
-            "{warnings}"
-        );
+        assert_eq!(warnings.contains("recreates"), is_at_risk, "{warnings}");
     }
 }

@@ -127,6 +127,31 @@ impl Storage {
         }
     }
 
+    /// Whether an existing device has tags or filesystem settings that a description omits.
+    pub(in crate::description) fn has_omitted_settings(
+        &self,
+        description: &MachineDescription,
+        name: &str,
+    ) -> bool {
+        let wanted = self.desired_devices(description).unwrap_or_default();
+        let described = wanted.iter().find(|(other, _)| other == name);
+        let (Some(present), Some((_, described))) = (self.devices.get(name), described) else {
+            return false;
+        };
+
+        let omits_filesystem_settings = match (&present.filesystem, &described.filesystem) {
+            (None, _) => false,
+            (Some(_), None) => true,
+            (Some(is), Some(should)) => {
+                let is_same_type = is.fstype == should.fstype;
+                is.mount_point.is_some() && should.mount_point.is_none()
+                    || is_same_type && is.label.is_some() && should.label.is_none()
+                    || is_same_type && is.mount_options.is_some() && should.mount_options.is_none()
+            }
+        };
+        omits_filesystem_settings || !self.tags_of(present).is_empty()
+    }
+
     /// Makes the next plan restore the tags of the devices that have been recreated since `earlier`.
     pub(in crate::description) fn restore_tags_of(&mut self, earlier: &Self) {
         for (name, device) in &earlier.devices {
