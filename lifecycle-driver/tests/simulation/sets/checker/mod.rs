@@ -59,6 +59,8 @@ pub(super) struct Run {
     lost: BTreeSet<String>,
     /// The number of workers that the command has made surplus. Palette chooses them.
     surplus: usize,
+    /// The number of nodes that Palette was already removing at the start. They go down during the run too.
+    departing: usize,
 }
 
 impl Run {
@@ -73,6 +75,7 @@ impl Run {
             in_use: BTreeMap::new(),
             lost: BTreeSet::new(),
             surplus: 0,
+            departing: 0,
         }
     }
 
@@ -248,6 +251,11 @@ impl Checker {
         self.check_kept_disks();
         run.is_disturbed = self.is_busy();
         run.in_use = self.machines_in_use();
+        run.departing = self
+            .clusters()
+            .iter()
+            .map(|cluster| cluster.node_count - cluster.nodes.len())
+            .sum();
         self.run = Some(run);
     }
 

@@ -27,7 +27,8 @@ impl Checker {
                 vec![Check::BlockedPlan.forbids(evidence)]
             }
             Ok(()) => {
-                let (planned, lost) = (count_planned_losses(preview, None), run.count_lost(None));
+                let planned = count_planned_losses(preview, None);
+                let lost = run.count_lost(None) + run.departing;
                 let losses = Check::PlannedLosses
                     .requires(planned == lost, || format!("it lost {lost}, not {planned}"));
                 vec![Check::FeasiblePlan.holds(), losses]
