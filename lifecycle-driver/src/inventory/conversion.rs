@@ -1,4 +1,4 @@
-//! Converts the machines of MAAS for the engine.
+//! Converts MAAS machines for the engine.
 
 use lifecycle_core::{Machine, MachineStatus, Power};
 use maas_client::{NodeStatus, PowerState};
