@@ -3,13 +3,13 @@
 use futures_util::future::join_all;
 use sdk_transport::{
     Error, Suggestion,
-    definition::{Value, calls, model},
+    definition::{CallArgs, Value, calls, find, model, resolve},
     message,
 };
 use serde_json::Map;
 
 use super::{Difference, MachineDescription, describes_network, describes_storage};
-use crate::{Machine, MachineFilter, Machines};
+use crate::{Client, Machine, MachineFilter, Machines};
 
 /// The result of applying a description to one machine.
 #[model(key = "system_id")]
@@ -41,8 +41,23 @@ pub struct Planned {
     pub message: Option<String>,
 }
 
-fn parse_description(description: &Map<String, Value>) -> Result<MachineDescription, Error> {
-    serde_json::from_value(description.clone().into())
+/// Parses a description, and resolves its VLAN names as the calls for one machine do.
+async fn parse_description(
+    client: &Client,
+    description: &Map<String, Value>,
+) -> Result<MachineDescription, Error> {
+    let mut description = description.clone();
+    let sections: Map<String, Value> = ["interfaces", "vlans"]
+        .into_iter()
+        .filter_map(|section| description.remove_entry(section))
+        .collect();
+
+    let (_, plan) = find::<Client>("MachineHandle.plan")?;
+    let mut sections = CallArgs::from(sections);
+    Box::pin(resolve(client, &plan.definition, &mut sections)).await?;
+    description.extend(sections.values().clone());
+
+    serde_json::from_value(description.into())
         .map_err(|error| Error::invalid_input(format!("invalid `description`: {error}")))
 }
 
@@ -85,7 +100,7 @@ impl Machines {
         machines: &MachineFilter,
         #[wire("description")] description: &Map<String, Value>,
     ) -> Result<Vec<Planned>, Error> {
-        let description = &parse_description(description)?;
+        let description = &parse_description(&self.client, description).await?;
         let found = self.list(machines).await?.complete()?;
         let one = |machine: Machine| async move {
             let planned = self
@@ -120,7 +135,9 @@ impl Machines {
         #[wire("description")] description: &Map<String, Value>,
     ) -> Result<Vec<Applied>, Error> {
         let named = |error: Error| error.with_operation("machine.apply_each");
-        let description = &parse_description(description).map_err(named)?;
+        let description = &parse_description(&self.client, description)
+            .await
+            .map_err(named)?;
         require_filter_if_destructive(machines, description).map_err(named)?;
         let found = self.list(machines).await?.complete()?;
         let one = |machine: Machine| async move {

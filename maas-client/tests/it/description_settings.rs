@@ -427,3 +427,27 @@ async fn recreation_warns_that_an_interruption_loses_omitted_settings() {
         assert_eq!(warnings.contains("recreates"), is_at_risk, "{warnings}");
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn description_for_several_machines_accepts_vlan_names() {
+    let (_testbed, client) = start_testbed().await;
+    let filter = maas_client::MachineFilter::new().hostname(MACHINE);
+    let description = json!({
+        "interfaces": [{"name": "eth1", "vlan": "fabric-lab/0"}],
+        "vlans": [{"parent": "eth0", "vlan": "fabric-lab/10"}],
+    });
+    let description = description.as_object().unwrap();
+    let machines = client.machines();
+
+    let applied = machines.apply_each(&filter, description).await.unwrap();
+    assert_eq!(
+        applied[0].steps,
+        [
+            "move eth1 to VLAN fabric-lab/0",
+            "create eth0.10: VLAN 10 on eth0"
+        ]
+    );
+
+    let planned = machines.plan_each(&filter, description).await.unwrap();
+    assert_eq!((&planned[0].code, planned[0].differences.len()), (&None, 0));
+}
