@@ -91,3 +91,8 @@ jobs:
           cargo semver-checks --baseline-rev 1ba6fa57 --release-type minor
           --package cluster-api --package lifecycle-core --package lifecycle-driver
           --package maas-client --package palette-client --package sdk-transport
+      # This commit has concurrent documents and role bindings. `make test` checks its record in tests/fixtures/api-57d45a7a.
+      - run: >
+          cargo semver-checks --baseline-rev 57d45a7a --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

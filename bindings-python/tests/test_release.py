@@ -60,6 +60,7 @@ def test_recorded_names_keep_their_signatures_and_types(record: Path, tmp_path: 
     problems = [
         *find_breaking_changes(recorded, current),
         *find_missing_exports(recorded),
+        *find_missing_members(recorded),
         *TypeComparison(current).find_changes(recorded, current),
     ]
     assert not problems, "\n".join(problems)
@@ -127,6 +128,26 @@ def find_missing_exports(recorded: Any) -> Iterator[str]:
         for name, target in package.imports.items():
             if target.startswith("palette_maas.") and name[0].isupper() and not hasattr(module, name):
                 yield f"{package.path}.{name}: is no longer exported"
+
+
+def find_missing_members(recorded: Any) -> Iterator[str]:
+    """Looks up each method of each exported class. griffe skips a class that a private module defines."""
+    for module in walk_modules(recorded):
+        if "._" in module.path:
+            continue
+        current = importlib.import_module(module.path)
+        for name in getattr(current, "__all__", ()):
+            member = module.members.get(name)
+            is_own = member is not None and (not member.is_alias or member.target_path.startswith("palette_maas."))
+            if not is_own or not isinstance(getattr(current, name), type):
+                continue
+            methods = (method for method, value in member.all_members.items() if value.is_function and not method.startswith("_"))
+            yield from (f"{module.path}.{name}.{method}: was removed" for method in methods if not hasattr(getattr(current, name), method))
+
+
+def test_removed_method_of_a_re_exported_class_is_noticed(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.delattr("palette_maas._documents._Document.to_yaml")
+    assert "palette_maas.driver.ClusterDocument.to_yaml: was removed" in find_missing_members(load_package(RECORDS[-1] / "python"))
 
 
 class TypeComparison:

@@ -40,3 +40,11 @@ mod api_1ba6fa57;
 #[rustfmt::skip]
 #[path = "../fixtures/api-1ba6fa57/literals/mod.rs"]
 mod api_1ba6fa57_literals;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-57d45a7a/rust/mod.rs"]
+mod api_57d45a7a;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-57d45a7a/literals/mod.rs"]
+mod api_57d45a7a_literals;

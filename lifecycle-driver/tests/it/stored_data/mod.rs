@@ -1,5 +1,6 @@
-//! The data in `tests/fixtures/stored-data-795c9fb8` and `stored-data-1ba6fa57` keeps its meaning.
+//! The data that commit 795c9fb8 and later releases have stored, in `tests/fixtures/stored-data-*`, keeps its meaning.
 
+mod earlier_values;
 mod fence;
 mod fixture;
 mod gateway_bootstrap;
@@ -7,5 +8,7 @@ mod member_list;
 mod planned_settings;
 mod profile_draft;
 mod protection;
+mod role_bindings;
 mod saved_plans;
 mod service_claim;
+mod user_annotations;

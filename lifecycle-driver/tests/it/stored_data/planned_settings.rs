@@ -7,6 +7,7 @@ use lifecycle_driver::{ApplyOptions, ClusterFile, DocumentSet, PLAN_CHANGED, Set
 use serde_json::{Value, json};
 
 use super::fixture::{edit_plan, move_plan, read_field, read_plan};
+use crate::support::fault_injection::{forbid, inject_fault};
 use crate::support::profiles_fixture::ProfilesFixture;
 use crate::support::request_history::write_summaries;
 
@@ -50,18 +51,7 @@ async fn stored_plan_covers_its_settings_and_no_others() {
 #[tokio::test]
 async fn stored_plan_of_a_set_creates_a_profile_a_cluster_and_pools() {
     let lab = ProfilesFixture::start().await;
-    let documents: BTreeMap<String, String> = read_field(SET, "/documents");
-    let documents = documents
-        .iter()
-        .map(|(file, text)| AnyDocument::parse(text, file).unwrap());
-    let set = DocumentSet::new(documents).unwrap();
-
-    let mut previews: Vec<Value> = read_field(SET, "/plan");
-    for preview in &mut previews {
-        let plan = serde_json::from_value(preview["agreement"].take()).unwrap();
-        preview["agreement"] = json!(move_plan(plan, &lab.testbed));
-    }
-    let plan = SetPlan::parse(&json!(previews).to_string(), "plan.json").unwrap();
+    let (set, plan) = read_set(SET, &lab);
 
     let count_deployed = || {
         lab.testbed
@@ -77,4 +67,46 @@ async fn stored_plan_of_a_set_creates_a_profile_a_cluster_and_pools() {
         .await
         .unwrap();
     assert_eq!(count_deployed(), before + 3);
+}
+
+#[tokio::test]
+async fn stored_plan_of_a_set_keeps_fail_fast() {
+    let lab = ProfilesFixture::start().await;
+    let (set, plan) = read_set("57d45a7a/saved-plan-fail-fast", &lab);
+    let options = SetOptions::new().plan(plan);
+
+    let fault = inject_fault(&lab.testbed, forbid("POST", "/v1/spectroclusters/maas"));
+    let error = lab.driver.apply_set(&set, &options).await.unwrap_err();
+    assert_eq!(
+        error.details().unwrap()["documents"][1]["error"]["code"],
+        "NOT_STARTED",
+        "{error}"
+    );
+
+    drop(fault);
+    assert_eq!(
+        lab.driver
+            .apply_set(&set, &options)
+            .await
+            .unwrap()
+            .documents
+            .len(),
+        2
+    );
+}
+
+fn read_set(name: &str, lab: &ProfilesFixture) -> (DocumentSet, SetPlan) {
+    let documents: BTreeMap<String, String> = read_field(name, "/documents");
+    let documents = documents
+        .iter()
+        .map(|(file, text)| AnyDocument::parse(text, file).unwrap());
+    let set = DocumentSet::new(documents).unwrap();
+
+    let mut previews: Vec<Value> = read_field(name, "/plan");
+    for preview in &mut previews {
+        let plan = serde_json::from_value(preview["agreement"].take()).unwrap();
+        preview["agreement"] = json!(move_plan(plan, &lab.testbed));
+    }
+    let plan = SetPlan::parse(&json!(previews).to_string(), "plan.json").unwrap();
+    (set, plan)
 }

@@ -65,3 +65,35 @@ async fn presets_and_append_still_produce_the_stored_values() {
     let text: String = read_field(EDITED, "/document");
     assert_up_to_date(&lab, &ProfileFile::parse(&text, "profile.yaml").unwrap()).await;
 }
+
+#[tokio::test]
+async fn profile_with_secret_names_keeps_its_stored_digests() {
+    const SECRETS: &str = "57d45a7a/profile-secrets";
+    let request: serde_json::Value = read_field(SECRETS, "/create_request");
+    let text: String = read_field(SECRETS, "/document");
+    let file = ProfileFile::parse(&text, "profile.yaml").unwrap();
+
+    let lab = ProfilesFixture::start().await;
+    let created = call(&lab.palette, "POST", "/v1/clusterprofiles", request.clone()).await;
+    lab.palette
+        .cluster_profile(created["uid"].as_str().unwrap())
+        .publish()
+        .await
+        .unwrap();
+    assert_up_to_date(&lab, &file).await;
+
+    let fresh = ProfilesFixture::start().await;
+    let uid = fresh.driver.apply_profile(&file).await.unwrap().uid;
+    let written = fresh
+        .palette
+        .cluster_profile(&uid)
+        .get()
+        .await
+        .unwrap()
+        .metadata;
+    let key = "palette-maas/document";
+    assert_eq!(
+        written.annotations[key],
+        request["metadata"]["annotations"][key]
+    );
+}
