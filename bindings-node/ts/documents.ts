@@ -9,13 +9,14 @@ import { fileURLToPath } from 'node:url';
 
 import { open, stringify } from './call.js';
 import { invalidInput } from './error.js';
+import { modelOf } from './kinds.js';
 import type {
-  AddonProfile, ClusterDocument as ClusterFields, ClusterProfile, GatewayDocument as GatewayFields, PackOverride,
+  AddonProfile, ClusterDocument as ClusterFields, ClusterProfile, DocumentKind, GatewayDocument as GatewayFields, PackOverride,
   PoolsDocument as PoolsFields, Problem, ProfileDocument as ProfileFields, WorkerPoolDocument,
 } from './lifecycle-types.js';
-import { documentText, readDocument, writeDocument } from './native.js';
+import { documentText, lifecycle, readDocument, writeDocument } from './native.js';
 import { plain } from './plain-data.js';
-import { inWordsToo } from './words.js';
+import { inWordsToo, resultTypes } from './words.js';
 
 /** The source text of each parsed document. Errors use it to report line numbers, even after the document is edited. */
 const sources = new WeakMap<object, { text: string; file: string }>();
@@ -348,14 +349,26 @@ export class PoolsDocument extends Written<PoolsFields> {
   }
 }
 
-/** @internal */
-export function isProfile(document: unknown): document is ProfileFields {
-  return document instanceof ProfileDocument || ('packs' in Object(document) && !('domain' in Object(document)));
+/** Returns the kind that the native code gives an argument, which decides the type of the result. */
+export function kindOf(document: unknown): DocumentKind {
+  try {
+    return open(lifecycle('kind_of', [stringify({ document: written(document as object) })])) as DocumentKind;
+  } catch {
+    // The call itself accepts a name, or reports what is wrong with the argument.
+    return 'cluster';
+  }
 }
 
-/** @internal Returns the name, or the whole document for a profile, which its name alone does not identify. */
-export function targetOf(target: string | { name: string }): string | object {
-  return isProfile(target) ? written(target) : nameOf(target);
+function typeOf(object: object): string | undefined {
+  const classes = Object.entries({ ClusterDocument, GatewayDocument, PoolsDocument, ProfileDocument });
+  return classes.find(([, type]) => object instanceof type)?.[0] ?? modelOf(object) ?? resultTypes.get(object);
+}
+
+/** Returns the native argument for a name, a document, a listed object or a result. */
+export function targetOf(target: string | object): string | object {
+  if (typeof target === 'string' && target !== '') return target;
+  if (typeof target !== 'object' || target === null || 'then' in target) throw invalidInput('expected a cluster name or document');
+  return { fields: plain(target), type: typeOf(target), ...sources.get(target) };
 }
 
 /** @internal */
@@ -366,7 +379,7 @@ export function written(document: object): object {
   if ('then' in document) throw invalidInput('expected a ClusterDocument, not a promise', 'await ClusterDocument.read()');
   const fields = plain(document);
   said(fields, '');
-  return { fields, ...sources.get(document) };
+  return { fields, type: typeOf(document), ...sources.get(document) };
 }
 
 /** Rejects `undefined` values in a document. Otherwise, `{ workers: undefined }` would remove all worker pools. */
@@ -375,12 +388,4 @@ function said(value: unknown, path: string): void {
     throw invalidInput(`${path} is undefined in the document`, 'set it to a value, or to null for none');
   }
   if (typeof value === 'object' && value !== null) for (const [name, part] of Object.entries(value)) said(part, `${path}/${name}`);
-}
-
-/** @internal */
-export function nameOf(cluster: string | { name: string }): string {
-  if (isProfile(cluster)) throw invalidInput('expected a cluster name or document, not a profile document');
-  const name = typeof cluster === 'object' && cluster !== null ? cluster.name : cluster;
-  if (typeof name !== 'string' || name === '') throw invalidInput('expected a cluster name or document');
-  return name;
 }

@@ -6,7 +6,7 @@ import { withSnakeCase } from './any-case.js';
 import { call, open, stringify } from './call.js';
 import { decided } from './decisive.js';
 import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
-import { ClusterDocument, type ClusterInput, GatewayDocument, isProfile, nameOf, ProfileDocument, targetOf, written } from './documents.js';
+import { ClusterDocument, type ClusterInput, GatewayDocument, kindOf, ProfileDocument, targetOf, written } from './documents.js';
 import { invalidInput } from './error.js';
 import type {
   AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, GatewayDocument as GatewayFields, GatewayQuestion,
@@ -20,7 +20,7 @@ import {
   APPLY_LIMITS, type ApplyOptions, APPROVALS, checked, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, type UpdateOptions,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
-import { Client as PaletteClient } from './palette.js';
+import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
 import { optionsOf } from './plain-data.js';
 import { Secret } from './secret.js';
 import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions, clusterServiceOf } from './service.js';
@@ -50,6 +50,12 @@ export type { ClusterRepairOptions, ClusterServiceOptions, RepairOptions, Servic
 
 /** Return this value from the `ask` callback of {@link Driver.gatewayWizard} to go back to the previous prompt. */
 export const BACK: unique symbol = Symbol('back');
+
+/** A cluster as the Palette client returns it. */
+export type ListedCluster = Cluster | ClusterSummary;
+
+/** Options for {@link Driver.upgradeGateway}. */
+export type GatewayUpgradeOptions = Pick<UpdateOptions, 'ignoreBlockers' | 'maxLost' | 'plan' | 'signal' | 'timeoutMs'>;
 
 /** Builds an operation's request, separating the limits from the operation's own options. */
 function withLimits(document: object, own: object, options?: OperationOptions, extra: unknown[] = []): Wanted {
@@ -229,7 +235,7 @@ export class Driver {
       const asked = setPreviewArgument(document, options);
       return this.#ask<SetPreview>('preview', 'SetPreview', asked.argument, asked.options);
     }
-    return this.#ask('preview', isProfile(document) ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
+    return this.#ask('preview', kindOf(document) === 'profile' ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
   }
 
   /** Returns the plan for {@link Driver.update}. Prefer {@link Driver.preview}, which also accepts a new cluster. */
@@ -249,11 +255,11 @@ export class Driver {
    *
    * With `patches`, pack overrides have a `patch` in place of `values` wherever it gives the same result.
    */
-  describe(cluster: string, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument>;
-  async describe(cluster: string | ProfileFields, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | ProfileDocument> {
+  describe(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument>;
+  async describe(cluster: string | ClusterInput | ListedCluster | ProfileFields, options?: OperationOptions & { patches?: boolean }): Promise<ClusterDocument | ProfileDocument> {
     const { patches, ...others } = optionsOf(options);
-    if (isProfile(cluster)) return this.describeProfile(cluster, others);
-    return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', nameOf(cluster), others));
+    if (kindOf(cluster) === 'profile') return this.describeProfile(cluster as ProfileFields, others);
+    return ClusterDocument._of(await this.#ask(patches ? 'describe_with_patches' : 'describe', 'ClusterDocument', targetOf(cluster), others));
   }
 
   /** Lists every allocated or deployed machine with what holds it, according to MAAS and this back end. */
@@ -262,18 +268,18 @@ export class Driver {
   }
 
   /** Returns the current nodes of a cluster. */
-  async nodes(cluster: string | ClusterInput, options?: OperationOptions): Promise<ObservedNode[]> {
+  async nodes(cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway, options?: OperationOptions): Promise<ObservedNode[]> {
     return (await this.status(cluster, options)).nodes;
   }
 
   /** Returns the current state of a cluster, with its nodes and machines. */
-  async status(cluster: string | ClusterInput, options?: OperationOptions): Promise<Status> {
-    return this.#ask('status', 'Status', nameOf(cluster), options);
+  async status(cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway, options?: OperationOptions): Promise<Status> {
+    return this.#ask('status', 'Status', targetOf(cluster), options);
   }
 
   /** Returns the cluster's admin kubeconfig. The value prints as `***`; call {@link Secret.expose} to read it. */
-  async kubeconfig(cluster: string | ClusterInput, options?: OperationOptions): Promise<Secret> {
-    return new Secret(await this.#ask<string>('kubeconfig', 'string', nameOf(cluster), options));
+  async kubeconfig(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions): Promise<Secret> {
+    return new Secret(await this.#ask<string>('kubeconfig', 'string', targetOf(cluster), options));
   }
 
   /**
@@ -317,8 +323,9 @@ export class Driver {
     document: ClusterInput | GatewayFields | ProfileFields | DocumentSet, apply: GatewayApplyOptions | SetApplyOptions = {}, options?: OperationOptions,
   ): Operation<AppliedCluster> | Operation<InstalledGateway> | Operation<AppliedProfile> | Operation<SetOutcome> {
     if (document instanceof DocumentSet) return startSetOperation(this.#native, 'apply', document, [apply, options]);
-    if (isProfile(document)) return new Operation<AppliedProfile>(this.#native, 'apply', 'AppliedProfile', () => withLimits(document, apply, options));
-    if (!Object.hasOwn(Object(document), 'machines')) {
+    const kind = kindOf(document);
+    if (kind === 'profile') return new Operation<AppliedProfile>(this.#native, 'apply', 'AppliedProfile', () => withLimits(document, apply, options));
+    if (kind !== 'gateway') {
       return new Operation<AppliedCluster>(this.#native, 'apply', 'AppliedCluster', () => withLimits(document, apply, options));
     }
     return new Operation<InstalledGateway>(this.#native, 'apply', 'InstalledGateway', () => {
@@ -360,14 +367,14 @@ export class Driver {
    * Waits until MAAS has released every machine, then checks for leftover resources. Fails if the cluster is still
    * provisioning; use {@link Driver.abort} in that case.
    */
-  delete(cluster: string | ClusterInput, options?: OperationLimits): Operation<DeletedCluster>;
+  delete(cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway, options?: OperationLimits): Operation<DeletedCluster>;
   delete(
-    cluster: string | ClusterInput | ProfileFields | DocumentSet, limits?: OperationLimits | SetLimits,
+    cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway | ProfileFields | DocumentSet, limits?: OperationLimits | SetLimits,
   ): Operation<DeletedCluster> | Operation<DeletedProfile> | Operation<SetOutcome> {
     if (cluster instanceof DocumentSet) return startSetOperation(this.#native, 'delete', cluster, [limits]);
     const options = limits as OperationLimits | undefined;
-    if (isProfile(cluster)) return this.deleteProfile(cluster, options);
-    return new Operation<DeletedCluster>(this.#native, 'delete', 'DeletedCluster', () => ({ given: nameOf(cluster), options, known: LIMITS }));
+    if (kindOf(cluster) === 'profile') return this.deleteProfile(cluster as ProfileFields, options);
+    return new Operation<DeletedCluster>(this.#native, 'delete', 'DeletedCluster', () => ({ given: targetOf(cluster), options, known: LIMITS }));
   }
 
   /** Returns the plan for deleting the existing resources of a set. Changes nothing. */
@@ -378,8 +385,8 @@ export class Driver {
    * To approve the result, pass it back: `driver.delete('lab', { plan: preview })`. `blockers` lists the problems
    * that would prevent the deletion.
    */
-  previewDelete(cluster: string | ClusterInput | ProfileFields, options?: OperationOptions): Promise<DeletionPreview>;
-  async previewDelete(cluster: string | ClusterInput | ProfileFields | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
+  previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway | ProfileFields, options?: OperationOptions): Promise<DeletionPreview>;
+  async previewDelete(cluster: string | ClusterInput | ListedCluster | GatewayFields | Gateway | ProfileFields | DocumentSet, options?: OperationOptions): Promise<DeletionPreview | SetPreview> {
     if (cluster instanceof DocumentSet) return this.#ask<SetPreview>('preview_delete', 'SetPreview', setArgument(cluster), options);
     return this.#ask('preview_delete', 'DeletionPreview', targetOf(cluster), options);
   }
@@ -391,10 +398,10 @@ export class Driver {
    * first failure stops the operation, and the failed machine stays out of service. After an interruption or a repair,
    * repeat the call to continue with the remaining machines. Palette clusters support restarts only, not tests.
    */
-  service(cluster: string | ClusterInput, what: ClusterServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
+  service(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => {
       const { service, hooks } = clusterServiceOf(what);
-      return { given: [nameOf(cluster), service], options, known: LIMITS, hooks };
+      return { given: [targetOf(cluster), service], options, known: LIMITS, hooks };
     });
   }
 
@@ -404,18 +411,18 @@ export class Driver {
    * Also handles repair requests made with node labels. Machines listed in `machines` are repaired immediately, even if
    * they are healthy.
    */
-  repair(cluster: string | ClusterInput, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedMachines> {
+  repair(cluster: string | ClusterInput | ListedCluster, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedMachines> {
     return new Operation(this.#native, 'repair', 'RepairedMachines', () => {
       const { repair, hooks } = clusterRepairOf(what);
-      return { given: [nameOf(cluster), repair], options, known: LIMITS, hooks };
+      return { given: [targetOf(cluster), repair], options, known: LIMITS, hooks };
     });
   }
 
   /** Lists the unhealthy workers and the steps that {@link Driver.repair} would take. Changes nothing. */
-  async previewRepair(cluster: string | ClusterInput, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
+  async previewRepair(cluster: string | ClusterInput | ListedCluster, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
       const { repair, hooks } = clusterRepairOf(what);
-      return { given: [nameOf(cluster), repair], options, known: LIMITS, hooks };
+      return { given: [targetOf(cluster), repair], options, known: LIMITS, hooks };
     });
   }
 
@@ -424,14 +431,14 @@ export class Driver {
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async previewService(cluster: string | ClusterInput, what: ClusterServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
+  async previewService(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
     const { service, hooks } = clusterServiceOf(what);
-    return this.#ask('preview_service', 'ServicePreview', [nameOf(cluster), service, Object.keys(hooks)], options);
+    return this.#ask('preview_service', 'ServicePreview', [targetOf(cluster), service, Object.keys(hooks)], options);
   }
 
   /** Cancels a cluster that is still provisioning, and releases its resources. */
-  abort(cluster: string | ClusterInput, options?: OperationOptions): Operation<DeletedCluster> {
-    return new Operation(this.#native, 'abort', 'DeletedCluster', () => ({ given: nameOf(cluster), options }));
+  abort(cluster: string | ClusterInput | ListedCluster, options?: OperationOptions): Operation<DeletedCluster> {
+    return new Operation(this.#native, 'abort', 'DeletedCluster', () => ({ given: targetOf(cluster), options }));
   }
 
   /**
@@ -440,11 +447,11 @@ export class Driver {
    * The machines are not released; the result lists them. Requires a tenant admin or project admin. The driver asks
    * Palette for the role of the API key first.
    */
-  forceDelete(cluster: string | ClusterInput, force: ForceDeleteOptions, options?: OperationOptions): Operation<DeletedCluster> {
+  forceDelete(cluster: string | ClusterInput | ListedCluster, force: ForceDeleteOptions, options?: OperationOptions): Operation<DeletedCluster> {
     return new Operation(this.#native, 'force_delete', 'DeletedCluster', () => {
       const { reason } = optionsOf(force);
       if (reason === undefined) throw invalidInput('`reason` is missing');
-      return { given: [nameOf(cluster), reason], options };
+      return { given: [targetOf(cluster), reason], options };
     });
   }
 
@@ -453,8 +460,8 @@ export class Driver {
    *
    * The result's `leftovers` lists any machines that were not released, with the command that releases them.
    */
-  deleteGateway(gateway: string | GatewayFields, options?: OperationLimits): Operation<DeletedCluster> {
-    return new Operation(this.#native, 'delete_gateway', 'DeletedCluster', () => ({ given: nameOf(gateway), options, known: LIMITS }));
+  deleteGateway(gateway: string | GatewayFields | Gateway, options?: OperationLimits): Operation<DeletedCluster> {
+    return new Operation(this.#native, 'delete_gateway', 'DeletedCluster', () => ({ given: targetOf(gateway), options, known: LIMITS }));
   }
 
   /**
@@ -462,8 +469,26 @@ export class Driver {
    *
    * To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
    */
-  async previewDeleteGateway(gateway: string | GatewayFields, options?: OperationOptions): Promise<DeletionPreview> {
-    return this.#ask('preview_delete_gateway', 'DeletionPreview', nameOf(gateway), options);
+  async previewDeleteGateway(gateway: string | GatewayFields | Gateway, options?: OperationOptions): Promise<DeletionPreview> {
+    return this.#ask('preview_delete_gateway', 'DeletionPreview', targetOf(gateway), options);
+  }
+
+  /** Returns the plan for {@link Driver.upgradeGateway}, without changing anything. */
+  async previewUpgradeGateway(gateway: string | GatewayFields | Gateway, options?: OperationOptions): Promise<ClusterPreview> {
+    return this.#ask('preview_upgrade_gateway', 'ClusterPreview', targetOf(gateway), options);
+  }
+
+  /**
+   * Installs the updates that Palette offers for a gateway, and waits until its nodes are replaced.
+   *
+   * The call is your approval to replace the nodes. It fails before any change if one of the gateway's machines is
+   * locked or in maintenance, or if no spare machine is free. Repeat the call to resume an interrupted upgrade.
+   */
+  upgradeGateway(gateway: string | GatewayFields | Gateway, options?: GatewayUpgradeOptions): Operation<AppliedCluster> {
+    return new Operation(this.#native, 'upgrade_gateway', 'AppliedCluster', () => {
+      const { ignoreBlockers = false, ...limits } = optionsOf(options);
+      return { given: [targetOf(gateway), { ignore_blockers: ignoreBlockers }], options: limits, known: [...APPLY_LIMITS, 'ignoreBlockers'] };
+    });
   }
 
   /** Checks a gateway document. Prefer {@link Driver.check}, which does the same. */

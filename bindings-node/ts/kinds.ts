@@ -121,3 +121,8 @@ export function marked(fields: object, original: object): object {
   const kinds = Tagged.kindsOf(original);
   return kinds === undefined ? fields : { ...fields, [KIND]: kinds };
 }
+
+/** Returns the name of the model, if the object comes from a response. */
+export function modelOf(object: object): string | undefined {
+  return Tagged.kindsOf(object)?.[0];
+}

@@ -4,7 +4,7 @@ import './external.js';
 
 import { call, open, stringify } from './call.js';
 import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
-import { nameOf, PoolsDocument, written } from './documents.js';
+import { PoolsDocument, targetOf, written } from './documents.js';
 import { invalidInput } from './error.js';
 import type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
@@ -189,7 +189,7 @@ export class PoolDriver {
    * @throws `NOT_FOUND` if no machine pools have this name. The message lists the names that exist.
    */
   async get(name: string, options?: OperationOptions): Promise<Status> {
-    return this.#ask('get', 'Status', nameOf(name), options);
+    return this.#ask('get', 'Status', targetOf(name), options);
   }
 
   /**
@@ -199,15 +199,15 @@ export class PoolDriver {
    * be recovered from MAAS.
    */
   async describe(name: string, options?: OperationOptions): Promise<PoolsDocument> {
-    return new PoolsDocument(await this.#ask<PoolsFields>('describe', 'PoolsDocument', nameOf(name), options));
+    return new PoolsDocument(await this.#ask<PoolsFields>('describe', 'PoolsDocument', targetOf(name), options));
   }
 
   /** Returns the current MAAS status of the machines in a document's pools. */
   async status(pools: string | PoolsFields, options?: OperationOptions): Promise<Status> {
-    const name = nameOf(pools);
+    const target = targetOf(pools);
     // MAAS does not store maintenance windows, so only the document can tell whether work is waiting for one.
     if (typeof pools === 'object' && pools.maintenance_windows) return this.#ask('status_of_document', 'Status', written(pools), options);
-    return this.#ask('status', 'Status', name, options);
+    return this.#ask('status', 'Status', target, options);
   }
 
   /**
@@ -340,7 +340,7 @@ export class PoolDriver {
 
   /** Returns the plan for {@link PoolDriver.disown}, without changing anything. */
   async previewDisown(pools: string | PoolsFields, machines: string | readonly string[], options?: OperationOptions): Promise<DisownPreview> {
-    return this.#ask('preview_disown', 'DisownPreview', [nameOf(pools), [machines].flat()], options);
+    return this.#ask('preview_disown', 'DisownPreview', [targetOf(pools), [machines].flat()], options);
   }
 
   /**
@@ -349,7 +349,7 @@ export class PoolDriver {
    * The next {@link PoolDriver.apply} allocates replacements, unless you lower the pool's `size`.
    */
   async disown(pools: string | PoolsFields, machines: string | readonly string[], options?: OperationOptions): Promise<DisownedMachines> {
-    return this.#ask('disown', 'DisownedMachines', [nameOf(pools), [machines].flat()], options);
+    return this.#ask('disown', 'DisownedMachines', [targetOf(pools), [machines].flat()], options);
   }
 
   /** Lists every allocated or deployed machine with what holds it, according to MAAS alone. */
@@ -364,12 +364,12 @@ export class PoolDriver {
    * machine again for a week, unless you call {@link PoolDriver.readmit}.
    */
   async remove(pools: string | PoolsFields, machine: string, options?: OperationOptions): Promise<void> {
-    await this.#ask('remove', 'null', [nameOf(pools), machine], options);
+    await this.#ask('remove', 'null', [targetOf(pools), machine], options);
   }
 
   /** Makes a removed or failed machine eligible for allocation to these machine pools again. */
   async readmit(pools: string | PoolsFields, machine: string, options?: OperationOptions): Promise<void> {
-    await this.#ask('readmit', 'null', [nameOf(pools), machine], options);
+    await this.#ask('readmit', 'null', [targetOf(pools), machine], options);
   }
 
   /**
@@ -395,7 +395,7 @@ export class PoolDriver {
    * scalable.
    */
   async scale(pools: string | PoolsFields, size: number, pool?: string | null, options?: OperationOptions): Promise<string> {
-    return this.#ask('scale', 'string', [nameOf(pools), pool ?? null, size], options);
+    return this.#ask('scale', 'string', [targetOf(pools), pool ?? null, size], options);
   }
 
   /**
@@ -405,12 +405,12 @@ export class PoolDriver {
    * machines.
    */
   async pause(pools: string | PoolsFields, options?: OperationOptions): Promise<void> {
-    await this.#ask('pause', 'null', nameOf(pools), options);
+    await this.#ask('pause', 'null', targetOf(pools), options);
   }
 
   /** Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed. */
   async resume(pools: string | PoolsFields, options?: OperationOptions): Promise<void> {
-    await this.#ask('resume', 'null', nameOf(pools), options);
+    await this.#ask('resume', 'null', targetOf(pools), options);
   }
 
   async #ask<T>(name: string, kind: string, given: object | string | null, options?: OperationOptions): Promise<T> {

@@ -8,6 +8,9 @@ import { getter } from './kinds.js';
 import { type Eligibility, type Plan, worded } from './lifecycle-types.js';
 import { inWords, lifecycle, lifecycleAsync } from './native.js';
 
+/** The type of each object that a driver has returned. */
+export const resultTypes = new WeakMap<object, string>();
+
 const hasChanges = (kind: string): [string, PropertyDescriptor] =>
   getter('has_changes', (preview: object) => open(lifecycle(`${kind}.has_changes`, [JSON.stringify({ preview })])));
 
@@ -47,6 +50,7 @@ export function inWordsToo<T>(kind: string, value: T): T {
     for (const element of value) inWordsToo(kind, element);
     return value;
   }
+  resultTypes.set(value, kind);
   for (const [field, kind] of Object.entries(type.fields)) inWordsToo(kind, (value as Record<string, unknown>)[field]);
   for (const [name, property] of PROPERTIES[kind] ?? []) Object.defineProperty(value, name, property);
   if (type.prints) {

@@ -182,10 +182,11 @@ impl Driver {
     }
 
     /// Returns the kubeconfig of the named cluster.
-    fn kubeconfig(&self, py: Python<'_>, cluster: String) -> PyResult<Py<PyAny>> {
+    fn kubeconfig(&self, py: Python<'_>, cluster: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
+        let cluster = python_to_json(cluster, "")?;
         let driver = self.require_driver()?;
         run_call(py, self.awaited, async move {
-            driver.kubeconfig(&cluster).await
+            ffi::read_kubeconfig(&driver, cluster).await
         })
     }
 

@@ -196,7 +196,7 @@ class TypeComparison:
 
     def includes(self, wide: str, narrow: str) -> bool:
         """Returns whether every value of the type `narrow` is a value of the type `wide`."""
-        if wide in (narrow, "Any"):
+        if wide in (narrow, "Any", "object"):
             return True
         return self.includes_node(*(ast.parse(text, mode="eval").body for text in (wide, narrow)))
 

@@ -31,6 +31,7 @@ mod driver_methods;
 pub mod ffi;
 mod former_names;
 mod gate;
+mod guarded_requests;
 mod holders;
 mod inventory;
 mod kubernetes;

@@ -1,5 +1,7 @@
 //! Private Cloud Gateways (PCGs), which connect Palette to a MAAS region. The Palette API calls them overlords.
 
+use std::time::Duration;
+
 use sdk_transport::{
     Error, List, Observation, Secret, WaitOptions,
     call::Call,
@@ -17,6 +19,9 @@ use crate::{
 
 /// The state of a running gateway. Palette documents no other state.
 const RUNNING: &str = "Running";
+
+/// An upgrade replaces up to three nodes in turn, and may wait for MAAS to erase each released machine.
+const RUNNING_TIMEOUT: Duration = Duration::from_secs(6 * 3600);
 
 /// A Private Cloud Gateway (PCG), which connects Palette to a MAAS region. Mirrors `v1Overlord`.
 #[model(key = "metadata/uid")]
@@ -474,6 +479,8 @@ impl GatewayHandle {
     /// Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
     /// update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its proxy.
     ///
+    /// This call checks no machine. The driver's `upgrade_gateway` first checks for maintenance, locks and a spare machine.
+    ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict), before any change, if one of those values cannot be kept.
     pub async fn apply_updates(&self) -> Result<u32, Error> {
@@ -489,7 +496,7 @@ impl GatewayHandle {
         }
     }
 
-    /// Waits until the gateway is running.
+    /// Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
     ///
     /// # Errors
     /// [`Timeout`](crate::ErrorKind::Timeout), with the last observed state, if the wait times out.
@@ -508,6 +515,7 @@ impl GatewayHandle {
         };
         self.client
             .waiter(options, subject)
+            .usual(RUNNING_TIMEOUT)
             .waiting_for(format!("{} to be running", self.uid.describe()))
             .wait(poll)
             .await

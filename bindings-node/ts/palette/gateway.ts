@@ -347,6 +347,9 @@ export class GatewayHandle extends Calls {
    * Approves the gateway's pending updates and returns their number. The gateway may be unavailable during the
    * update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its proxy.
    *
+   * This call checks no machine. The driver's `upgrade_gateway` first checks for maintenance, locks and a spare
+   * machine.
+   *
    * @throws `STATE_CONFLICT`, before any change, if one of those values cannot be kept.
    */
   async applyUpdates(call?: CallOptions): Promise<number> {
@@ -354,7 +357,7 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Waits until the gateway is running.
+   * Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
    *
    * @throws `TIMEOUT`, with the last observed state, if the wait times out. `CANCELLED` if it is cancelled.
    */

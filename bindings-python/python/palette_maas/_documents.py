@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 from collections.abc import Mapping
 from pathlib import Path
@@ -163,31 +164,32 @@ Document = ClusterDocument | Mapping[str, Any]
 Gateway = GatewayDocument | Mapping[str, Any]
 
 
-def _is_profile(document: object) -> bool:
-    has_profile_fields = isinstance(document, Mapping) and "packs" in document and "domain" not in document
-    return isinstance(document, ProfileDocument) or has_profile_fields
+def _kind(document: object) -> str:
+    """Returns the kind that the native code gives an argument, which decides the type of the result."""
+    if not isinstance(document, Mapping):
+        return "cluster"
+    return cast(str, json.loads(_native.call_engine("kind_of", {"document": _written(document)})))
 
 
-def _target(target: str | Document) -> object:
-    """Returns the name, or the whole document for a profile, which its name alone does not identify."""
-    return _name_of(target) if isinstance(target, str) or not _is_profile(target) else _written(target)
+def _target(target: str | Document | _native.Model) -> object:
+    """Returns the native argument for a name, a document, a listed object or a result."""
+    if isinstance(target, Mapping):
+        return _written(target)
+    if not isinstance(target, str) or not target:
+        raise errors.InvalidInputError(f"`cluster`: expected a cluster name or document, not {target!r}")
+    return target
 
 
 def _written(document: Document | Gateway) -> dict[str, Any]:
+    """Returns the fields and the type of an object. A document also has its source, for the positions in errors."""
+    if not isinstance(document, Mapping):
+        raise errors.InvalidInputError(
+            f"`document`: expected a ClusterDocument or a dict, not {type(document).__name__}; "
+            "read a file with ClusterDocument.read(), or a directory with DocumentSet.read()"
+        )
+
+    own_types = (base.__name__ for base in type(document).__mro__ if base.__module__.startswith("palette_maas."))
+    argument = {"fields": document, "type": next(own_types, None)}
     if isinstance(document, _Document):
-        return {"fields": document, "text": getattr(document, "_text", None), "file": getattr(document, "_file", None)}
-    if isinstance(document, Mapping):
-        return {"fields": document}
-    raise errors.InvalidInputError(
-        f"`document`: expected a ClusterDocument or a dict, not {type(document).__name__}; "
-        "read a file with ClusterDocument.read(), or a directory with DocumentSet.read()"
-    )
-
-
-def _name_of(cluster: str | Document | Gateway) -> str:
-    if _is_profile(cluster):
-        raise errors.InvalidInputError("`cluster`: expected a cluster name or document, not a profile document")
-    name = cluster.get("name") if isinstance(cluster, Mapping) else cluster
-    if not isinstance(name, str) or not name:
-        raise errors.InvalidInputError(f"`cluster`: expected a cluster name or document, not {cluster!r}")
-    return name
+        argument.update(text=getattr(document, "_text", None), file=getattr(document, "_file", None))
+    return argument

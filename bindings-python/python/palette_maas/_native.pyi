@@ -213,7 +213,7 @@ class Driver:
         """Creates a driver from a MAAS client and a Cluster API management cluster."""
     def ask(self, name: str, given: Any) -> Any:
         """Calls a driver method that returns a single result, such as `check` or `preview`, by name."""
-    def kubeconfig(self, cluster: str) -> Any:
+    def kubeconfig(self, cluster: object) -> Any:
         """Returns the kubeconfig of the named cluster."""
     def start(self, name: str, given: Any, hooks: list[str] = ..., limits: Any = None) -> Operation:
         """Starts an operation by name.

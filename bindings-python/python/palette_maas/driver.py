@@ -31,7 +31,7 @@ from ._arguments import _limits, _milliseconds, _repair, _service
 from ._calls import checked, decisive
 from ._data import given
 from ._document_set import DocumentSet, SetPlan, _set_argument
-from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _is_profile, _name_of, _target, _written
+from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _kind, _target, _written
 from ._documents import Document as Document
 from ._documents import Gateway as Gateway
 from ._hooks import Hook, Hooks
@@ -461,8 +461,7 @@ class _Driver:
             return self._begin("apply", asked, SetOutcome, _limits(timeout) | bootstrap)
 
         arguments = [_written(document), options, path]
-        is_cluster = "control_plane" in document or "master" in document
-        result: type[Any] = AppliedCluster if is_cluster else AppliedProfile if _is_profile(document) else InstalledGateway
+        result: type[Any] = {"gateway": InstalledGateway, "profile": AppliedProfile}.get(_kind(document), AppliedCluster)
         return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost) | bootstrap)
 
     @checked
@@ -525,12 +524,12 @@ class _Driver:
     ) -> Operation[DeletedProfile]: ...
 
     @overload
-    def delete(self, cluster: str | Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
+    def delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]: ...
 
     @checked
     def delete(
         self,
-        cluster: str | Document | DocumentSet,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet,
         *,
         plan: Agreed | SetPlan = ANY,
         agreed: Agreed = ANY,
@@ -558,13 +557,13 @@ class _Driver:
             asked = _set_argument(cluster, plan=plan, agreed=agreed, concurrency=concurrency, fail_fast=fail_fast)
             return self._begin("delete", asked, SetOutcome, _limits(timeout))
 
-        result: type[Any] = DeletedProfile if _is_profile(cluster) else DeletedCluster
+        result: type[Any] = DeletedProfile if _kind(cluster) == "profile" else DeletedCluster
         return self._begin("delete", _target(cluster), result, _limits(timeout, plan, agreed))
 
     @checked
     def service(
         self,
-        cluster: str | Document,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
@@ -612,12 +611,12 @@ class _Driver:
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("service", [_name_of(cluster), options], ServicedPools, _limits(timeout, plan, agreed), hooks)
+        return self._begin("service", [_target(cluster), options], ServicedPools, _limits(timeout, plan, agreed), hooks)
 
     @checked
     def repair(
         self,
-        cluster: str | Document,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
         *,
         machines: Sequence[str] = (),
         allowed: Mapping[str, Any] | None = None,
@@ -643,15 +642,15 @@ class _Driver:
         """
         given = {"before_service": before_service, "after_service": after_service, "shut_down": shut_down}
         hooks = checked_hooks(given, self._awaited, "Driver")
-        return self._begin("repair", [_name_of(cluster), _repair(machines, allowed, watch)], RepairedMachines, _limits(timeout), hooks)
+        return self._begin("repair", [_target(cluster), _repair(machines, allowed, watch)], RepairedMachines, _limits(timeout), hooks)
 
     @checked
-    def abort(self, cluster: str | Document, *, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
+    def abort(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
         """Cancels a cluster that is still provisioning, and releases its resources. See `apply()` for `timeout`."""
-        return self._begin("abort", _name_of(cluster), DeletedCluster, _limits(timeout))
+        return self._begin("abort", _target(cluster), DeletedCluster, _limits(timeout))
 
     @checked
-    def force_delete(self, cluster: str | Document, *, reason: str) -> Operation[DeletedCluster]:
+    def force_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, reason: str) -> Operation[DeletedCluster]:
         """Force-deletes a cluster that has been in the Deleting state for at least 15 minutes.
 
         The machines are not released; the result lists them. Requires a tenant admin or project admin. The driver asks
@@ -661,11 +660,11 @@ class _Driver:
             cluster: The cluster's name or document.
             reason: The reason for the force delete, which is recorded.
         """
-        return self._begin("force_delete", [_name_of(cluster), reason], DeletedCluster, _limits())
+        return self._begin("force_delete", [_target(cluster), reason], DeletedCluster, _limits())
 
     @checked
     def delete_gateway(
-        self, gateway: str | Gateway, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
+        self, gateway: str | Gateway | palette.Gateway, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
     ) -> Operation[DeletedCluster]:
         """Deletes a private cloud gateway and waits until MAAS has released its machines.
 
@@ -676,7 +675,32 @@ class _Driver:
             plan: The result of `preview_delete_gateway()`.
             timeout: See `apply()`.
         """
-        return self._begin("delete_gateway", _name_of(gateway), DeletedCluster, _limits(timeout, plan, agreed))
+        return self._begin("delete_gateway", _target(gateway), DeletedCluster, _limits(timeout, plan, agreed))
+
+    @checked
+    def upgrade_gateway(
+        self,
+        gateway: str | Gateway | palette.Gateway,
+        *,
+        ignore_blockers: bool = False,
+        plan: Agreed = ANY,
+        max_lost: int | str = ANY,
+        timeout: float | timedelta | None = None,
+    ) -> Operation[AppliedCluster]:
+        """Installs the updates that Palette offers for a gateway, and waits until its nodes are replaced.
+
+        The call is your approval to replace the nodes. It fails before any change if one of the gateway's machines is
+        locked or in maintenance, or if no spare machine is free. Repeat the call to resume an interrupted upgrade.
+
+        Args:
+            gateway: The gateway's name or document, or a gateway from the Palette client.
+            ignore_blockers: Start even if no spare machine is free, and let Palette wait.
+            plan: The result of `preview_upgrade_gateway`, which the upgrade must not exceed.
+            max_lost: Maximum number or percentage of in-use machines to release.
+            timeout: Maximum duration, in seconds or as a `timedelta`. Default: the driver's timeout.
+        """
+        arguments = [_target(gateway), {"ignore_blockers": ignore_blockers}]
+        return self._begin("upgrade_gateway", arguments, AppliedCluster, _limits(timeout, plan, ANY, max_lost))
 
     @checked
     def install_gateway(
@@ -777,15 +801,15 @@ class Driver(_Driver):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
             return given(SetPreview, self._native.ask("preview", asked))
         preview = self._native.ask("preview", _written(document))
-        return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
+        return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
     def preview_delete(self, cluster: DocumentSet) -> SetPreview: ...
 
     @overload
-    def preview_delete(self, cluster: str | Document) -> DeletionPreview: ...
+    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> DeletionPreview: ...
 
-    def preview_delete(self, cluster: str | Document | DocumentSet) -> DeletionPreview | SetPreview:
+    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
@@ -797,7 +821,7 @@ class Driver(_Driver):
 
     def preview_service(
         self,
-        cluster: str | Document,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
@@ -814,27 +838,26 @@ class Driver(_Driver):
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
+        return given(ServicePreview, self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []]))
 
     def preview_repair(
-        self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
     ) -> RepairPreview:
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
-        return self._begin("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks).result()
+        return self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks).result()
 
     def preview_update(self, document: Document) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, self._native.ask("preview_update", _written(document)))
 
-    def observe(self, cluster: str | Document) -> World:
+    def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> World:
         """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
 
         Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
         or the document of a cluster that may not exist yet.
         """
-        asked = _written(cluster) if isinstance(cluster, Mapping) else _name_of(cluster)
-        return cast(World, self._native.ask("observe", asked))
+        return cast(World, self._native.ask("observe", _target(cluster)))
 
     def describe_profile(self, profile: str | ProfileDocument) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
@@ -844,34 +867,34 @@ class Driver(_Driver):
     def describe(self, cluster: ProfileDocument) -> ProfileDocument: ...
 
     @overload
-    def describe(self, cluster: str, *, patches: bool = False) -> ClusterDocument: ...
+    def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument: ...
 
-    def describe(self, cluster: str | ProfileDocument, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
+    def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
         a `patch` in place of `values` wherever it gives the same result.
         """
-        if _is_profile(cluster):
-            return self.describe_profile(cluster)
+        if _kind(cluster) == "profile":
+            return self.describe_profile(cast(ProfileDocument, cluster))
         query = "describe_with_patches" if patches else "describe"
-        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _name_of(cluster))))
+        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _target(cluster))))
 
-    def status(self, cluster: str | Document) -> Status:
+    def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
-        return given(Status, self._native.ask("status", _name_of(cluster)))
+        return given(Status, self._native.ask("status", _target(cluster)))
 
     def machine_holders(self) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
         return given(MachineHolders, self._native.ask("machine_holders", None))
 
-    def nodes(self, cluster: str | Document) -> list[ObservedNode]:
+    def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
         return self.status(cluster).nodes
 
-    def kubeconfig(self, cluster: str | Document) -> Secret[str]:
+    def kubeconfig(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Secret[str]:
         """Returns the cluster's admin kubeconfig. The value prints as `***`; call `expose()` to read it."""
-        return cast("Secret[str]", self._native.kubeconfig(_name_of(cluster)))
+        return cast("Secret[str]", self._native.kubeconfig(_target(cluster)))
 
     def read_back(self, created: Sequence[Resource | Mapping[str, Any]]) -> list[Resource]:
         """Returns the resources in `created` that still exist, plus the machines of any cluster among them.
@@ -884,12 +907,16 @@ class Driver(_Driver):
         """Checks a gateway document. Prefer `check()`, which does the same."""
         return given(Preflight, self._native.ask("preflight_gateway", _written(gateway)))
 
-    def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
+    def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway) -> ClusterPreview:
+        """Returns the plan for `upgrade_gateway`, without changing anything."""
+        return given(ClusterPreview, self._native.ask("preview_upgrade_gateway", _target(gateway)))
+
+    def preview_delete_gateway(self, gateway: str | Gateway | palette.Gateway) -> DeletionPreview:
         """Lists the resources that `delete_gateway()` would release, without changing anything.
 
         To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
         """
-        return given(DeletionPreview, self._native.ask("preview_delete_gateway", _name_of(gateway)))
+        return given(DeletionPreview, self._native.ask("preview_delete_gateway", _target(gateway)))
 
     def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
         """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
@@ -973,15 +1000,15 @@ class AsyncDriver(_Driver):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
             return given(SetPreview, await self._native.ask("preview", asked))
         preview = await self._native.ask("preview", _written(document))
-        return given(ProfilePreview, preview) if _is_profile(document) else given(ClusterPreview, preview)
+        return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
     async def preview_delete(self, cluster: DocumentSet) -> SetPreview: ...
 
     @overload
-    async def preview_delete(self, cluster: str | Document) -> DeletionPreview: ...
+    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> DeletionPreview: ...
 
-    async def preview_delete(self, cluster: str | Document | DocumentSet) -> DeletionPreview | SetPreview:
+    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
@@ -993,7 +1020,7 @@ class AsyncDriver(_Driver):
 
     async def preview_service(
         self,
-        cluster: str | Document,
+        cluster: str | Document | palette.Cluster | palette.ClusterSummary,
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
@@ -1010,27 +1037,26 @@ class AsyncDriver(_Driver):
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, await self._native.ask("preview_service", [_name_of(cluster), options, ["shut_down"] if shut_down else []]))
+        return given(ServicePreview, await self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []]))
 
     async def preview_repair(
-        self, cluster: str | Document, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
     ) -> RepairPreview:
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
-        return await self._begin("preview_repair", [_name_of(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks)
+        return await self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks)
 
     async def preview_update(self, document: Document) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
         return given(UpdatePreview, await self._native.ask("preview_update", _written(document)))
 
-    async def observe(self, cluster: str | Document) -> World:
+    async def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> World:
         """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
 
         Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
         or the document of a cluster that may not exist yet.
         """
-        asked = _written(cluster) if isinstance(cluster, Mapping) else _name_of(cluster)
-        return cast(World, await self._native.ask("observe", asked))
+        return cast(World, await self._native.ask("observe", _target(cluster)))
 
     async def describe_profile(self, profile: str | ProfileDocument) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
@@ -1040,34 +1066,34 @@ class AsyncDriver(_Driver):
     async def describe(self, cluster: ProfileDocument) -> ProfileDocument: ...
 
     @overload
-    async def describe(self, cluster: str, *, patches: bool = False) -> ClusterDocument: ...
+    async def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument: ...
 
-    async def describe(self, cluster: str | ProfileDocument, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
+    async def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
         a `patch` in place of `values` wherever it gives the same result.
         """
-        if _is_profile(cluster):
-            return await self.describe_profile(cluster)
+        if _kind(cluster) == "profile":
+            return await self.describe_profile(cast(ProfileDocument, cluster))
         query = "describe_with_patches" if patches else "describe"
-        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _name_of(cluster))))
+        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _target(cluster))))
 
-    async def status(self, cluster: str | Document) -> Status:
+    async def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
-        return given(Status, await self._native.ask("status", _name_of(cluster)))
+        return given(Status, await self._native.ask("status", _target(cluster)))
 
     async def machine_holders(self) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
         return given(MachineHolders, await self._native.ask("machine_holders", None))
 
-    async def nodes(self, cluster: str | Document) -> list[ObservedNode]:
+    async def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
         return (await self.status(cluster)).nodes
 
-    async def kubeconfig(self, cluster: str | Document) -> Secret[str]:
+    async def kubeconfig(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Secret[str]:
         """Returns the cluster's admin kubeconfig. The value prints as `***`; call `expose()` to read it."""
-        return cast("Secret[str]", await self._native.kubeconfig(_name_of(cluster)))
+        return cast("Secret[str]", await self._native.kubeconfig(_target(cluster)))
 
     async def read_back(self, created: Sequence[Resource | Mapping[str, Any]]) -> list[Resource]:
         """Returns the resources in `created` that still exist, plus the machines of any cluster among them.
@@ -1080,12 +1106,16 @@ class AsyncDriver(_Driver):
         """Checks a gateway document. Prefer `check()`, which does the same."""
         return given(Preflight, await self._native.ask("preflight_gateway", _written(gateway)))
 
-    async def preview_delete_gateway(self, gateway: str | Gateway) -> DeletionPreview:
+    async def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway) -> ClusterPreview:
+        """Returns the plan for `upgrade_gateway`, without changing anything."""
+        return given(ClusterPreview, await self._native.ask("preview_upgrade_gateway", _target(gateway)))
+
+    async def preview_delete_gateway(self, gateway: str | Gateway | palette.Gateway) -> DeletionPreview:
         """Lists the resources that `delete_gateway()` would release, without changing anything.
 
         To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
         """
-        return given(DeletionPreview, await self._native.ask("preview_delete_gateway", _name_of(gateway)))
+        return given(DeletionPreview, await self._native.ask("preview_delete_gateway", _target(gateway)))
 
     async def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
         """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.

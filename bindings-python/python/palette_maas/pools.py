@@ -25,7 +25,7 @@ from ._arguments import Agreed, _limits, _milliseconds, _repair, _service
 from ._calls import checked
 from ._data import given
 from ._document_set import DocumentSet, SetPlan, _set_argument
-from ._documents import PoolsDocument, _name_of, _written
+from ._documents import PoolsDocument, _target, _written
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
 from ._listing import instance_dir, module_dir
@@ -330,7 +330,7 @@ class _PoolDriver:
             documents = _set_argument(pools, plan=plan, agreed=agreed, concurrency=concurrency, fail_fast=fail_fast)
             return self._begin("delete", documents, SetOutcome, _limits(timeout))
 
-        asked = _written(pools) if isinstance(pools, Mapping) else _name_of(pools)
+        asked = _target(pools)
         return self._begin("delete", asked, ReleasedPools, _limits(timeout, plan, agreed))
 
     @checked
@@ -432,7 +432,7 @@ def _status_query(pools: str | Pools) -> tuple[str, object]:
     """MAAS does not store maintenance windows, so only the document can tell whether work is waiting for one."""
     if isinstance(pools, Mapping) and pools.get("maintenance_windows"):
         return "status_of_document", _written(pools)
-    return "status", _name_of(pools)
+    return "status", _target(pools)
 
 
 def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
@@ -509,7 +509,7 @@ class PoolDriver(_PoolDriver):
         """
         if isinstance(pools, DocumentSet):
             return given(SetPreview, self._native.ask("preview_delete", _set_argument(pools)))
-        return given(DeletionPreview, self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
+        return given(DeletionPreview, self._native.ask("preview_delete", _target(pools)))
 
     def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
         """Lists the unhealthy machines and the steps that `repair()` would take.
@@ -548,7 +548,7 @@ class PoolDriver(_PoolDriver):
         Raises:
             NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
-        return given(Status, self._native.ask("get", _name_of(name)))
+        return given(Status, self._native.ask("get", _target(name)))
 
     def describe(self, name: str) -> PoolsDocument:
         """Exports existing machine pools as a document.
@@ -556,7 +556,7 @@ class PoolDriver(_PoolDriver):
         Applying the exported document changes nothing. Use `to_yaml()` to save it. Warnings name the settings that
         cannot be recovered from MAAS.
         """
-        return cast(PoolsDocument, PoolsDocument._shaped(self._native.ask("describe", _name_of(name))))
+        return cast(PoolsDocument, PoolsDocument._shaped(self._native.ask("describe", _target(name))))
 
     def status(self, pools: str | Pools) -> Status:
         """Returns the current MAAS status of the machines in a document's pools."""
@@ -614,14 +614,14 @@ class PoolDriver(_PoolDriver):
 
     def preview_disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownPreview:
         """Returns the plan for `disown()`, without changing anything."""
-        return given(DisownPreview, self._native.ask("preview_disown", [_name_of(pools), _names(machines)]))
+        return given(DisownPreview, self._native.ask("preview_disown", [_target(pools), _names(machines)]))
 
     def disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownedMachines:
         """Removes machines from their pools, by hostname or system ID, and leaves them running.
 
         The next `apply()` allocates replacements, unless you lower the pool's `size`.
         """
-        return given(DisownedMachines, self._native.ask("disown", [_name_of(pools), _names(machines)]))
+        return given(DisownedMachines, self._native.ask("disown", [_target(pools), _names(machines)]))
 
     def machine_holders(self) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS alone."""
@@ -633,11 +633,11 @@ class PoolDriver(_PoolDriver):
         The next `apply()` releases the machine and allocates a replacement. The pools do not allocate the machine again
         for a week, unless you call `readmit()`.
         """
-        self._native.ask("remove", [_name_of(pools), machine])
+        self._native.ask("remove", [_target(pools), machine])
 
     def readmit(self, pools: str | Pools, machine: str) -> None:
         """Makes a removed or failed machine eligible for allocation to these machine pools again."""
-        self._native.ask("readmit", [_name_of(pools), machine])
+        self._native.ask("readmit", [_target(pools), machine])
 
     def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
         """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
@@ -657,18 +657,18 @@ class PoolDriver(_PoolDriver):
         The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
         running `reconcile()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
-        return cast(str, self._native.ask("scale", [_name_of(pools), pool, size]))
+        return cast(str, self._native.ask("scale", [_target(pools), pool, size]))
 
     def pause(self, pools: str | Pools) -> None:
         """Pauses the machine pools, so that no process updates, restarts or repairs them until you call `resume()`.
 
         `delete()` still releases the machines.
         """
-        self._native.ask("pause", _name_of(pools))
+        self._native.ask("pause", _target(pools))
 
     def resume(self, pools: str | Pools) -> None:
         """Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed."""
-        self._native.ask("resume", _name_of(pools))
+        self._native.ask("resume", _target(pools))
 
 
 class AsyncPoolDriver(_PoolDriver):
@@ -724,7 +724,7 @@ class AsyncPoolDriver(_PoolDriver):
         """
         if isinstance(pools, DocumentSet):
             return given(SetPreview, await self._native.ask("preview_delete", _set_argument(pools)))
-        return given(DeletionPreview, await self._native.ask("preview_delete", _written(pools) if isinstance(pools, Mapping) else _name_of(pools)))
+        return given(DeletionPreview, await self._native.ask("preview_delete", _target(pools)))
 
     async def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
         """Lists the unhealthy machines and the steps that `repair()` would take.
@@ -763,7 +763,7 @@ class AsyncPoolDriver(_PoolDriver):
         Raises:
             NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
-        return given(Status, await self._native.ask("get", _name_of(name)))
+        return given(Status, await self._native.ask("get", _target(name)))
 
     async def describe(self, name: str) -> PoolsDocument:
         """Exports existing machine pools as a document.
@@ -771,7 +771,7 @@ class AsyncPoolDriver(_PoolDriver):
         Applying the exported document changes nothing. Use `to_yaml()` to save it. Warnings name the settings that
         cannot be recovered from MAAS.
         """
-        return cast(PoolsDocument, PoolsDocument._shaped(await self._native.ask("describe", _name_of(name))))
+        return cast(PoolsDocument, PoolsDocument._shaped(await self._native.ask("describe", _target(name))))
 
     async def status(self, pools: str | Pools) -> Status:
         """Returns the current MAAS status of the machines in a document's pools."""
@@ -829,14 +829,14 @@ class AsyncPoolDriver(_PoolDriver):
 
     async def preview_disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownPreview:
         """Returns the plan for `disown()`, without changing anything."""
-        return given(DisownPreview, await self._native.ask("preview_disown", [_name_of(pools), _names(machines)]))
+        return given(DisownPreview, await self._native.ask("preview_disown", [_target(pools), _names(machines)]))
 
     async def disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownedMachines:
         """Removes machines from their pools, by hostname or system ID, and leaves them running.
 
         The next `apply()` allocates replacements, unless you lower the pool's `size`.
         """
-        return given(DisownedMachines, await self._native.ask("disown", [_name_of(pools), _names(machines)]))
+        return given(DisownedMachines, await self._native.ask("disown", [_target(pools), _names(machines)]))
 
     async def machine_holders(self) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS alone."""
@@ -848,11 +848,11 @@ class AsyncPoolDriver(_PoolDriver):
         The next `apply()` releases the machine and allocates a replacement. The pools do not allocate the machine again
         for a week, unless you call `readmit()`.
         """
-        await self._native.ask("remove", [_name_of(pools), machine])
+        await self._native.ask("remove", [_target(pools), machine])
 
     async def readmit(self, pools: str | Pools, machine: str) -> None:
         """Makes a removed or failed machine eligible for allocation to these machine pools again."""
-        await self._native.ask("readmit", [_name_of(pools), machine])
+        await self._native.ask("readmit", [_target(pools), machine])
 
     async def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
         """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
@@ -872,15 +872,15 @@ class AsyncPoolDriver(_PoolDriver):
         The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
         running `reconcile()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
-        return cast(str, await self._native.ask("scale", [_name_of(pools), pool, size]))
+        return cast(str, await self._native.ask("scale", [_target(pools), pool, size]))
 
     async def pause(self, pools: str | Pools) -> None:
         """Pauses the machine pools, so that no process updates, restarts or repairs them until you call `resume()`.
 
         `delete()` still releases the machines.
         """
-        await self._native.ask("pause", _name_of(pools))
+        await self._native.ask("pause", _target(pools))
 
     async def resume(self, pools: str | Pools) -> None:
         """Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed."""
-        await self._native.ask("resume", _name_of(pools))
+        await self._native.ask("resume", _target(pools))

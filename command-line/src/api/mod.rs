@@ -217,6 +217,10 @@ async fn execute_api_call<A: Api>(
     let parts = lists_all_vlans.then_some(VLANS_OF_ALL_FABRICS);
     let name = parts.map_or(&*call.name, |(list, _)| list);
     loop {
+        #[expect(
+            clippy::disallowed_methods,
+            reason = "the `maas` and `palette` commands are direct API calls"
+        )]
         let response = invoke(client.clone(), name, given.clone()).await;
         let is_not_found = match &response {
             Ok(Answer::Value(text)) => text == "false" && is_delete_call(&entry.definition),

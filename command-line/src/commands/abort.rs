@@ -3,6 +3,7 @@
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_driver::any::{AnyDriver, AnyOutcome};
+use lifecycle_driver::stepwise::has_succeeded;
 
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
@@ -75,7 +76,7 @@ pub(crate) async fn run(
         let outcome = run_with_progress(invocation, approved.abort(name))
             .await
             .map(AnyOutcome::from);
-        let is_complete = outcome.as_ref().is_ok_and(AnyOutcome::is_complete);
+        let is_complete = has_succeeded(&outcome);
         let results = vec![DocumentResult::named("cluster", name, outcome)];
         if arguments.yes || !document_results::log_plans_changed_since_approval(&results) {
             return document_results::print_results(invocation, results, u8::from(!is_complete));

@@ -85,6 +85,7 @@ fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>
         Suggestion::ForObject { call, object } => {
             [arguments_of_suggested_command(call)?, vec![object.clone()]].concat()
         }
+        Suggestion::Method("abort") => words("abort", None),
         Suggestion::Method("delete_gateway") => words("gateway delete", None),
         Suggestion::Method(method) => words(&cli_command_for_sdk_method(None, method)?, None),
         Suggestion::GetRequest(path) => words(

@@ -1,6 +1,6 @@
 //! End-to-end tests of the CLI against simulated servers.
 
-#![allow(clippy::unwrap_used, clippy::expect_used)]
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::disallowed_methods)]
 
 mod api;
 mod commands;

@@ -36,6 +36,11 @@ macro_rules! kinds {
         }
 
         impl DocumentKind {
+            /// Returns the kind as a sentence names it, such as `a cluster`.
+            pub(crate) const fn describe(self) -> &'static str {
+                match self { $(Self::$kind => $description,)* }
+            }
+
             /// Returns the kind for the name of a document type, such as `GatewayDocument`.
             ///
             /// # Errors
@@ -81,10 +86,6 @@ macro_rules! kinds {
             #[must_use]
             pub const fn kind(&self) -> DocumentKind {
                 match &self.described { $(Described::$kind(_) => DocumentKind::$kind,)* }
-            }
-
-            const fn describe_kind(&self) -> &'static str {
-                match &self.described { $(Described::$kind(_) => $description,)* }
             }
 
             /// Returns the name of the cluster, gateway, machine pools or cluster profile.
@@ -269,7 +270,7 @@ impl AnyDocument {
 
     fn wrong_kind_error(&self, wanted: &str) -> Error {
         let name = self.name();
-        let kind = self.describe_kind();
+        let kind = self.kind().describe();
         Error::invalid_input(format!(
             "document \"{name}\" describes {kind}, not {wanted}"
         ))

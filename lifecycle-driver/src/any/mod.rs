@@ -1,4 +1,4 @@
-//! [`AnyDriver`]: one interface over the three drivers. Only this module selects the driver for a kind of document.
+//! [`AnyDriver`]: one interface over the three drivers.
 
 mod document;
 mod document_diff;
@@ -6,19 +6,21 @@ mod document_diff;
 pub mod offline_preview;
 mod planned_profiles;
 mod preview_and_outcome;
+mod subject;
 
 pub(crate) use self::document::format_heading;
 pub use self::document::{AnyDocument, Described, DocumentKind};
 #[doc(hidden)]
 pub use self::planned_profiles::PlannedProfiles;
 pub use self::preview_and_outcome::{AnyOutcome, AnyPreview};
+pub(crate) use self::subject::Subject;
 
 use std::path::Path;
 use std::sync::Arc;
 use std::time::Duration;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{Pct, Plan};
+use lifecycle_core::{ManagedBy, Pct, Plan};
 use maas_client::Client;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, Suggestion, message};
@@ -120,6 +122,31 @@ impl AnyDriver {
         limits.agreement = approved.or(limits.agreement.take());
         limits.max_lost = max_lost.or(limits.max_lost);
         self
+    }
+
+    pub(crate) const fn back_end(&self) -> ManagedBy {
+        match self {
+            Self::Clusters(_) => ManagedBy::Palette,
+            Self::ClusterApi(_) => ManagedBy::ClusterApi,
+            Self::Pools(_) => ManagedBy::Engine,
+        }
+    }
+
+    /// Returns the driver that finds the resource of a document by its name. A gateway document can name another Palette.
+    ///
+    /// Fails if the document is for another back end, where this driver would find a different resource of that name.
+    pub(crate) fn for_document(&self, document: Option<&AnyDocument>) -> Result<Self, Error> {
+        let Some(document) = document else {
+            return Ok(self.clone());
+        };
+        Subject::of_document(document).check_managed_by(self.back_end(), document.name())?;
+
+        Ok(match (self, document.gateway()) {
+            (Self::Clusters(driver), Ok(gateway)) => {
+                Self::Clusters(Box::new(driver.for_gateway(gateway)?))
+            }
+            _ => self.clone(),
+        })
     }
 
     pub(crate) fn limits(&self) -> &OperationLimits {
@@ -307,7 +334,7 @@ impl AnyDriver {
         name: &str,
         document: Option<&AnyDocument>,
     ) -> Result<Operation<AnyOutcome>, Error> {
-        Ok(match (self, document) {
+        Ok(match (&self.for_document(document)?, document) {
             (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
                 to_any(driver.delete_gateway(name))
             }
@@ -331,7 +358,7 @@ impl AnyDriver {
         name: &str,
         document: Option<&AnyDocument>,
     ) -> Result<DeletionPreview, Error> {
-        match (self, document) {
+        match (&self.for_document(document)?, document) {
             (Self::Clusters(driver), Some(document)) if document.gateway().is_ok() => {
                 driver.preview_delete_gateway(name).await
             }
@@ -367,7 +394,20 @@ impl AnyDriver {
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if the resource does not exist at the start, and permanent
     /// errors of the API clients.
     pub fn follow(&self, name: &str, document: Option<&AnyDocument>) -> Operation<()> {
-        match self {
+        let selected = match document {
+            Some(profile) if profile.is_profile() => Err(Error::invalid_input(format!(
+                "cannot follow cluster profile \"{name}\": it has no nodes"
+            ))),
+            _ => self.for_document(document),
+        };
+        let driver = match selected {
+            Ok(driver) => driver,
+            Err(error) => {
+                let clock = self.maas_and_watch().0.clock().clone();
+                return Operation::start("follow", clock, |_| std::future::ready(Err(error)));
+            }
+        };
+        match driver {
             Self::Clusters(driver)
                 if document.is_some_and(|document| document.gateway().is_ok()) =>
             {
@@ -390,7 +430,7 @@ impl AnyDriver {
         name: &str,
         document: Option<&AnyDocument>,
     ) -> Result<ServiceTargets, Error> {
-        match (self, document) {
+        match (&self.for_document(document)?, document) {
             (Self::Pools(driver), Some(document)) => Ok(driver.service_targets(&document.pools()?)),
             (Self::Pools(_), None) => Err(Error::invalid_input(format!(
                 "servicing or repairing machine pools \"{name}\" requires their document"

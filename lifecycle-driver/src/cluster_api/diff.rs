@@ -13,17 +13,35 @@ use super::observe::machine_version;
 use super::observe::{has_on_delete_strategy, pool_name};
 use super::scaling::Scaling;
 use crate::plan::diff::FieldDiff;
-use crate::plan::diff::{Change, diff_fields};
+use crate::plan::diff::{Change, diff_fields, diff_values};
 use crate::plan::pointer::unescape_pointer;
 
 pub(super) type Templates = BTreeMap<ObjectKey, Object>;
+
+/// The ends of the JSON pointers at which Kubernetes treats an empty map like an absent one.
+const OPTIONAL_MAPS: [&str; 5] = [
+    "/metadata",
+    "/metadata/labels",
+    "/metadata/annotations",
+    "/spec/selector",
+    "/selector/matchLabels",
+];
+
+/// Compares Kubernetes objects. Outside [`OPTIONAL_MAPS`], an empty value differs from an absent one: `taints: []` removes
+/// kubeadm's default taint, and Cluster API replaces the machines for that.
+fn diff_objects(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
+    diff_values(now, wanted, |path, value| {
+        value.as_object().is_some_and(serde_json::Map::is_empty)
+            && OPTIONAL_MAPS.iter().any(|end| path.ends_with(end))
+    })
+}
 
 impl ObjectDiff {
     pub(super) fn has_changes(&self) -> bool {
         let labels = |object: &Object| object.0.pointer("/metadata/labels").cloned();
         self.before.as_ref().is_none_or(|before| {
             labels(before) != labels(&self.after)
-                || !diff_fields(&comparable_fields(before), &comparable_fields(&self.after))
+                || !diff_objects(&comparable_fields(before), &comparable_fields(&self.after))
                     .is_empty()
         })
     }
@@ -38,12 +56,12 @@ impl ObjectDiff {
         let before = self.before.as_ref().map_or(Value::Null, fields);
 
         let mut changed = Vec::new();
-        for difference in diff_fields(&before, &fields(&self.after)) {
+        for difference in diff_objects(&before, &fields(&self.after)) {
             if TEMPLATE_REFS.iter().any(|(_, at)| *at == difference.path) {
                 let [now, wanted] = [&difference.current, &difference.desired]
                     .map(|name| machine_template_spec(templates, &difference.path, name));
                 changed.extend(
-                    diff_fields(&now, &wanted)
+                    diff_objects(&now, &wanted)
                         .into_iter()
                         .map(|part| FieldDiff {
                             path: format!("{}{}", difference.path, part.path),
@@ -167,7 +185,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
     };
 
     let mut pointers = Vec::new();
-    for difference in diff_fields(&comparable_fields(before), &comparable_fields(&pair.after)) {
+    for difference in diff_objects(&comparable_fields(before), &comparable_fields(&pair.after)) {
         if TEMPLATE_REFS.iter().all(|(_, at)| *at != difference.path) {
             pointers.push(difference.path);
             continue;
@@ -177,7 +195,7 @@ fn diff_pool(pair: &ObjectDiff, templates: &Templates) -> (BTreeSet<String>, boo
         let now = machine_template_spec(templates, &difference.path, &difference.current);
         let wanted = machine_template_spec(templates, &difference.path, &difference.desired);
         let is_bootstrap = difference.path.contains("configRef");
-        let parts = diff_fields(&now, &wanted).into_iter();
+        let parts = diff_objects(&now, &wanted).into_iter();
         pointers.extend(parts.map(|part| {
             if is_bootstrap {
                 "/spec/kubeadmConfigSpec".to_owned()
@@ -244,7 +262,7 @@ pub(super) fn list_cluster_changes(
         }
 
         let before = pair.before.as_ref().map_or(Value::Null, comparable_fields);
-        for difference in diff_fields(&before, &comparable_fields(&pair.after)) {
+        for difference in diff_objects(&before, &comparable_fields(&pair.after)) {
             let mut known = CLUSTER_FIELDS.iter();
             let known = known.find(|(start, _)| difference.path.starts_with(start));
             settings.insert(match known {

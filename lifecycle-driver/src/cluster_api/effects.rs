@@ -7,7 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use super::object::{DELETE_FIRST_ANNOTATION, Object};
 use super::observe::DEPLOYMENT_LABEL;
 use super::rollout_stages::StagedChanges;
-use super::scaling::OwnerSize;
+use super::scaling::{OwnerSize, autoscaler_bounds};
 use crate::gate::{Cause, Effect, PoolChange, Progress, Proposal, Repave, Target};
 use crate::plan::approval::ReplacementTargets;
 use crate::plan::loss_limit::PoolSize;
@@ -158,6 +158,15 @@ impl StagedChanges {
                 name: owner.pool.clone(),
                 current: owner.current,
                 desired: owner.desired,
+                max_size: self
+                    .observed
+                    .owner(&owner.key)
+                    .and_then(autoscaler_bounds)
+                    .map(|(_, max_size)| max_size),
+                is_deleted: self
+                    .surplus
+                    .iter()
+                    .any(|object| object.kind_and_name() == owner.key),
                 is_replaced,
                 replaced_nodes: joined.map(|node| node.uid).collect(),
                 planned_repeats: self.count_repeated_replacements(owner),

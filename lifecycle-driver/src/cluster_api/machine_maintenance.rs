@@ -18,6 +18,7 @@ use super::observe::{
 };
 use crate::Status;
 use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::gate::RecoveryPermit;
 use crate::gate::{Effect, Permit, Protections};
 use crate::inventory::system_ids_in_maintenance;
 use crate::problem::ignore_error_kinds;
@@ -175,7 +176,7 @@ async fn clear_remediation_hold(
     let client = ctx.maas.machine(maas_machine.str_at("/spec/systemID"));
     // MAAS cannot release a machine in these states, and the provider would allocate another one.
     match client.get().await.map(|machine| machine.status) {
-        Ok(NodeStatus::Testing) => drop(client.abort(None).await?),
+        Ok(NodeStatus::Testing) => RecoveryPermit.abort_own_step(&client).await?,
         Ok(NodeStatus::FailedTesting) => drop(client.override_failed_testing(None).await?),
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}

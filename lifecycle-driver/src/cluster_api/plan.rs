@@ -112,7 +112,8 @@ pub(super) async fn plan_changes(
     );
     let mut observed = observed?;
     let images = images?;
-    let images: Vec<String> = images.into_iter().map(|image| image.name).collect();
+    let images = images.into_iter().map(|image| image.name).collect();
+    let images = ctx.limits.versions.pin_images(images);
     if observed.state() == ClusterState::Deleting {
         return Err(crate::deletion::cluster_deleting_error(name));
     }

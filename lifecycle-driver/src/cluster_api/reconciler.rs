@@ -25,6 +25,7 @@ use crate::plan::approval::{
     describe_replacement,
 };
 use crate::plan::diff::concurrent_change_error;
+use crate::plan::initial_sizes::InitialSizes;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
@@ -54,6 +55,7 @@ struct ApplyReconciler<'a> {
     approved: String,
     permit: Permit,
     losses: ClusterLosses,
+    initial_sizes: InitialSizes,
     /// The pools that no stage of this update has changed. Empty if it resumes an approved one.
     unchanged_pools: BTreeSet<String>,
     applied: BTreeSet<String>,
@@ -88,6 +90,7 @@ impl<'a> ApplyReconciler<'a> {
             watch,
             first: Some(staged.observed.clone()),
             is_creation: staged.observed.cluster.is_none(),
+            initial_sizes: InitialSizes::new(&staged.pool_sizes()),
             staged: Some(staged),
             awaited: Awaited::Cluster,
             is_interrupted: false,
@@ -118,7 +121,8 @@ impl<'a> ApplyReconciler<'a> {
         let has_started =
             !self.stages.is_empty() || matches!(proposal.progress, Progress::Resumed { .. });
         limits.check_request(effect, has_started.then_some(&sizes))?;
-        limits.check_nodes_by_name(effect, &self.unchanged_pools)
+        limits.check_nodes_by_name(effect, &self.unchanged_pools)?;
+        self.initial_sizes.check(self.source.name(), &sizes)
     }
 
     /// Waits for `awaited` from now on. Returns whether it has already settled.
@@ -330,7 +334,8 @@ pub(super) fn start_apply(
     source: DocumentRef<'_>,
     options: ApplyOptions,
 ) -> Operation<AppliedCluster> {
-    let ctx = ctx.clone();
+    let mut ctx = ctx.clone();
+    ctx.limits.versions.enable();
     let (document, positions) = source.into_owned();
     Operation::start("apply", ctx.clock.clone(), move |report| async move {
         let source = DocumentRef::from((&document, &positions));

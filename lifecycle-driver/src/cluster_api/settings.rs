@@ -70,7 +70,7 @@ fn add_object(settings: &mut PlannedSettings, pair: &ObjectDiff, templates: &Tem
         }
     }
     if autoscaler_bounds(before).is_some() {
-        settings.allow_any_earlier_value(&format!("{path}/spec/replicas"));
+        settings.mark_as_autoscaled(&format!("{path}/spec/replicas"));
     }
 }
 

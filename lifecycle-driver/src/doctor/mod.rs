@@ -9,11 +9,12 @@ mod sample;
 use std::collections::BTreeSet;
 use std::time::{Duration, Instant};
 
-use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, invoke};
+use sdk_transport::definition::{Answer, Api, CallArgs, Type, find};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 pub use self::assumption::{Finding, Verdict};
+use crate::guarded_requests::read_by_name;
 use crate::problem::none_if_not_found;
 
 /// The oldest MAAS version that this package was tested with.
@@ -145,7 +146,7 @@ async fn call_api_by_name<A: Api>(client: &A, call: &str, keys: Value) -> Result
     let read = |text: &str| {
         serde_json::from_str::<Value>(text).map_err(|error| Error::decode(error.to_string()))
     };
-    match invoke(client.clone(), call, CallArgs::from(keys)).await? {
+    match read_by_name(client, call, CallArgs::from(keys)).await? {
         Answer::Value(text) => read(&text),
         Answer::Elements {
             items, unreadable, ..

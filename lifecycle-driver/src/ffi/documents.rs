@@ -9,10 +9,10 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::any::{AnyDocument, AnyDriver, DocumentKind};
+use super::argument::Argument;
+use crate::any::{AnyDocument, AnyDriver, DocumentKind, Subject};
 use crate::document::{ClusterFile, read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
-use crate::pools::ServiceTargets;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -22,26 +22,35 @@ pub(super) struct DocumentArg {
     /// The source text, for positions in errors.
     text: Option<String>,
     pub(super) file: Option<String>,
+    /// The SDK's type of the value, such as `PoolsDocument` or `ClusterSummary`. Absent for plain data.
+    #[serde(rename = "type")]
+    type_name: Option<String>,
 }
 
 impl DocumentArg {
+    /// Fails if the value is of another kind.
     pub(super) fn parse_as_kind(&self, kind: DocumentKind) -> Result<AnyDocument, Error> {
+        self.classify()?.check_is_document(kind)?;
         let file = self.file.as_deref().unwrap_or("document");
         AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
     }
 
-    pub(super) fn detect_kind(&self) -> DocumentKind {
-        DocumentKind::detect_from_keys(|name| self.fields.get(name).is_some())
+    pub(super) fn classify(&self) -> Result<Argument, Error> {
+        Argument::classify(self.type_name.as_deref(), &self.fields)
     }
 
+    /// The parser of cluster documents reports what is wrong with a value of no kind.
+    pub(super) fn detect_kind(&self) -> DocumentKind {
+        let subject = self.classify().ok().and_then(|argument| argument.subject);
+        subject.map_or(DocumentKind::Cluster, |subject| subject.kind)
+    }
+
+    /// Checks only the kind. A cluster driver reports a document of the other back end with its position.
     pub(super) fn parse_for_driver(&self, driver: &AnyDriver) -> Result<AnyDocument, Error> {
-        let kind = self.detect_kind();
-        self.parse_as_kind(match driver {
-            AnyDriver::Clusters(_) if kind == DocumentKind::Gateway => kind,
-            _ if kind == DocumentKind::Profile => kind,
-            AnyDriver::Pools(_) => DocumentKind::Pools,
-            AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,
-        })
+        let argument = self.classify()?;
+        let kind = argument.kind_or(default_kind(driver));
+        Subject::of_kind(kind).check_managed_by(driver.back_end(), &argument.name)?;
+        self.parse_as_kind(kind)
     }
 
     pub(super) fn parse_cluster(&self) -> Result<ClusterFile, Error> {
@@ -62,39 +71,11 @@ pub(super) enum WatchSource {
     Document(DocumentArg),
 }
 
-/// An existing cluster or set of machine pools, identified by name or by document.
-#[derive(Deserialize)]
-#[serde(untagged)]
-pub(super) enum Target {
-    Name(String),
-    Document(DocumentArg),
-}
-
-impl Target {
-    /// Returns the name, and the document if the caller gave one.
-    pub(super) fn resolve(
-        self,
-        driver: &AnyDriver,
-    ) -> Result<(String, Option<AnyDocument>), Error> {
-        let document = match self {
-            Self::Name(name) => return Ok((name, None)),
-            Self::Document(source) => source.parse_for_driver(driver)?,
-        };
-        Ok((document.name().to_owned(), Some(document)))
-    }
-
-    pub(super) fn profile(self) -> Result<crate::ProfileSelector, Error> {
-        Ok(match self {
-            Self::Name(name) => name.as_str().into(),
-            Self::Document(source) => {
-                (&source.parse_as_kind(DocumentKind::Profile)?.profile()?).into()
-            }
-        })
-    }
-
-    pub(super) fn machines(self, driver: &AnyDriver) -> Result<ServiceTargets, Error> {
-        let (name, document) = self.resolve(driver)?;
-        driver.servers(&name, document.as_ref())
+/// Returns the kind of resource that a name means to a driver.
+pub(super) const fn default_kind(driver: &AnyDriver) -> DocumentKind {
+    match driver {
+        AnyDriver::Pools(_) => DocumentKind::Pools,
+        AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_) => DocumentKind::Cluster,
     }
 }
 

@@ -73,6 +73,7 @@ pub fn call_engine(
                 exclude: args.optional("exclude")?.unwrap_or_default(),
             },
         ),
+        "kind_of" => to_json(&args.required::<DocumentArg>("document")?.detect_kind()),
         "order_documents" => order_documents(&args.required::<Vec<_>>("documents")?),
         "running_world" => {
             let spare_machines = args.optional("spare_machines")?.unwrap_or(0);

@@ -1,10 +1,12 @@
 //! Entry points for the Python and Node bindings: queries and operations by name, with JSON arguments and results.
 
+mod argument;
 mod documents;
 mod engine;
 mod operations;
 mod queries;
 mod sets;
+mod target;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Eligibility, Finding, Plan};
@@ -48,8 +50,8 @@ impl AnyDriver {
     /// Starts the operation called `name` with JSON arguments.
     ///
     /// Every driver has `apply` (document, options), `delete` (name or document), and `service` and `repair` (name or
-    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `force_delete` and
-    /// `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
+    /// document, options). Palette also has `create`, `update`, `abort`, `delete_gateway`, `upgrade_gateway`, `force_delete`
+    /// and `install_gateway` (document, manifest path). Machine pools also have `watch` (document or path).
     ///
     /// `apply` and `delete` also take a set of documents, as `{"documents": […], "options": {…}}`.
     ///
@@ -85,7 +87,7 @@ impl AnyDriver {
     /// | Palette | `preflight`, `preview_update`, `preflight_gateway`, `vendor_installers` | document |
     /// | Palette | `observe` | name or document |
     /// | Palette | `read_back` | list of resources |
-    /// | Palette | `preview_delete_gateway`, `describe_with_patches`, `describe_profile` | name |
+    /// | Palette | `preview_delete_gateway`, `preview_upgrade_gateway`, `describe_with_patches`, `describe_profile` | name |
     /// | Palette | `gateway_question` | answers so far |
     /// | any | `machine_holders` | none |
     /// | machine pools | `list` | none |
@@ -108,6 +110,19 @@ impl AnyDriver {
             Box::pin(queries::run_query(self, name, given))
         }
     }
+}
+
+/// Runs the query `kubeconfig`, and keeps its result secret.
+///
+/// # Errors
+/// Those of [`AnyDriver::ask`].
+pub async fn read_kubeconfig(
+    driver: &AnyDriver,
+    cluster: Value,
+) -> Result<palette_client::Kubeconfig, Error> {
+    let target =
+        json_input::from_value(&cluster).map_err(|error| Error::invalid_input(error.message))?;
+    queries::read_kubeconfig(driver, &target).await
 }
 
 /// Defines the types that the bindings print with their Rust `Display` text.

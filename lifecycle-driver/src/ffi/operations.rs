@@ -9,8 +9,9 @@ use sdk_transport::{Error, input};
 use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
-use super::documents::{DocumentArg, Target, WatchSource, parse_request};
-use crate::any::AnyDriver;
+use super::documents::{DocumentArg, WatchSource, parse_request};
+use super::target::{Resolved, Target};
+use crate::any::{AnyDriver, DocumentKind};
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
 use crate::{ApplyOptions, Operation, SavedPlan, SetPlan, UpdateOptions};
@@ -24,10 +25,11 @@ enum OperationRequest {
     // Palette clusters and gateways.
     Create(DocumentArg),
     Update(DocumentArg, UpdateOptions),
-    DeleteGateway(String),
+    DeleteGateway(Target),
+    UpgradeGateway(Target, ApplyOptions),
     DeleteProfile(Target),
-    Abort(String),
-    ForceDelete(String, String),
+    Abort(Target),
+    ForceDelete(Target, String),
     InstallGateway(DocumentArg, PathBuf),
     // Machine pools.
     Watch(WatchSource),
@@ -168,10 +170,22 @@ fn dispatch(
             let document = source.parse_for_driver(driver)?;
             driver.apply(&document, &options, &manifest)?.into_json()
         }
-        OperationRequest::Delete(target) => {
-            let (name, document) = target.resolve(driver)?;
-            driver.delete(&name, document.as_ref())?.into_json()
-        }
+        OperationRequest::Delete(target) => match target.kind(driver)? {
+            DocumentKind::Gateway => {
+                dispatch(driver, "a gateway", OperationRequest::DeleteGateway(target))?
+            }
+            DocumentKind::Profile => dispatch(
+                driver,
+                "a cluster profile",
+                OperationRequest::DeleteProfile(target),
+            )?,
+            DocumentKind::Cluster | DocumentKind::Pools => {
+                let Resolved { name, driver } = target.resolve(driver)?;
+                driver
+                    .delete(&name, target.pools_document(&driver)?.as_ref())?
+                    .into_json()
+            }
+        },
         OperationRequest::Create(source) => {
             let cluster = source.parse_cluster()?;
             palette()?.create(&cluster, &cluster.positions).into_json()
@@ -182,14 +196,31 @@ fn dispatch(
         OperationRequest::DeleteProfile(target) => {
             palette()?.delete_profile(target.profile()?).into_json()
         }
-        OperationRequest::DeleteGateway(gateway) => palette()?.delete_gateway(&gateway).into_json(),
-        // Cluster API has no separate abort.
-        OperationRequest::Abort(cluster) if matches!(driver, AnyDriver::ClusterApi(_)) => {
-            driver.delete(&cluster, None)?.into_json()
+        OperationRequest::DeleteGateway(target) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            driver.palette(call_name)?.delete_gateway(&name).into_json()
         }
-        OperationRequest::Abort(cluster) => palette()?.abort(&cluster).into_json(),
-        OperationRequest::ForceDelete(cluster, reason) => {
-            palette()?.force_delete(&cluster, &reason).into_json()
+        OperationRequest::UpgradeGateway(target, options) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            driver
+                .palette(call_name)?
+                .upgrade_gateway(&name, &options)
+                .into_json()
+        }
+        OperationRequest::Abort(target) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            match &driver {
+                // Cluster API has no separate abort.
+                AnyDriver::ClusterApi(driver) => driver.delete(&name).into_json(),
+                _ => driver.palette(call_name)?.abort(&name).into_json(),
+            }
+        }
+        OperationRequest::ForceDelete(target, reason) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            driver
+                .palette(call_name)?
+                .force_delete(&name, &reason)
+                .into_json()
         }
         OperationRequest::InstallGateway(source, manifest) => {
             let (gateway, positions) = source.parse_gateway()?;

@@ -1,16 +1,18 @@
 //! Runs a query by name for the bindings.
 
 use lifecycle_core::MachineSet;
+use palette_client::Kubeconfig;
 use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::documents::{DocumentArg, Target, parse_request, to_json};
-use crate::Created;
-use crate::any::AnyDriver;
+use super::documents::{DocumentArg, parse_request, to_json};
+use super::target::{Resolved, Target};
+use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
 use crate::palette::gateway::{GatewayAnswers, vendor_installers};
 use crate::pools::{AdoptOptions, RepairOptions, ServiceOptions};
+use crate::{Created, DeletionPreview, Status};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -18,19 +20,20 @@ enum Query {
     Check(DocumentArg),
     Preview(DocumentArg),
     PreviewDelete(Target),
-    Status(String),
-    Describe(String),
-    Kubeconfig(String),
+    Status(Target),
+    Describe(Target),
+    Kubeconfig(Target),
     MachineHolders,
     // Palette clusters and gateways.
-    DescribeWithPatches(String),
+    DescribeWithPatches(Target),
     DescribeProfile(Target),
     Preflight(DocumentArg),
     PreviewUpdate(DocumentArg),
     Observe(Target),
     ReadBack(Created),
     PreflightGateway(DocumentArg),
-    PreviewDeleteGateway(String),
+    PreviewDeleteGateway(Target),
+    PreviewUpgradeGateway(Target),
     GatewayQuestion(GatewayAnswers),
     VendorInstallers(DocumentArg),
     // Machine pools, or the workers of a cluster.
@@ -38,19 +41,19 @@ enum Query {
     PreviewRepair(Target, RepairOptions),
     // Machine pools.
     List,
-    Get(String),
+    Get(Target),
     StatusOfDocument(DocumentArg),
     Adopt(DocumentArg, AdoptOptions),
     PreviewAdopt(DocumentArg, AdoptOptions),
-    Disown(String, Vec<String>),
-    PreviewDisown(String, Vec<String>),
-    Remove(String, String),
-    Readmit(String, String),
+    Disown(Target, Vec<String>),
+    PreviewDisown(Target, Vec<String>),
+    Remove(Target, String),
+    Readmit(Target, String),
     BeginMaintenance(MachineSet),
     EndMaintenance(MachineSet),
-    Pause(String),
-    Resume(String),
-    Scale(String, Option<String>, u32),
+    Pause(Target),
+    Resume(Target),
+    Scale(Target, Option<String>, u32),
     CheckManifests(DocumentArg),
 }
 
@@ -70,16 +73,24 @@ pub(super) async fn run_query(
             to_json(&driver.preview(&source.parse_for_driver(driver)?).await?)
         }
         Query::PreviewDelete(target) => {
-            let (name, document) = target.resolve(driver)?;
-            to_json(&driver.preview_delete(&name, document.as_ref()).await?)
+            to_json(&preview_deletion(driver, &target, target.kind(driver)?).await?)
         }
-        Query::Status(name) => to_json(&driver.status(&name).await?),
-        Query::Describe(name) => match driver {
-            AnyDriver::Pools(driver) => to_json(&driver.describe(&name).await?),
-            _ => to_json(&driver.describe(&name).await?),
-        },
-        Query::DescribeWithPatches(name) => {
-            to_json(&palette()?.describe_with_patches(&name).await?)
+        Query::Status(target) => to_json(&read_status(driver, &target).await?),
+        Query::Describe(target) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            match &driver {
+                AnyDriver::Pools(driver) => to_json(&driver.describe(&name).await?),
+                _ => to_json(&driver.describe(&name).await?),
+            }
+        }
+        Query::DescribeWithPatches(target) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            to_json(
+                &driver
+                    .palette(&call_name)?
+                    .describe_with_patches(&name)
+                    .await?,
+            )
         }
         Query::DescribeProfile(target) => to_json(
             &palette()?
@@ -87,7 +98,7 @@ pub(super) async fn run_query(
                 .await?
                 .document,
         ),
-        Query::Kubeconfig(cluster) => to_json(&driver.kubeconfig(&cluster).await?.expose()),
+        Query::Kubeconfig(target) => to_json(&read_kubeconfig(driver, &target).await?.expose()),
         Query::Preflight(source) => {
             let cluster = source.parse_cluster()?;
             to_json(&palette()?.preflight(&cluster, &cluster.positions).await)
@@ -95,20 +106,31 @@ pub(super) async fn run_query(
         Query::PreviewUpdate(source) => {
             to_json(&palette()?.preview_update(&source.parse_cluster()?).await?)
         }
-        Query::Observe(Target::Name(cluster)) => {
-            let document = driver.describe(&cluster).await?;
-            to_json(&palette()?.observe(&document).await?)
-        }
-        Query::Observe(Target::Document(source)) => {
-            to_json(&palette()?.observe(&*source.parse_cluster()?).await?)
+        Query::Observe(target) => {
+            let Resolved { name, driver } = target.resolve(driver)?;
+            let palette = driver.palette(&call_name)?;
+            let document = match target.document(DocumentKind::Cluster)? {
+                Some(document) => document.cluster()?.document,
+                None => palette.describe(&name).await?,
+            };
+            to_json(&palette.observe(&document).await?)
         }
         Query::ReadBack(created) => to_json(&palette()?.read_back(&created).await?),
         Query::PreflightGateway(source) => {
             let (gateway, positions) = source.parse_gateway()?;
             to_json(&palette()?.preflight_gateway(&gateway, &positions).await)
         }
-        Query::PreviewDeleteGateway(gateway) => {
-            to_json(&palette()?.preview_delete_gateway(&gateway).await?)
+        Query::PreviewDeleteGateway(target) => {
+            to_json(&preview_deletion(driver, &target, DocumentKind::Gateway).await?)
+        }
+        Query::PreviewUpgradeGateway(target) => {
+            let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+            to_json(
+                &driver
+                    .palette(&call_name)?
+                    .preview_upgrade_gateway(&name)
+                    .await?,
+            )
         }
         Query::GatewayQuestion(answers) => to_json(&palette()?.gateway_question(&answers).await?),
         Query::VendorInstallers(source) => {
@@ -130,25 +152,41 @@ pub(super) async fn run_query(
                 .preview_adopt(&source.parse_for_driver(driver)?.pools()?, &options)
                 .await?,
         ),
-        Query::Disown(name, machines) => to_json(&pools()?.disown(&name, machines).await?),
-        Query::PreviewDisown(name, machines) => {
-            to_json(&pools()?.preview_disown(&name, machines).await?)
-        }
+        Query::Disown(target, machines) => to_json(
+            &pools()?
+                .disown(&target.resolve(driver)?.name, machines)
+                .await?,
+        ),
+        Query::PreviewDisown(target, machines) => to_json(
+            &pools()?
+                .preview_disown(&target.resolve(driver)?.name, machines)
+                .await?,
+        ),
         Query::List => to_json(&pools()?.list().await?),
         Query::StatusOfDocument(source) => {
             let file = source.parse_for_driver(driver)?.pools()?;
             to_json(&pools()?.status_with_checks(&file).await?)
         }
-        Query::Get(name) => to_json(&pools()?.get(&name).await?),
-        Query::Remove(name, machine) => to_json(&pools()?.remove(&name, &machine).await?),
-        Query::Readmit(name, machine) => to_json(&pools()?.readmit(&name, &machine).await?),
+        Query::Get(target) => to_json(&pools()?.get(&target.resolve(driver)?.name).await?),
+        Query::Remove(target, machine) => to_json(
+            &pools()?
+                .remove(&target.resolve(driver)?.name, &machine)
+                .await?,
+        ),
+        Query::Readmit(target, machine) => to_json(
+            &pools()?
+                .readmit(&target.resolve(driver)?.name, &machine)
+                .await?,
+        ),
         Query::BeginMaintenance(set) => to_json(&pools()?.begin_maintenance(&set).await?),
         Query::EndMaintenance(set) => to_json(&pools()?.end_maintenance(&set).await?),
-        Query::Pause(name) => to_json(&pools()?.pause(&name).await?),
-        Query::Resume(name) => to_json(&pools()?.resume(&name).await?),
-        Query::Scale(name, pool, size) => {
-            to_json(&pools()?.scale(&name, pool.as_deref(), size).await?)
-        }
+        Query::Pause(target) => to_json(&pools()?.pause(&target.resolve(driver)?.name).await?),
+        Query::Resume(target) => to_json(&pools()?.resume(&target.resolve(driver)?.name).await?),
+        Query::Scale(target, pool, size) => to_json(
+            &pools()?
+                .scale(&target.resolve(driver)?.name, pool.as_deref(), size)
+                .await?,
+        ),
         Query::PreviewService(target, options, hooks) => {
             // No hook is called, but the preview depends on which hooks exist.
             let (servers, _hook_requests, _hook_replies) =
@@ -163,4 +201,49 @@ pub(super) async fn run_query(
             to_json(&check(&pools()?.context.maas, &cluster, &cluster.positions).await)
         }
     }
+}
+
+async fn preview_deletion(
+    driver: &AnyDriver,
+    target: &Target,
+    kind: DocumentKind,
+) -> Result<DeletionPreview, Error> {
+    let Resolved { name, driver } = target.resolve_as(kind, driver)?;
+    match kind {
+        DocumentKind::Gateway => {
+            driver
+                .palette("a gateway")?
+                .preview_delete_gateway(&name)
+                .await
+        }
+        DocumentKind::Profile => {
+            driver
+                .palette("a cluster profile")?
+                .preview_delete_profile(target.profile()?)
+                .await
+        }
+        DocumentKind::Cluster | DocumentKind::Pools => {
+            driver
+                .preview_delete(&name, target.pools_document(&driver)?.as_ref())
+                .await
+        }
+    }
+}
+
+async fn read_status(driver: &AnyDriver, target: &Target) -> Result<Status, Error> {
+    if target.kind(driver)? == DocumentKind::Gateway {
+        let Resolved { name, driver } = target.resolve_as(DocumentKind::Gateway, driver)?;
+        return driver.palette("a gateway")?.gateway_status(&name).await;
+    }
+
+    let Resolved { name, driver } = target.resolve(driver)?;
+    driver.status(&name).await
+}
+
+pub(super) async fn read_kubeconfig(
+    driver: &AnyDriver,
+    target: &Target,
+) -> Result<Kubeconfig, Error> {
+    let Resolved { name, driver } = target.resolve(driver)?;
+    driver.kubeconfig(&name).await
 }

@@ -165,6 +165,9 @@ pub(crate) struct Effect {
     /// The rest of the saved plan: its target and allocations, and deleted resources other than machines.
     pub(crate) base: SavedPlan,
     pub(crate) settings: PlannedSettings,
+    /// The fingerprints of the other versions of a pools document that its members record. MAAS does not store the pools'
+    /// settings, so a new fingerprint is the only sign that another user has changed them.
+    pub(crate) other_documents: BTreeSet<String>,
     /// Absent if the servers offer no key for the plan's digests.
     pub(super) key: Option<DigestKey>,
     /// The fingerprint of the document in the plans of earlier releases, if it can differ from that in `base`.
@@ -184,6 +187,7 @@ impl Effect {
         Self {
             base,
             settings: PlannedSettings::default(),
+            other_documents: BTreeSet::new(),
             key: None,
             former_fingerprint: None,
             unrequested: Unrequested::default(),

@@ -8,6 +8,7 @@
 
 pub(crate) mod assessment;
 pub(crate) mod effect;
+mod opening_plan;
 pub(crate) mod proposal;
 pub(crate) mod protections;
 pub(crate) mod repave;

@@ -12,8 +12,8 @@ use crate::problem::{problems_from_error, problems_to_error};
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Permit(());
 
-/// Allows only the requests that end an interrupted step: powering on, uncordoning, hiding kept disks and removing a
-/// fence. They take no machine down, so they need no verdict.
+/// Allows only the requests that end an interrupted step: powering on, uncordoning, hiding kept disks, removing a fence
+/// and aborting a test or an erasure. They take no machine down, so they need no verdict.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RecoveryPermit;
 
@@ -33,6 +33,8 @@ pub(crate) struct Verdict {
     too_many_lost: Option<Error>,
     /// The changes that the saved plan does not cover.
     unplanned: Vec<String>,
+    /// The changes that the opening plan of the run has not shown.
+    unshown: Vec<String>,
     missing_approval: Option<Error>,
     /// Objections that do not stop this caller.
     pub(crate) warnings: Vec<Problem>,
@@ -86,10 +88,26 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
         wrong_plan,
         too_many_lost: check_limit("nothing was changed"),
         unplanned,
+        unshown: find_unshown(proposal, limits),
         missing_approval: repave.and_then(|repave| repave.check(effect, consent.unapproved).err()),
         warnings,
         limit_warning: check_limit("applying this plan will fail")
             .map(|error| Problem::from_error(&error).into_warning()),
+    }
+}
+
+/// A saved plan with settings takes the place of the opening plan.
+fn find_unshown(proposal: &Proposal, limits: &OperationLimits) -> Vec<String> {
+    let has_saved_settings = limits
+        .agreement
+        .as_ref()
+        .is_some_and(|saved| saved.settings().is_some());
+    let writes_settings = !matches!(proposal.progress, Progress::Idle | Progress::OpenEnded);
+    match &limits.opening_plan {
+        Some(opening) if writes_settings && !has_saved_settings => {
+            proposal.effect.describe_changes_since(opening)
+        }
+        _ => Vec::new(),
     }
 }
 
@@ -153,8 +171,9 @@ impl Verdict {
             Progress::Resumed { .. } => "changes that were already requested continue",
             _ => "nothing was changed",
         };
-        let unplanned = (!self.unplanned.is_empty())
-            .then(|| plan_changed_error(&proposal.effect.base.name, &self.unplanned, consequence));
+        let excess = [self.unplanned, self.unshown].concat();
+        let unplanned = (!excess.is_empty())
+            .then(|| plan_changed_error(&proposal.effect.base.name, &excess, consequence));
 
         let objections = [
             self.wrong_plan,

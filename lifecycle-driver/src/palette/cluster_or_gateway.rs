@@ -84,7 +84,7 @@ macro_rules! gateway_document {
                 let (context, $gateway) = (&driver.context, self);
                 let manifest = context.gateway_manifest.clone();
                 let manifest = manifest.unwrap_or_else(|| DEFAULT_MANIFEST.into());
-                start_gateway_install(context, self, $positions, manifest, options.into())
+                start_gateway_install("apply", context, self, $positions, manifest, options.into())
             }
         }
     };

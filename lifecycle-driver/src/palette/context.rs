@@ -86,6 +86,8 @@ pub(crate) struct Context {
     pub(crate) ignores_validation: bool,
     pub(crate) stored_forms: FoundForms,
     pub(crate) digest_key: CachedKey,
+    /// The UID of the listed cluster that the caller has passed in place of a name.
+    pub(crate) listed_uid: Option<String>,
 }
 
 impl Context {
@@ -107,19 +109,23 @@ impl Context {
             written_profiles: Vec::new(),
             forecast: Forecast::default(),
             ignores_validation: false,
+            listed_uid: None,
             digest_key: CachedKey::default(),
             stored_forms: FoundForms::default(),
         }
     }
 
-    /// Returns the context for one operation, which lists its resource pools once and then follows MAAS events.
-    pub(crate) fn with_machine_cache(&self) -> Self {
-        Self {
+    /// Returns the context for one operation, which lists its resource pools once and then follows MAAS events, and which
+    /// keeps the versions that it selects.
+    pub(crate) fn for_operation(&self) -> Self {
+        let mut context = Self {
             machine_cache: MachineListCache::enabled(),
             planned_profiles: Vec::new(),
             stored_forms: FoundForms::default(),
             ..self.clone()
-        }
+        };
+        context.limits.versions.enable();
+        context
     }
 
     pub(crate) fn ignoring_validation(mut self, ignore: bool) -> Self {

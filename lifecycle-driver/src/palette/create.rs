@@ -7,7 +7,7 @@ use call_definitions::data;
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Plan, PreviewOptions, Request, admit, duration_text, preview};
 use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
-use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
+use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::cloud_account::{find_mismatch, new_account_credentials};
 use super::context::Context;
@@ -23,6 +23,7 @@ use super::profiles::requests::{confirm_records, published_copy};
 use super::project::find_cluster_and_project;
 use super::reconciler::UpdateReconciler;
 use super::repave::Approval;
+use super::sections::cluster_settings::reject_other_back_end;
 use super::sections::namespaces::describe_new_namespace;
 use super::sections::profile::addon_change;
 use super::sections::role_bindings::describe_new_grants;
@@ -177,9 +178,10 @@ pub(crate) fn start_cluster_creation(
     context: &Context,
     source: DocumentRef<'_>,
 ) -> Operation<CreatedCluster> {
-    let context = context.with_machine_cache();
+    let context = context.for_operation();
     let (document, positions) = source.into_owned();
     Operation::start("create", context.clock.clone(), |report| async move {
+        reject_other_back_end((&document, &positions).into())?;
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         let (uid, permit) = submit_new_cluster(
             &context,
@@ -203,6 +205,7 @@ pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Op
     let context = context.clone();
     let (document, positions) = source.into_owned();
     Operation::start("submit", context.clock.clone(), |report| async move {
+        reject_other_back_end((&document, &positions).into())?;
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         submit_new_cluster(
             &context,
@@ -477,7 +480,8 @@ async fn send_create_cluster(
     report.add_created_resource(Resource::cluster(name, Some(uid.clone())));
     report.set_resume_hint(format!(
         "Palette is still creating cluster \"{name}\"; run {} with the same document to wait for it",
-        Suggestion::Update));
+        report.resuming_call()
+    ));
 
     wait_until_readable(context, &uid).await;
     if let Ok(profiles) = &inventory.profiles {

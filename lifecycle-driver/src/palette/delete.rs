@@ -327,9 +327,14 @@ async fn delete_existing_cluster(
         }
     };
     report.announce_step(message).await;
+    let call = match mode {
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => Suggestion::Delete,
+        DeletionMode::Abort => Suggestion::Method("abort"),
+        DeletionMode::Force { .. } => Suggestion::Method("force_delete"),
+    };
     report.set_resume_hint(format!(
         "Palette is still deleting cluster \"{name}\"; run {} again to wait for it and clean up",
-        Suggestion::Delete.for_object(name)
+        call.for_object(name)
     ));
 
     let cluster = Resource::cluster(name, Some(found.uid.clone()));

@@ -5,11 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::spec::{ClusterDocument, Rebuild, worker_pack_values};
 use lifecycle_core::{ClusterSpec, Code, Version, World};
 use palette_client::{ClusterHandle, Gateway, Pack, PackLayer};
-use sdk_transport::{Message, Suggestion};
+use sdk_transport::Message;
 use serde_json::json;
 
 use super::context::Context;
-use super::gateway::is_gateway_cluster;
 use super::inventory::BackupLocation;
 use super::profiles::ObservedProfiles;
 use super::profiles::values::changed_paths;
@@ -71,6 +70,8 @@ impl ClusterDiff {
             PoolSize {
                 name: name.clone(),
                 current: pool.size,
+                max_size: pool.max_size,
+                is_deleted: self.target.pool(name).is_none(),
                 desired,
                 is_replaced,
                 replaced_nodes: replaced.map(|node| node.uid.clone()).collect(),
@@ -395,11 +396,7 @@ impl UpdateSender<'_> {
     pub(crate) async fn announce_step(&self, message: impl Into<String>) {
         self.report.announce_step(message).await;
         let name = &self.document.name;
-        let call = if is_gateway_cluster(self.document) {
-            Suggestion::InstallGateway
-        } else {
-            Suggestion::Update
-        };
+        let call = self.report.resuming_call();
         self.report.set_resume_hint(format!(
             "Palette continues to update \"{name}\": run {call} with the same document to wait for it"
         ));

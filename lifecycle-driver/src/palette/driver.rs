@@ -26,6 +26,8 @@ use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway};
 use super::gateway::preview::assess_gateway;
+use super::gateway::upgrade::start_gateway_upgrade;
+use super::gateway::upgrade_plan::GatewayUpgrade;
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
@@ -609,7 +611,14 @@ impl Driver {
         manifest: impl Into<PathBuf>,
     ) -> Operation<InstalledGateway> {
         let options = UpdateOptions::default();
-        start_gateway_install(&self.context, gateway, positions, manifest.into(), options)
+        start_gateway_install(
+            "install_gateway",
+            &self.context,
+            gateway,
+            positions,
+            manifest.into(),
+            options,
+        )
     }
 
     /// Applies a gateway document with separate positions. Prefer [`Driver::apply`], which does the same.
@@ -625,7 +634,14 @@ impl Driver {
         options: &ApplyOptions,
     ) -> Operation<InstalledGateway> {
         let options = options.into();
-        start_gateway_install(&self.context, gateway, positions, manifest.into(), options)
+        start_gateway_install(
+            "apply",
+            &self.context,
+            gateway,
+            positions,
+            manifest.into(),
+            options,
+        )
     }
 
     /// Returns the plan for [`Driver::resize_gateway`], without changing anything.
@@ -645,6 +661,33 @@ impl Driver {
     #[doc(hidden)]
     pub fn resize_gateway(&self, name: &str, size: u32) -> Operation<AppliedCluster> {
         start_gateway_resize(&self.context, name, size)
+    }
+
+    /// Returns the plan for [`upgrade_gateway`](Self::upgrade_gateway). Changes nothing.
+    ///
+    /// # Errors
+    /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and errors of the API clients. Problems that prevent the upgrade are
+    /// the preview's blockers.
+    pub fn preview_upgrade_gateway<'a>(
+        &'a self,
+        name: &'a str,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(async move {
+            let upgrade = GatewayUpgrade::observe(&self.context, name).await?;
+            Ok(upgrade.assess().await?.preview)
+        })
+    }
+
+    /// Installs the updates that Palette offers for a gateway, and waits until its nodes are replaced. Repeat the call to
+    /// resume an interrupted upgrade.
+    ///
+    /// The call is your approval to replace the nodes, so `options` only decide whether it starts despite blockers.
+    ///
+    /// # Errors
+    /// Fails before any change if one of the gateway's machines is locked or in maintenance, if no spare machine is free,
+    /// or if the upgrade exceeds [`max_lost`](Self::max_lost) or the [`plan`](Self::plan).
+    pub fn upgrade_gateway(&self, name: &str, options: &ApplyOptions) -> Operation<AppliedCluster> {
+        start_gateway_upgrade(&self.context, name, options.into())
     }
 
     /// Returns the current state, nodes and machines of a gateway. A gateway that is still registering has no nodes.

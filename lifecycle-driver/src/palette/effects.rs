@@ -10,6 +10,7 @@ use super::diff::ChangeSet;
 use super::inventory::PaletteInventory;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::settings::profile_settings;
+use super::sections::node_pool_spec::autoscaling_bounds;
 use super::stored_cluster::{ClusterState, StoredCluster, is_deletion_started};
 use crate::gate::{Cause, Effect, PoolChange, Target};
 use crate::plan::digest::DigestKey;
@@ -86,11 +87,12 @@ impl Update<'_> {
             if self
                 .stored
                 .pool(&pool.id)
-                .is_some_and(|stored| stored.max_size.is_some_and(|size| size > 0))
+                .and_then(autoscaling_bounds)
+                .is_some()
             {
                 effect
                     .settings
-                    .allow_any_earlier_value(&format!("pools/{}/size", pool.id));
+                    .mark_as_autoscaled(&format!("pools/{}/size", pool.id));
             }
             if self.changes.replaced_twice.contains(&pool.id) {
                 effect.add_repeated_replacements(&pool.id, pool.size);

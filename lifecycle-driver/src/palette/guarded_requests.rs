@@ -7,8 +7,8 @@
 use palette_client::{
     CloudAccountHandle, CloudConfigHandle, ClusterHandle, ClusterOptions, Clusters,
     GatewayConfigOptions, GatewayHandle, MaasConfigOptions, NamespaceLimits, NamespaceOptions,
-    NamespacesOptions, NodePoolHandle, NodePoolOptions, ProfileValuesOptions, ProfilesOptions,
-    RbacsOptions,
+    NamespacesOptions, NodePoolHandle, NodePoolOptions, OsPatchPolicy, ProfileValuesOptions,
+    ProfilesOptions, RbacsOptions,
 };
 use sdk_transport::Error;
 
@@ -32,6 +32,7 @@ requests! {
     update_profiles = ClusterHandle.update_profiles(options: &ProfilesOptions) -> ();
     remove_profiles = ClusterHandle.remove_profiles(uids: &[String]) -> ();
     update_variables = ClusterHandle.update_variables(profiles: &[ProfileValuesOptions]) -> ();
+    set_os_patch_policy = ClusterHandle.set_os_patch_policy(options: &OsPatchPolicy) -> ();
     update_config = CloudConfigHandle.update(options: &MaasConfigOptions) -> ();
     create_pool = CloudConfigHandle.create_node_pool(options: &NodePoolOptions) -> String;
     update_pool = NodePoolHandle.update(options: &NodePoolOptions) -> ();
@@ -40,6 +41,7 @@ requests! {
     delete_account = CloudAccountHandle.delete() -> ();
     install_gateway = GatewayHandle.create_config(options: &GatewayConfigOptions) -> String;
     update_gateway = GatewayHandle.update_config(options: &GatewayConfigOptions) -> ();
+    upgrade_gateway = GatewayHandle.apply_updates() -> u32;
     reset_gateway = GatewayHandle.reset() -> ();
     delete_gateway = GatewayHandle.delete() -> ();
     replace_role_bindings = ClusterHandle.replace_rbacs(options: &RbacsOptions) -> ();

@@ -2,7 +2,6 @@
 
 use lifecycle_core::Code;
 use lifecycle_core::spec::{BackupPolicy, ClusterDocument};
-use maas_client::Method;
 use palette_client::{Client, CloudAccount, CloudAccountFilter, Gateway, User};
 use sdk_transport::Error;
 
@@ -11,6 +10,7 @@ use super::optional_routes::is_route_unavailable;
 use super::profiles::ObservedProfiles;
 use super::profiles::lookup::resolve_profiles;
 use super::stored_cluster::{ClusterMatch, find_cluster, string_or_empty};
+use crate::guarded_requests::read_path;
 use crate::problem::{Problem, did_you_mean_hint};
 
 /// The Palette resources for one document. Each has its own result, so one failure does not hide the others.
@@ -151,9 +151,7 @@ pub(crate) async fn list_backup_locations(
     if document.features.backup_policy.is_none() {
         return Ok(Vec::new());
     }
-    let response = palette
-        .call(Method::GET, "/v1/users/assets/locations", &[], None)
-        .await?;
+    let response = read_path(palette, "/v1/users/assets/locations").await?;
     let items = response["items"].as_array().cloned().unwrap_or_default();
     let locations = items.iter().map(|item| BackupLocation {
         uid: string_or_empty(&item["metadata"]["uid"]),

@@ -24,6 +24,7 @@ mod machine_claims;
 mod machine_maintenance;
 mod optional_routes;
 mod plan;
+mod pool_edit;
 mod preflight;
 mod preview;
 mod profile_document;

@@ -29,6 +29,7 @@ use super::profiles::settings::resolved_versions;
 use super::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use super::project::find_cluster_and_project;
 use super::repave::fetch_repave_reasons;
+use super::sections::cluster_settings::reject_other_back_end;
 use super::sections::collections::{fetch_namespaces, fetch_role_bindings};
 use super::sections::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use super::sections::node_pools::keep_current_autoscaled_sizes;
@@ -607,6 +608,7 @@ pub(crate) async fn fetch_planning_input(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<World, Error> {
+    reject_other_back_end(document.into())?;
     let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
     if let Some(observed) = observed {
         let observed = observe_cluster(&scoped, document, &observed.uid).await?;

@@ -290,7 +290,7 @@ fn check_cluster_name(document: &ClusterDocument, inventory: &PaletteInventory) 
         Ok(Some(cluster)) => {
             let hint = message![
                 "choose another name, or use ",
-                Suggestion::Update,
+                Suggestion::Apply,
                 " to update the existing cluster"
             ];
             name_in_use(format!("cluster \"{name}\" already exists"))

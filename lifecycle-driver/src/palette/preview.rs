@@ -9,6 +9,7 @@ use super::create::plan_creation;
 use super::diff::ClusterDiff;
 use super::plan::{blockers_with_source_positions, build_update_plan};
 use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
+use super::sections::cluster_settings::reject_other_back_end;
 use super::stored_cluster::ClusterState;
 use super::update_goal::{UpdateGoal, is_adding_nodes};
 use super::update_proposal::ProposedUpdate;
@@ -27,6 +28,10 @@ pub(crate) fn assess_apply<'a>(
 ) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
     Box::pin(async move {
         let name = source.name();
+        if let Err(error) = reject_other_back_end(source) {
+            return Ok(Assessment::rejected(name, error));
+        }
+
         let (scoped, found) = find_cluster_and_project(context, name).await?;
         let mut assessed = match found {
             Some(found) if found.state() == ClusterState::Deleting => {

@@ -34,7 +34,26 @@ struct OtherScopes {
     has_hidden_tenant_cluster: bool,
 }
 
+/// A listed cluster may be in another project, or may have been replaced by a new cluster of its name.
 async fn locate_cluster(
+    context: &Context,
+    name: &str,
+    others: &mut OtherScopes,
+) -> Result<(Context, Option<ClusterMatch>), Error> {
+    let (scoped, found) = search_scopes(context, name, others).await?;
+    if let Some((listed, found)) = context.listed_uid.as_ref().zip(found.as_ref())
+        && *listed != found.uid
+    {
+        let message =
+            format!("cluster \"{name}\" is not the listed cluster, whose UID is {listed}");
+        return Err(Error::new(ErrorKind::StateConflict, message)
+            .with_evidence("UID of the cluster with this name", &found.uid)
+            .with_hint("list the clusters again, in the project of the driver's Palette client"));
+    }
+    Ok((scoped, found))
+}
+
+async fn search_scopes(
     context: &Context,
     name: &str,
     others: &mut OtherScopes,

@@ -17,15 +17,14 @@ use super::repave::{
 use super::sections::node_pools::delete_removed_pools;
 use super::sections::send_update_request;
 use super::stored_cluster::StoredCluster;
-use super::stored_cluster::{
-    ClusterState, describe_unmet_conditions, is_missing_cloud_config_error,
-};
+use super::stored_cluster::{ClusterState, is_missing_cloud_config_error};
 use super::stored_forms::{ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict};
 use super::update_goal::UpdateGoal;
 use super::update_proposal::locate_protections;
 use super::watch::ClusterWatch;
 use crate::gate::Permit;
 use crate::plan::diff::concurrent_change_error;
+use crate::plan::initial_sizes::InitialSizes;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
@@ -56,6 +55,7 @@ pub(crate) struct UpdateReconciler<'a> {
     source: DocumentRef<'a>,
     pub(crate) approval: Approval,
     losses: ClusterLosses,
+    initial_sizes: InitialSizes,
     /// The pools that have received no new nodes from this update. Empty if it resumes an approved one.
     unchanged_pools: BTreeSet<String>,
     pub(crate) watch: ClusterWatch<'a>,
@@ -128,6 +128,7 @@ impl<'a> UpdateReconciler<'a> {
 
         Self {
             approval,
+            initial_sizes: InitialSizes::new(&pools),
             losses: ClusterLosses::new(limit, planned, in_use, pools),
             unchanged_pools: if diff.resumes_approved_repave() {
                 BTreeSet::new()
@@ -192,6 +193,7 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             recorder: FiguresRecorder::new(source.name(), status),
             losses: ClusterLosses::default(),
+            initial_sizes: InitialSizes::default(),
             unchanged_pools: BTreeSet::new(),
             context,
             source,
@@ -411,7 +413,9 @@ impl<'a> UpdateReconciler<'a> {
 
         let current = has_started.then(|| final_diff.pool_sizes());
         limits.check_request(&final_diff.effect, current.as_deref())?;
-        limits.check_nodes_by_name(&final_diff.effect, &self.unchanged_pools)
+        limits.check_nodes_by_name(&final_diff.effect, &self.unchanged_pools)?;
+        self.initial_sizes
+            .check(self.source.name(), &final_diff.pool_sizes())
     }
 
     fn record_changed_pools(&mut self, requested: &ClusterDiff) {
@@ -550,18 +554,7 @@ impl Reconciler for UpdateReconciler<'_> {
 
     fn plan(&mut self, observation: UpdateObservation) -> Result<Next<UpdateStep>, Error> {
         let status = &observation.status;
-        match ClusterState::from_status(status) {
-            ClusterState::Deleting | ClusterState::Deleted => {
-                return Err(self
-                    .watch
-                    .failure_error("another user or process deleted the cluster"));
-            }
-            // Palette retries failed conditions indefinitely, but never leaves this state.
-            ClusterState::Error => {
-                return Err(self.watch.failure_error(&describe_unmet_conditions(status)));
-            }
-            ClusterState::Creating | ClusterState::Running | ClusterState::Other => {}
-        }
+        self.watch.fail_if_ended(status)?;
         self.watch.fail_if_readiness_is_unknown()?;
 
         let Some(plan) = observation.plan else {
@@ -612,6 +605,8 @@ impl Reconciler for UpdateReconciler<'_> {
                 return Ok(Next::Execute(UpdateStep::RecordForms(forms, new)));
             }
             Verdict::Repeat if self.has_sent_changes => {
+                self.initial_sizes
+                    .check(self.source.name(), &final_diff.pool_sizes())?;
                 let step = UpdateStep::RepeatChanges(Box::new(plan.diff));
                 return Ok(Next::Execute(step));
             }

@@ -4,23 +4,21 @@ use std::collections::BTreeMap;
 use std::ops::ControlFlow;
 
 use lifecycle_core::spec::fingerprint;
-use lifecycle_core::{Code, Plan, Request, admit, can_resize_gateway};
+use lifecycle_core::{PoolSpec, can_resize_gateway};
 use palette_client::NodePool;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry};
 use tokio::sync::Mutex;
 
 use super::account_key::check_account_key;
 use super::awaited::Expectation;
 use super::context::Context;
 use super::gateway::resize::{single_route_warning, update_gateway_pool};
-use super::inventory::list_gateways;
 use super::machine_maintenance::read_protections;
+use super::pool_edit::plan_pool_edit;
 use super::project::find_cluster_or_fail;
 use super::sections::node_pool_spec::{autoscaling_bounds, gb_to_gib};
 use super::sections::paused_cluster_problem;
-use super::stored_cluster::{
-    ClusterState, StoredCluster, describe_unmet_conditions, fetch_cluster,
-};
+use super::stored_cluster::{ClusterState, StoredCluster, fetch_cluster};
 use super::update::build_apply_result;
 use super::validation::overridable;
 use super::watch::{
@@ -28,14 +26,10 @@ use super::watch::{
 };
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Assessment, Consent, Effect, PoolChange, Proposal, Target};
-use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{list_candidate_machines, list_resource_pools};
-use crate::plan::plan_update;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
 use crate::status::count;
-use crate::status::planning_input::EngineInput;
 use crate::{
     AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, SavedPlan, Status,
 };
@@ -196,7 +190,15 @@ impl Resize {
             proposal
                 .blockers
                 .extend(paused_cluster_problem(&self.stored));
-            preview.plan = self.run_engine(&mut proposal).await?;
+            let resize = |pool: &mut PoolSpec| {
+                if pool.id == self.pool {
+                    pool.size = self.size;
+                }
+            };
+            preview.plan = plan_pool_edit(context, &self.stored, resize, &mut proposal).await?;
+            proposal
+                .blockers
+                .extend(plan_blocking_problems(&preview.plan));
 
             let key = Box::pin(check_account_key(context, &self.stored.account)).await;
             match key.map(|problem| problem.with_path("")) {
@@ -208,56 +210,6 @@ impl Resize {
         }
 
         Ok(Assessment::of_cluster(preview, proposal, &context.limits))
-    }
-
-    /// Returns the engine's plan. Adds its blockers and the reserved machines to the proposal.
-    async fn run_engine(&self, proposal: &mut Proposal) -> Result<Plan, Error> {
-        let context = &self.context;
-        let maas = &self.context.maas;
-        let (gateways, resource_pools) =
-            tokio::try_join!(list_gateways(&context.palette), list_resource_pools(maas))?;
-        let gateway = gateways
-            .iter()
-            .find(|gateway| self.stored.gateway_uid.as_ref() == Some(&gateway.metadata.uid));
-        let mut spec = self.stored.to_cluster_spec();
-        spec.pcg_id = gateway.map(|gateway| gateway.metadata.name.clone());
-        let mut target = spec.clone();
-        let pools = target.control_plane.iter_mut().chain(&mut target.workers);
-        for pool in pools.filter(|pool| pool.id == self.pool) {
-            pool.size = self.size;
-        }
-        let machines = list_candidate_machines(
-            maas,
-            &target,
-            &resource_pools,
-            &Default::default(),
-            &context.forecast,
-        )
-        .await?;
-        // The paths would refer to a document, which a resize does not have.
-        let reserved = check_reservations(&target, &machines).into_iter();
-        proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
-
-        // Listing a large region takes long enough for the engine to reject the status as stale.
-        let status = poll_status_once(context, &self.stored.name, &self.stored).await?;
-        let world = context.build_planning_input(EngineInput {
-            spec: Some(&spec),
-            status: Some(&status),
-            machines: Some(machines),
-            gateways: &gateways,
-            ..EngineInput::default()
-        });
-        let mut plan = Plan::default();
-        match admit(&Request::update(target.clone()), &world) {
-            // The resize waits until the cluster is running.
-            Err(refusal) if refusal.code == Code::UpdateWhileProvisioning => {}
-            Err(refusal) => proposal.reject(plan_rejection_to_error(refusal)),
-            Ok(_) => {
-                plan = plan_update(&world, target);
-                proposal.blockers.extend(plan_blocking_problems(&plan));
-            }
-        }
-        Ok(plan)
     }
 
     /// Palette chooses which nodes to remove, so every machine of a shrinking pool is a candidate.
@@ -317,7 +269,7 @@ impl Resize {
                 permit.update_pool(&handle, &options).await?;
             }
             report.set_resume_hint(format!(
-                "Palette continues to scale pool \"{pool}\" in the background"
+                "Palette continues to scale pool \"{pool}\" in the background; repeat {Retry} to wait for it"
             ));
         }
 
@@ -349,16 +301,11 @@ impl Resize {
         let poll = || async {
             let mut watch = watch.lock().await;
             let status = watch.poll(Some(report)).await?;
-            match ClusterState::from_status(&status) {
-                ClusterState::Deleting | ClusterState::Deleted => {
-                    return Err(watch.failure_error("another user or process deleted the cluster"));
-                }
-                ClusterState::Error => {
-                    return Err(watch.failure_error(&describe_unmet_conditions(&status)));
-                }
-                _ if is_done(&status) => return Ok(ControlFlow::Break(Ok(status))),
-                _ => watch.fail_if_readiness_is_unknown()?,
+            watch.fail_if_ended(&status)?;
+            if is_done(&status) {
+                return Ok(ControlFlow::Break(Ok(status)));
             }
+            watch.fail_if_readiness_is_unknown()?;
 
             let expectation = Expectation {
                 cluster: &self.stored.name,

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use lifecycle_core::{ClusterSpec, Code, Version};
-use maas_client::Method;
 use palette_client::{
     ApplyAction, ApplyStatus, Client, Cluster, ClusterConfig, ClusterProfileTemplate,
     ClusterSummary, Gateway, MaasConfig, NamespaceLimits, NodePool, Pack, ProfileType,
@@ -19,6 +18,7 @@ use super::profiles::annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
 use super::sections::node_pool_spec::pool_from_palette;
 use super::sections::packs::kubernetes_version;
 use super::stored_forms::{STORED_FORM_LABEL_PREFIX, StoredForms};
+use crate::guarded_requests::read_path;
 use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
@@ -519,7 +519,7 @@ pub(crate) async fn fetch_optional_cluster_field(
         let code = error.server_code();
         matches!(code, Some("ResourceNotFound" | "BackupNotConfigured"))
     };
-    match palette.call(Method::GET, path, &[], None).await {
+    match read_path(palette, path).await {
         Ok(response) => Ok(Ok(response)),
         Err(error) if is_unset(&error) => Ok(Ok(Value::Null)),
         Err(error) if error.is_retryable() || error.kind() == ErrorKind::Unauthorized => Err(error),

@@ -23,12 +23,14 @@ use super::reconciler::UpdateReconciler;
 use super::repave::{
     Approval, UpdateOptions, clear_approval, palette_requires_approval, report_and_save_approval,
 };
+use super::sections::cluster_settings::reject_other_back_end;
 use super::stored_cluster::{ClusterMatch, ClusterState, find_cluster};
 use super::update_proposal::{ProposedUpdate, locate_protections};
 use crate::deletion::cluster_deleting_error;
 use crate::gate::verdict::judge;
 use crate::gate::{Consent, Permit};
 use crate::plan::approval::ApprovalPolicy;
+use crate::plan::initial_sizes::InitialSizes;
 use crate::plan::text::{append_lines, append_reports};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, retry};
@@ -41,6 +43,7 @@ pub(crate) fn preview_cluster_update<'a>(
     source: DocumentRef<'a>,
 ) -> BoxFuture<'a, Result<UpdatePreview, Error>> {
     Box::pin(async move {
+        reject_other_back_end(source)?;
         let (scoped, found) = find_cluster_or_fail(context, &source.document.name).await?;
         let plan = build_update_plan(&scoped, source, &found.uid).await?;
         let needs_approval = palette_requires_approval(&scoped, &plan.diff).await?;
@@ -65,16 +68,17 @@ pub(crate) fn start_update(
     source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<UpdatedCluster> {
-    let context = context.with_machine_cache();
+    let context = context.for_operation();
     let (document, positions) = source.into_owned();
     let context = context.ignoring_validation(options.despite_blockers);
     Operation::start("update", context.clock.clone(), |report| async move {
+        let source = (&document, &positions).into();
+        reject_other_back_end(source)?;
         report.report_step(format!(
             "{} (cluster): reading current state",
             document.name
         ));
         let (context, found) = find_cluster_or_fail(&context, &document.name).await?;
-        let source = (&document, &positions).into();
         update_cluster(&context, source, &found.uid, &options, &report).await
     })
 }
@@ -249,11 +253,12 @@ pub(crate) fn start_apply(
     source: DocumentRef<'_>,
     options: UpdateOptions,
 ) -> Operation<AppliedCluster> {
-    let context = context.with_machine_cache();
+    let context = context.for_operation();
     let (document, positions) = source.into_owned();
     let context = context.ignoring_validation(options.despite_blockers);
     Operation::start("apply", context.clock.clone(), |report| async move {
         let source = DocumentRef::from((&document, &positions));
+        reject_other_back_end(source)?;
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
         let mut applied = match found {
             Some(found) => apply_as_update(&context, source, found, &options, &report).await?,
@@ -354,7 +359,13 @@ pub(crate) async fn update_when_created(
     let mut reconciler =
         UpdateReconciler::for_resumed_creation(context, source, &diff, approval, permit);
     reconciler.run(report).await?;
-    update_cluster(context, source, uid, options, report).await
+
+    // The document has been running since before that wait, so the rules for a concurrent change apply.
+    let mut context = context.clone();
+    context.limits.opening_plan = None;
+    let admitted = admit_update(&context, source, uid, options).await?;
+    InitialSizes::new(&diff.pool_sizes()).check(source.name(), &admitted.diff.pool_sizes())?;
+    run_update(&context, source, admitted, options, report).await
 }
 
 /// The result of updating a cluster.

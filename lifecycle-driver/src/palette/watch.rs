@@ -16,6 +16,7 @@ use super::optional_routes::none_if_unavailable;
 use super::project::find_cluster_or_fail;
 use super::readiness::{Omission, ReadinessEvidence, reported_readiness};
 use super::region::check_region;
+use super::stored_cluster::describe_unmet_conditions;
 use super::stored_cluster::{
     ClusterState, StoredCluster, cluster_to_status, fetch_cluster, is_palette_not_found_error,
 };
@@ -199,6 +200,18 @@ impl<'a> ClusterWatch<'a> {
         {
             self.has_reported_omission = true;
             report.warn(warning);
+        }
+    }
+
+    /// Fails if the cluster is in a state from which no change can finish.
+    pub(crate) fn fail_if_ended(&self, status: &Status) -> Result<(), Error> {
+        match ClusterState::from_status(status) {
+            ClusterState::Deleting | ClusterState::Deleted => {
+                Err(self.failure_error("another user or process deleted the cluster"))
+            }
+            // Palette retries failed conditions indefinitely, but never leaves this state.
+            ClusterState::Error => Err(self.failure_error(&describe_unmet_conditions(status))),
+            ClusterState::Creating | ClusterState::Running | ClusterState::Other => Ok(()),
         }
     }
 

@@ -225,11 +225,33 @@ pub(crate) struct FieldDiff {
     pub(crate) desired: Value,
 }
 
-/// Returns all fields that differ. Absent, empty and `false` are equal, except in labels and annotations.
+/// Compares two documents. A document omits its defaults, so absent, empty and `false` are equal, except in labels and
+/// annotations.
 pub(crate) fn diff_fields(now: &Value, wanted: &Value) -> Vec<FieldDiff> {
+    diff_values(now, wanted, is_omitted_default)
+}
+
+/// Returns all fields that differ. `means_absent` says whether the value at a JSON pointer equals an absent field.
+pub(crate) fn diff_values(
+    now: &Value,
+    wanted: &Value,
+    means_absent: MeansAbsent,
+) -> Vec<FieldDiff> {
     let mut diffs = Vec::new();
-    collect_field_diffs(String::new(), now, wanted, &mut diffs);
+    collect_field_diffs(String::new(), now, wanted, means_absent, &mut diffs);
     diffs
+}
+
+type MeansAbsent = fn(&str, &Value) -> bool;
+
+fn is_omitted_default(path: &str, value: &Value) -> bool {
+    match value {
+        Value::Bool(is_set) => !is_set,
+        Value::String(text) => text.is_empty() && !is_label_or_annotation(path),
+        Value::Array(items) => items.is_empty(),
+        Value::Object(fields) => fields.is_empty(),
+        Value::Null | Value::Number(_) => false,
+    }
 }
 
 /// A label or annotation with an empty value differs from an absent one.
@@ -238,26 +260,33 @@ fn is_label_or_annotation(path: &str) -> bool {
     group.ends_with("labels") || group.ends_with("annotations")
 }
 
-fn collect_field_diffs(path: String, now: &Value, wanted: &Value, diffs: &mut Vec<FieldDiff>) {
-    let is_empty = |value: &Value| match value {
-        Value::Null | Value::Bool(false) => true,
-        Value::String(text) => text.is_empty() && !is_label_or_annotation(&path),
-        Value::Array(items) => items.is_empty(),
-        _ => false,
-    };
-    if now == wanted || (is_empty(now) && is_empty(wanted)) {
+fn collect_field_diffs(
+    path: String,
+    now: &Value,
+    wanted: &Value,
+    means_absent: MeansAbsent,
+    diffs: &mut Vec<FieldDiff>,
+) {
+    let is_absent = |value: &Value| value.is_null() || means_absent(&path, value);
+    if now == wanted || (is_absent(now) && is_absent(wanted)) {
         return;
     }
 
     match (child_json_values(now), child_json_values(wanted)) {
-        (Some(a), Some(b)) => {
+        (Some(a), Some(b)) if !a.is_empty() || !b.is_empty() => {
             let names: BTreeSet<&String> = a.keys().chain(b.keys()).collect();
             for name in names {
                 let token = escape_pointer(name);
                 let child = |parts: &BTreeMap<String, &Value>| {
                     parts.get(name).map_or(Value::Null, |part| (*part).clone())
                 };
-                collect_field_diffs(format!("{path}/{token}"), &child(&a), &child(&b), diffs);
+                collect_field_diffs(
+                    format!("{path}/{token}"),
+                    &child(&a),
+                    &child(&b),
+                    means_absent,
+                    diffs,
+                );
             }
         }
         _ => diffs.push(FieldDiff {

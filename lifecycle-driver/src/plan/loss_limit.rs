@@ -21,6 +21,10 @@ pub(crate) struct PoolSize {
     /// The size that is currently requested, by any client.
     pub(crate) current: u32,
     pub(crate) desired: u32,
+    /// The size up to which the autoscaler may currently enlarge the pool.
+    pub(crate) max_size: Option<u32>,
+    /// Whether the document omits the pool, or this zone of it.
+    pub(crate) is_deleted: bool,
     pub(crate) is_replaced: bool,
     /// The UIDs of the nodes that have joined, and that the remaining changes replace.
     pub(crate) replaced_nodes: BTreeSet<String>,
@@ -39,7 +43,7 @@ impl PoolSize {
 }
 
 /// Cluster API has one entry for each zone of a pool.
-fn group_by_pool<'a>(
+pub(super) fn group_by_pool<'a>(
     zones: impl IntoIterator<Item = &'a PoolSize>,
 ) -> BTreeMap<&'a str, Vec<&'a PoolSize>> {
     let mut pools: BTreeMap<&str, Vec<&PoolSize>> = BTreeMap::new();
@@ -175,11 +179,6 @@ impl SetLimit {
             .unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Counts the planned losses of the document at `index`.
-    pub(crate) fn record(&self, index: usize, name: &str, lost: u32, in_use: u32) {
-        self.lock().insert(index, Losses::new(name, lost, in_use));
-    }
-
     /// Returns the share with which a document is planned. It allows any loss, because the total is not known yet.
     pub(crate) fn share_for_planning(&self, index: usize) -> SetShare {
         SetShare {
@@ -244,6 +243,13 @@ pub(crate) struct SetShare {
 }
 
 impl SetShare {
+    /// Counts the planned losses of the document.
+    pub(crate) fn record(&self, name: &str, lost: u32, in_use: u32) {
+        self.set
+            .lock()
+            .insert(self.index, Losses::new(name, lost, in_use));
+    }
+
     /// Returns `documents` with this document's count raised, unless the set would then exceed its limit.
     fn check(
         &self,
@@ -376,6 +382,8 @@ mod tests {
             name: "workers".to_owned(),
             current,
             desired: 2,
+            max_size: None,
+            is_deleted: false,
             is_replaced: !replaced.is_empty(),
             replaced_nodes: replaced.iter().map(|it| (*it).to_owned()).collect(),
             planned_repeats: 0,
@@ -414,7 +422,7 @@ mod tests {
     fn document_cannot_use_the_share_of_another() {
         let set = SetLimit::new(Pct::Count(3));
         for (index, name) in ["one", "two"].into_iter().enumerate() {
-            set.record(index, name, 1, 5);
+            set.share_for_planning(index).record(name, 1, 5);
         }
         let [one, two] = [0, 1].map(|index| LossLimit::Set(set.share_for_run(index)));
 

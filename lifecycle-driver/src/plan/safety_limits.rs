@@ -1,5 +1,6 @@
 //! The saved plan and the `max_lost` limit of an operation, and the checks against that plan during a run.
 
+use super::pinned_versions::PinnedVersions;
 use crate::gate::Effect;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -116,22 +117,26 @@ impl SavedPlan {
     }
 }
 
-/// The saved plan and the `max_lost` limit that restrict a driver's operations.
+/// The plans and the `max_lost` limit that restrict a driver's operations.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct OperationLimits {
     pub(crate) agreement: Option<Arc<SavedPlan>>,
     pub(crate) max_lost: Option<Pct>,
     /// Set if `max_lost` limits a whole set of documents.
     pub(crate) share: Option<SetShare>,
+    /// What the document was going to do when its run began.
+    pub(crate) opening_plan: Option<Arc<Effect>>,
+    pub(crate) versions: PinnedVersions,
 }
 
 impl OperationLimits {
-    /// Returns the limit of the call, or else the limit of the document.
+    /// Returns the `max_lost` that applies: that of the call or the driver, or else that of the document. In a set, the
+    /// documents whose drivers have the limit share it.
     pub(crate) fn effective_max_lost(&self, document_limit: Option<Pct>) -> Option<LossLimit> {
         match (&self.share, self.max_lost) {
-            (Some(share), _) => Some(LossLimit::Set(share.clone())),
+            (Some(share), Some(_)) => Some(LossLimit::Set(share.clone())),
             (None, Some(limit)) => Some(LossLimit::Call(limit)),
-            (None, None) => document_limit.map(LossLimit::Document),
+            (_, None) => document_limit.map(LossLimit::Document),
         }
     }
 

@@ -458,7 +458,7 @@ impl SavedPlan {
     }
 }
 
-pub(super) fn describe_excess_removals(pool: &str, count: u32, planned: u32) -> Option<String> {
+pub(crate) fn describe_excess_removals(pool: &str, count: u32, planned: u32) -> Option<String> {
     let nodes = format_count(count as usize, "node");
     (count > planned).then(|| format!("remove {nodes} from pool \"{pool}\" instead of {planned}"))
 }

@@ -53,6 +53,8 @@ pub(crate) struct PlannedSettings {
     pub(super) earlier: EarlierValues,
     /// The paths whose present value may be the back end's own form of the new one, such as a default.
     possible_defaults: BTreeSet<String>,
+    /// The paths of the sizes that the autoscaler may change.
+    autoscaled: BTreeSet<String>,
 }
 
 impl PlannedSettings {
@@ -128,6 +130,7 @@ impl PlannedSettings {
         self.new.extend(other.new);
         self.earlier.extend(other.earlier);
         self.possible_defaults.extend(other.possible_defaults);
+        self.autoscaled.extend(other.autoscaled);
     }
 
     /// Adds the entries of `other` below `parent`.
@@ -157,9 +160,23 @@ impl PlannedSettings {
         self
     }
 
-    /// Allows any present value of a setting that the back end may change by itself.
-    pub(crate) fn allow_any_earlier_value(&mut self, path: &str) {
+    /// Allows any present value of a size that the autoscaler may change.
+    pub(crate) fn mark_as_autoscaled(&mut self, path: &str) {
         self.earlier.remove(path);
+        self.autoscaled.insert(path.to_owned());
+    }
+
+    /// Describes each entry that the opening plan of the run lacks, and that neither a default nor autoscaling explains.
+    pub(crate) fn describe_changes_since(
+        &self,
+        opening: &Self,
+        creates_target: bool,
+    ) -> Vec<String> {
+        let mut needed = self.clone().without_defaults(opening, creates_target);
+        for path in self.autoscaled.intersection(&opening.autoscaled) {
+            needed.new.remove(path);
+        }
+        needed.describe_excess(opening)
     }
 
     /// Applies the key to every digest.

@@ -14,7 +14,7 @@ use futures_util::{Stream, StreamExt};
 use jiff::Timestamp;
 use lifecycle_core::{Millis, ms_of};
 use sdk_transport::text::OneLine;
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion};
 use serde_json::{Map, Value, json};
 use tokio::sync::mpsc;
 use tracing::Instrument;
@@ -107,6 +107,7 @@ impl<T> Operation<T> {
         let remainder = Arc::new(Mutex::new(SharedRemainder::default()));
         let has_waited = Arc::default();
         let reporter = Reporter {
+            action,
             clock,
             has_waited: Arc::clone(&has_waited),
             started: Arc::default(),
@@ -345,6 +346,8 @@ pub(crate) struct LocalTimestamp(Timestamp);
 /// The handle through which an operation emits events, records created resources and tracks its time.
 #[derive(Clone)]
 pub(crate) struct Reporter {
+    /// The name of the driver method that has started the operation.
+    action: &'static str,
     clock: Clock,
     started: Arc<OnceLock<LocalTimestamp>>,
     eta_ms: Arc<Mutex<Option<Millis>>>,
@@ -356,6 +359,16 @@ pub(crate) struct Reporter {
 }
 
 impl Reporter {
+    /// Returns the call that resumes the creation or update of a cluster or gateway. Only a call that was itself the approval
+    /// to replace nodes is resumed by such a call. `create` cannot be repeated.
+    pub(crate) fn resuming_call(&self) -> Suggestion {
+        match self.action {
+            "update" => Suggestion::Update,
+            "install_gateway" => Suggestion::InstallGateway,
+            _ => Suggestion::Apply,
+        }
+    }
+
     pub(crate) fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()
     }

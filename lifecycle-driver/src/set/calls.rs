@@ -13,8 +13,8 @@ use super::results::{
     DocumentCheck, DocumentOutcome, DocumentPreview, SetCheck, SetOutcome, SetPreview,
 };
 use super::run::{ApplyRun, DeletionRun};
-use super::verdict::NOT_STARTED;
-use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind};
+use super::verdict::{NOT_STARTED, has_succeeded};
+use crate::any::{AnyDocument, AnyDriver, AnyOutcome, DocumentKind, Subject};
 use crate::gateway::DEFAULT_MANIFEST;
 use crate::reconcile::Reporter;
 use crate::{PoolDriver, ProfileSelector};
@@ -25,31 +25,22 @@ fn select_driver(
     document: &AnyDocument,
     options: &SetOptions,
 ) -> Result<AnyDriver, Error> {
-    let mut selected = match (document.kind(), driver, &options.pool_driver) {
-        (DocumentKind::Pools, _, Some(pools)) => AnyDriver::Pools(Box::new(pools.clone())),
-        (DocumentKind::Pools, AnyDriver::Clusters(_) | AnyDriver::ClusterApi(_), None) => {
-            AnyDriver::Pools(Box::new(pool_driver_like(driver)))
-        }
-        (DocumentKind::Pools, ..)
-        | (_, AnyDriver::Clusters(_), _)
-        | (DocumentKind::Cluster, AnyDriver::ClusterApi(_), _) => driver.clone(),
-        _ => {
-            let error =
-                Error::invalid_input(format!("this driver cannot manage {}", document.heading()));
-            return Err(
-                error.with_hint("use a driver with a Palette client, or omit that document")
-            );
-        }
+    let mut selected = match (document.kind(), &options.pool_driver) {
+        (DocumentKind::Pools, Some(pools)) => AnyDriver::Pools(Box::new(pools.clone())),
+        (DocumentKind::Pools, None) => AnyDriver::Pools(Box::new(pool_driver_like(driver))),
+        _ => driver.clone(),
     };
+    Subject::of_document(document)
+        .check_managed_by(selected.back_end(), document.name())
+        .map_err(|error| error.with_evidence("document", document.heading()))?;
 
     if let AnyDriver::Pools(pools) = &mut selected {
         pools.context = pools.context.for_command();
     }
-    selected.limits_mut().max_lost = options
-        .max_lost
-        .or(driver.limits().max_lost)
-        .or(selected.limits().max_lost);
-    Ok(selected.ignore_windows(options.ignore_windows))
+    let max_lost = options.max_lost.or(driver.limits().max_lost);
+    Ok(selected
+        .with_limits(None, max_lost)
+        .ignore_windows(options.ignore_windows))
 }
 
 pub(crate) fn pool_driver_like(driver: &AnyDriver) -> PoolDriver {
@@ -151,16 +142,7 @@ fn to_targets(
     set.check_may_be_deleted()?;
 
     let targets = set.documents().iter().rev().map(|document| {
-        let mut driver = match (
-            select_driver(driver, document, options)?,
-            document.gateway(),
-        ) {
-            (AnyDriver::Clusters(driver), Ok(gateway)) => {
-                AnyDriver::Clusters(Box::new(driver.for_gateway(gateway)?))
-            }
-            (driver, _) => driver,
-        };
-
+        let mut driver = select_driver(driver, document, options)?.for_document(Some(document))?;
         driver.limits_mut().max_lost = None;
         Ok(DeletionTarget {
             name: document.name().to_owned(),
@@ -220,32 +202,33 @@ pub(super) async fn delete(
     )
 }
 
-/// Fails with the first document's own error. Its details list the result or the error of every document.
+/// Fails if any document has an error, and prefers a document's own error to `NOT_STARTED`. The details list the result
+/// or the error of every document. As for a single deletion, leftovers alone are part of the result.
 fn to_outcome(
     results: impl Iterator<Item = (AnyDocument, Result<AnyOutcome, Error>)>,
     report: &Reporter,
 ) -> Result<SetOutcome, Error> {
     let mut documents = Vec::new();
     let mut listed = Vec::new();
-    let mut failures = Vec::new();
+    let mut failed = Vec::new();
+    let mut errors = Vec::new();
     for (document, result) in results {
+        if !has_succeeded(&result) && !result.as_ref().is_err_and(is_not_started) {
+            failed.push(document.heading());
+        }
+
         let outcome = DocumentOutcome::new(&document, result.as_ref().ok().cloned());
         let mut entry = json!(outcome);
         if let Err(error) = result {
             entry["error"] =
                 json!({"code": error.code(), "message": error.message(), "hint": error.hint()});
-            failures.push((document, error));
+            errors.push(error);
         }
         documents.push(outcome);
         listed.push(entry);
     }
 
-    failures.retain(|(_, error)| error.code() != NOT_STARTED);
-    let names: Vec<_> = failures
-        .iter()
-        .map(|(document, _)| document.heading())
-        .collect();
-    let Some((_, error)) = failures.into_iter().next() else {
+    let Some(error) = errors.into_iter().min_by_key(is_not_started) else {
         let duration_s = report.duration_s();
         return Ok(SetOutcome {
             documents,
@@ -253,6 +236,13 @@ fn to_outcome(
         });
     };
 
+    let deletions = documents
+        .iter()
+        .filter_map(|document| document.deleted_cluster.as_ref());
+    let leftovers: Vec<String> = deletions
+        .flat_map(|deleted| &deleted.leftovers)
+        .map(ToString::to_string)
+        .collect();
     let mut details = error
         .details()
         .and_then(Value::as_object)
@@ -260,6 +250,11 @@ fn to_outcome(
         .unwrap_or_default();
     details.insert("documents".to_owned(), listed.into());
     Err(error
-        .with_evidence("failed", names.join("; "))
+        .with_evidence("failed", failed.join("; "))
+        .with_evidence("left behind", leftovers.join("; "))
         .with_details(details.into()))
+}
+
+fn is_not_started(error: &Error) -> bool {
+    error.code() == NOT_STARTED
 }

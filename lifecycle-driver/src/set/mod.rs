@@ -62,4 +62,5 @@ pub mod stepwise {
     };
     pub use super::saved_plans::{ReviewedPlan, text_is_saved_plan};
     pub use super::schedule::{RunEstimate, ScheduleOptions};
+    pub use super::verdict::has_succeeded;
 }

@@ -176,8 +176,7 @@ fn check_total_losses(
             .values()
             .map(|pool| pool.leaving)
             .sum();
-        limit.record(
-            index,
+        limit.share_for_planning(index).record(
             &preview.name,
             u32::try_from(released).unwrap_or(u32::MAX),
             in_use,

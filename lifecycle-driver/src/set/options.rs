@@ -37,7 +37,8 @@ pub struct SetOptions {
     /// Start no document after a failure; those that have not started end with `NOT_STARTED`. The first cluster that
     /// moves to a profile version must succeed before the others with that move start.
     pub fail_fast: bool,
-    /// The driver for machine pools, such as one with hooks. Default: a driver with the same MAAS client.
+    /// The driver for machine pools, such as one with hooks. Its `max_lost` limits only the machine pools.
+    /// Default: a driver with the same MAAS client.
     pub pool_driver: Option<PoolDriver>,
 }
 

@@ -1,6 +1,7 @@
 //! [`PlannedSet`]: the plans of all documents, from which the previews, the estimate and the verdict follow.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use maas_client::region_may_erase;
 use sdk_transport::Error;
@@ -14,7 +15,7 @@ use super::shortages::Scarcity;
 use super::survey::Surveyor;
 use super::verdict::refuse_all;
 use crate::any::{AnyDriver, AnyPreview};
-use crate::gate::Assessment;
+use crate::gate::{Assessment, Effect};
 use crate::inventory::forecast::Forecast;
 use crate::progress::count_planned_replacements;
 use crate::{ApplyOptions, Problem};
@@ -85,6 +86,12 @@ impl PlannedSet {
                 assessments,
             }),
         )
+    }
+
+    /// Returns what the document at `index` would do, if it could be planned.
+    pub(super) fn opening_plan(&self, index: usize) -> Option<Arc<Effect>> {
+        let proposal = &self.assessments[index].as_ref().ok()?.proposal;
+        Some(Arc::new(proposal.effect.clone()))
     }
 
     /// Returns a warning if the documents together exceed the limit, with the last document that adds to the total.
@@ -163,9 +170,13 @@ impl PlannedSet {
     /// # Errors
     /// One error for each document, if any of them would not start.
     pub(super) async fn judge(
-        self,
+        mut self,
         options: &ApplyOptions,
     ) -> Result<Vec<AdmittedMember>, Vec<Error>> {
+        for index in 0..self.assessments.len() {
+            self.planner.members[index].driver.limits_mut().opening_plan = self.opening_plan(index);
+        }
+
         let footprints = match self.planned_members() {
             Some(planned) => self.footprints(&planned).await,
             None => Vec::new(),

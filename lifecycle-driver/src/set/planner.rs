@@ -13,7 +13,7 @@ use super::shortages::{
 use crate::any::{AnyDocument, AnyDriver, AnyPreview, DocumentKind, PlannedProfiles};
 use crate::gate::Assessment;
 use crate::inventory::forecast::Forecast;
-use crate::plan::loss_limit::SetLimit;
+use crate::plan::loss_limit::{LossLimit, SetLimit};
 use crate::pools::{InterruptedWork, RepairOptions, restore_after_failed_plan};
 use crate::{Operation, Preflight, Problem};
 
@@ -76,7 +76,7 @@ pub(super) struct SetPlanner {
     pub(super) members: Vec<SetMember>,
     pub(super) forecast: Forecast,
     pub(super) profiles: PlannedProfiles,
-    /// The `max_lost` of the call, if there are several documents.
+    /// The `max_lost` of the call, or of the driver for machine pools, if there are several documents.
     pub(super) limit: Option<SetLimit>,
     /// The system IDs of the machines that each planned document frees.
     released: Vec<BTreeSet<String>>,
@@ -235,14 +235,19 @@ pub(super) async fn assess_members(
     let assessments = planner.plan_all(assess).await;
 
     for (index, (member, assessed)) in members.iter().zip(&assessments).enumerate() {
-        if let (Some(limit), Ok(Assessment { proposal, .. })) = (&planner.limit, assessed) {
+        if let Ok(Assessment { proposal, .. }) = assessed
+            && let Some(LossLimit::Set(share)) = planner
+                .driver(index)
+                .limits()
+                .effective_max_lost(proposal.max_lost)
+        {
             let may_start = proposal.blockers.is_empty();
             let lost = if may_start {
                 proposal.effect.count_lost()
             } else {
                 0
             };
-            limit.record(index, member.document.name(), lost, proposal.in_use);
+            share.record(member.document.name(), lost, proposal.in_use);
         }
     }
     (planner, assessments)

@@ -1,6 +1,14 @@
-//! The verdict on a set: if one document is refused, all are.
+//! The verdicts on a set: which documents start, and which have succeeded.
 
 use sdk_transport::{Error, Suggestion, message};
+
+use crate::any::AnyOutcome;
+
+/// Returns whether a document has done all its work. A deletion that leaves resources behind has not.
+#[must_use]
+pub fn has_succeeded(result: &Result<AnyOutcome, Error>) -> bool {
+    result.as_ref().is_ok_and(AnyOutcome::is_complete)
+}
 
 /// Returns one error for each of `names` if any has a refusal. `verb` says what was not done, such as `applied`.
 pub(super) fn refuse_all(

@@ -585,6 +585,9 @@ class GatewayHandle(Handle):
         update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its
         proxy.
 
+        This call checks no machine. The driver's `upgrade_gateway` first checks for maintenance, locks and a spare
+        machine.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -602,7 +605,7 @@ class GatewayHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
-        """Waits until the gateway is running.
+        """Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
@@ -1011,6 +1014,9 @@ class AsyncGatewayHandle(Handle):
         update, and new clusters wait until it is back. It keeps its own pack values, such as its ranges and its
         proxy.
 
+        This call checks no machine. The driver's `upgrade_gateway` first checks for maintenance, locks and a spare
+        machine.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -1028,7 +1034,7 @@ class AsyncGatewayHandle(Handle):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> Gateway:
-        """Waits until the gateway is running.
+        """Waits until the gateway is running. The default timeout is 6 hours, which covers the upgrade of three nodes.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.

@@ -6,6 +6,7 @@ mod targets;
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_driver::any::{AnyOutcome, DocumentKind as Kind};
+use lifecycle_driver::stepwise::has_succeeded;
 use lifecycle_driver::stepwise::{
     DeletionRun, DeletionTarget, PlanFile, is_missing, preview_deletions,
 };
@@ -188,7 +189,7 @@ async fn delete_targets(
         if skips_missing && outcome.as_ref().is_err_and(is_gone) {
             continue;
         }
-        is_complete &= outcome.as_ref().is_ok_and(AnyOutcome::is_complete);
+        is_complete &= has_succeeded(&outcome);
         deleted.push(to_document_result(&target, outcome));
     }
     Ok((!deleted.is_empty()).then_some((deleted, is_complete)))

@@ -3,6 +3,8 @@
 use clap::Args;
 use clap::builder::NonEmptyStringValueParser;
 use lifecycle_driver::any::{AnyDriver, AnyOutcome, AnyPreview, DocumentKind};
+use lifecycle_driver::{Driver, PlanView};
+use sdk_transport::Error;
 
 use crate::commands::plan::set_target;
 use crate::context::driver_selection::BackendArgs;
@@ -44,16 +46,7 @@ pub(super) async fn run(
     let size = arguments.size;
 
     let preview = AnyPreview::from(driver.preview_resize_gateway(name, size).await?);
-    let mut view = preview.view(shows_all(invocation));
-    let any_driver = AnyDriver::Clusters(Box::new(driver.clone()));
-    set_target(
-        &mut view,
-        invocation,
-        &BackendArgs::default(),
-        &any_driver,
-        None,
-    )?;
-    view.kind = DocumentKind::Gateway.title();
+    let view = build_gateway_view(invocation, &driver, &preview)?;
     if arguments.dry_run || !preview.feasible() {
         let code = u8::from(!preview.feasible());
         return print_plans(
@@ -84,4 +77,23 @@ pub(super) async fn run(
         log!("Set `size: {size}` in your gateway document, or the next `apply` will fail.");
     }
     Ok(())
+}
+
+/// Returns the plan of a change to a gateway that has no document.
+pub(super) fn build_gateway_view(
+    invocation: &Invocation,
+    driver: &Driver,
+    preview: &AnyPreview,
+) -> Result<PlanView, Error> {
+    let mut view = preview.view(shows_all(invocation));
+    let driver = AnyDriver::Clusters(Box::new(driver.clone()));
+    set_target(
+        &mut view,
+        invocation,
+        &BackendArgs::default(),
+        &driver,
+        None,
+    )?;
+    view.kind = DocumentKind::Gateway.title();
+    Ok(view)
 }

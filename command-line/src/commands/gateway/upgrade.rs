@@ -1,18 +1,16 @@
 //! `palette-maas gateway upgrade`: installs the available updates of a gateway.
 
-use std::sync::Once;
-use std::time::Duration;
-
 use clap::Args;
-use lifecycle_core::Code;
-use sdk_transport::{ErrorKind, Report, WaitOptions};
+use lifecycle_driver::ApplyOptions;
+use lifecycle_driver::any::AnyPreview;
+use sdk_transport::Error;
 
-use crate::commands::service_machines::parse_timeout;
+use super::resize::build_gateway_view;
+use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
+use crate::output::plan_text::log_plan;
+use crate::output::progress::run_with_progress;
 use crate::output::prompt_for_confirmation;
-
-/// The time after which the command says what it is waiting for.
-const NOTICE_AFTER_MINUTES: u64 = 15;
 
 #[derive(Args, Debug)]
 pub(crate) struct UpgradeArguments {
@@ -24,9 +22,11 @@ pub(crate) struct UpgradeArguments {
     /// Skip the confirmation prompt
     #[arg(short, long)]
     yes: bool,
-    /// Stop waiting after TIME, such as 90m. The upgrade continues [default: 1h]
-    #[arg(long, value_name = "TIME", value_parser = parse_timeout)]
-    timeout: Option<Duration>,
+    /// Start even if no spare machine is free and the upgrade must wait. Safety checks still apply
+    #[arg(long)]
+    ignore_blockers: bool,
+    #[command(flatten)]
+    wait: TimeoutArgs,
 }
 
 pub(super) async fn run(
@@ -34,81 +34,85 @@ pub(super) async fn run(
     arguments: UpgradeArguments,
 ) -> Result<(), ExitReason> {
     let name = &arguments.name;
-    let palette = invocation.resolve_api_config()?.palette_client()?.tenant();
+    let config = invocation.resolve_api_config()?;
+    let palette = config.palette_client()?.tenant();
     let gateway = palette.gateways().find(name).await?;
-    let handle = palette.gateway(&gateway.metadata.uid);
     let updates = match &*gateway.spec.spectro_cluster_uid {
         "" => Vec::new(),
         cluster => palette.cluster(cluster).describe_profile_updates().await?,
     };
-    if !updates.is_empty() {
-        log!("Available updates for gateway \"{name}\":");
-        if arguments.dry_run {
-            return invocation.output.print_lines(updates.into_iter());
-        }
-        for line in &updates {
-            log!("  {line}");
-        }
+    let has_updates = !updates.is_empty();
+    if has_updates {
+        show_updates(invocation, &arguments, updates)?;
+    }
 
-        if !arguments.yes {
-            prompt_for_confirmation(
-                "Upgrade the gateway? Palette may replace the gateway's nodes.",
-            )
-            .await?;
-        }
-        handle.apply_updates().await?;
-    } else if gateway.is_upgrading() {
-        log!("Gateway \"{name}\" is being upgraded.");
-        if arguments.dry_run {
+    let mut driver = match config.palette_driver() {
+        Ok(driver) => arguments.wait.limit_palette(driver),
+        // Only the plan and the upgrade need MAAS.
+        Err(_) if arguments.dry_run || !(has_updates || gateway.is_upgrading()) => {
+            if !has_updates {
+                log_state(name, gateway.is_upgrading());
+            }
             return Ok(());
         }
+        Err(error) => return Err(explain_need_for_maas(error).into()),
+    };
+
+    let preview = AnyPreview::from(driver.preview_upgrade_gateway(name).await?);
+    if has_updates {
+        log_plan(&build_gateway_view(invocation, &driver, &preview)?);
     } else {
-        log!("Gateway \"{name}\" is up to date.");
+        log_state(name, preview.has_work());
+    }
+    if !preview.feasible() && !arguments.ignore_blockers {
+        return Err(ExitReason::Exit(1));
+    }
+    if arguments.dry_run || !preview.has_work() {
         return Ok(());
     }
 
-    invocation.set_interrupt_message_callback(|| {
-        Some("Palette continues the upgrade in the background".to_owned())
-    });
-    match handle.wait_running(&wait_options(&arguments)).await {
-        Ok(_) => {
-            log!("Gateway \"{name}\" is running.");
-            Ok(())
-        }
-        Err(error) if error.kind() == ErrorKind::Timeout => {
-            Err(error.with_hint(follow_hint()).into())
-        }
-        Err(error) => Err(error.into()),
+    if has_updates && !arguments.yes {
+        prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
+            .await?;
     }
+    if let Some(plan) = preview.agreement() {
+        driver = driver.plan(plan);
+    }
+
+    let options = ApplyOptions::new().despite_blockers(arguments.ignore_blockers);
+    run_with_progress(invocation, driver.upgrade_gateway(name, &options)).await?;
+    log!("Gateway \"{name}\" is running.");
+    Ok(())
 }
 
-fn follow_hint() -> String {
-    format!(
-        "run `{}` to follow the upgrade",
-        command!("gateway", "status", "--watch")
+/// The updates are the result of a dry run, so it prints them in the selected output format.
+fn show_updates(
+    invocation: &Invocation,
+    arguments: &UpgradeArguments,
+    updates: Vec<String>,
+) -> Result<(), ExitReason> {
+    log!("Available updates for gateway \"{}\":", arguments.name);
+    if arguments.dry_run {
+        return invocation.output.print_lines(updates.into_iter());
+    }
+    for line in &updates {
+        log!("  {line}");
+    }
+    Ok(())
+}
+
+fn log_state(name: &str, is_upgrading: bool) {
+    let state = if is_upgrading {
+        "being upgraded"
+    } else {
+        "up to date"
+    };
+    log!("Gateway \"{name}\" is {state}.");
+}
+
+fn explain_need_for_maas(error: Error) -> Error {
+    error.with_evidence(
+        "reason",
+        "an upgrade checks and follows the gateway's machines in MAAS",
     )
-}
-
-fn wait_options(arguments: &UpgradeArguments) -> WaitOptions {
-    let message = format!(
-        "after {NOTICE_AFTER_MINUTES} minutes, still waiting for `status.state` of gateway \"{}\" to be Running",
-        arguments.name
-    );
-    let hint = format!(
-        "the upgrade continues if you stop waiting; {}",
-        follow_hint()
-    );
-    let notice = Once::new();
-
-    let mut options = WaitOptions::new().on_progress(move |progress| {
-        if progress.elapsed.as_secs() >= NOTICE_AFTER_MINUTES * 60 {
-            let warning = Report::warning(Code::NoProgress.as_str(), &message);
-            let warning = warning
-                .with_evidence("state", &progress.state)
-                .with_hint(&hint);
-            notice.call_once(|| log_lines!("{warning}"));
-        }
-    });
-    options.timeout = arguments.timeout;
-    options
 }

@@ -10,13 +10,14 @@ use std::path::PathBuf;
 
 use clap::Subcommand;
 use lifecycle_driver::pools;
-use maas_client::{Client, Fields, MachineFilter, Method};
+use maas_client::{Client, MachineFilter};
 use sdk_transport::Error;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use testbed::maas::{SavedObject, SavedRegion};
 
 use crate::commands::init::write_new_file;
+use crate::context::guarded_requests::read_path;
 use crate::invocation::{ExitReason, Invocation};
 
 #[derive(Debug, Subcommand)]
@@ -70,7 +71,7 @@ pub(crate) async fn run(invocation: &Invocation, command: TwinCommand) -> Result
     let maas = invocation.resolve_api_config()?.maas_client()?;
     let mut region = SavedRegion::default();
     for path in LIST_ENDPOINTS {
-        let response = maas.call(Method::GET, path, &Fields::new(), None).await?;
+        let response = read_path(&maas, path).await?;
         let mut objects: Vec<Map<String, Value>> = serde_json::from_slice(response.body())
             .map_err(|error| {
                 Error::decode(format!(

@@ -17,6 +17,7 @@ use testbed::{Testbed, TestbedError};
 use url::{Host, Url};
 
 use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
+use crate::context::guarded_requests::request_simulator_stop;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
 use crate::output::shell_exports_and_hooks::Shell;
@@ -273,9 +274,7 @@ async fn stop_simulator() -> Result<(), ExitReason> {
     let palette = ApiConfig::from_profile_variables(variables.into())
         .palette_client()?
         .tenant();
-    palette
-        .call(http::Method::POST, "/_testbed/stop", &[], None)
-        .await?;
+    request_simulator_stop(&palette).await?;
     Ok(())
 }
 

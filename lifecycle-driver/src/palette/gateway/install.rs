@@ -69,7 +69,9 @@ impl fmt::Display for InstalledGateway {
     }
 }
 
+/// `action` is the name of the driver method.
 pub(crate) fn start_gateway_install(
+    action: &'static str,
     context: &Context,
     gateway: &GatewayDocument,
     positions: &Positions,
@@ -77,18 +79,14 @@ pub(crate) fn start_gateway_install(
     options: UpdateOptions,
 ) -> Operation<InstalledGateway> {
     let context = context
-        .with_machine_cache()
+        .for_operation()
         .ignoring_validation(options.despite_blockers);
     let gateway = gateway.clone();
     let positions = positions.clone();
-    Operation::start(
-        "install_gateway",
-        context.clock.clone(),
-        |report| async move {
-            let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
-            run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
-        },
-    )
+    Operation::start(action, context.clock.clone(), |report| async move {
+        let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
+        run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
+    })
 }
 
 /// Passes the gate for the installation. The update of an installed gateway passes it separately.
@@ -380,7 +378,7 @@ async fn wait_for_cluster_uid(
     poll_until(&context.clock, &context.watch, report, poll).await
 }
 
-async fn wait_until_gateway_running(
+pub(super) async fn wait_until_gateway_running(
     context: &Context,
     handle: &GatewayHandle,
     name: &str,

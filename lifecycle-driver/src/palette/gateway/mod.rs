@@ -9,6 +9,8 @@ pub(super) mod preflight;
 pub(super) mod preview;
 mod registration;
 pub(super) mod resize;
+pub(super) mod upgrade;
+pub(super) mod upgrade_plan;
 mod vendor_installer;
 pub(super) mod wizard;
 

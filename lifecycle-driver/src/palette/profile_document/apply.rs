@@ -24,7 +24,7 @@ pub(crate) fn start_profile_apply(
     context: &Context,
     file: &ProfileFile,
 ) -> Operation<AppliedProfile> {
-    let context = context.clone();
+    let context = context.for_operation();
     let file = file.clone();
     Operation::start(
         "apply_profile",

@@ -7,6 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::stored::{PackContent, ProfileContent};
 use super::variables::build_variables;
 use crate::Problem;
+use crate::palette::context::Context;
 use crate::palette::profiles::values::ValuesEntry;
 use crate::problem::did_you_mean_hint;
 
@@ -20,11 +21,12 @@ pub(super) fn default_cloud_type(document: &ProfileDocument) -> &'static str {
 
 /// `current` is the version that the document edits or follows. A pack that is not found adds a problem and is omitted.
 pub(super) async fn build_content(
-    palette: &Client,
+    context: &Context,
     document: &ProfileDocument,
     current: &ProfileContent,
     problems: &mut Vec<Problem>,
 ) -> Result<ProfileContent, Error> {
+    let palette = &context.palette;
     let registries = if document.packs.iter().any(|pack| pack.registry.is_some()) {
         palette.registries().list().await?.complete()?
     } else {
@@ -48,7 +50,7 @@ pub(super) async fn build_content(
                 problems.push(Problem::from_error(&error).with_path(path));
                 continue;
             }
-            found => found?,
+            found => context.limits.versions.pin_pack(&entry.name, found?),
         };
 
         if !entry.presets.is_empty() {

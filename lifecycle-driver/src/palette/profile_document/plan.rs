@@ -75,7 +75,7 @@ pub(crate) async fn plan_profile(
     let nothing = ProfileContent::default();
     let current = compared.map_or(&nothing, |compared| &compared.content);
 
-    let desired = build_content(&context.palette, &document, current, &mut problems).await?;
+    let desired = build_content(&context, &document, current, &mut problems).await?;
     let mut diff = ContentDiff::default();
     if !problems.iter().any(Problem::is_error) {
         diff = ContentDiff::new(&document.name, current, &desired);

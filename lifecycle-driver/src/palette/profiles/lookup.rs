@@ -19,6 +19,7 @@ use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, pr
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::sections::packs::{add_cidrs_to_pack_overrides, published_packs};
 use crate::palette::stored_cluster::{ClusterDetails, StoredCluster, Variable};
+use crate::plan::pinned_versions::PinnedProfile;
 use crate::problem::{Problem, did_you_mean_hint, ignore_error_kinds, none_if_not_found};
 
 const UNREADABLE: &[ErrorKind] = &[ErrorKind::NotFound, ErrorKind::Forbidden];
@@ -97,7 +98,7 @@ pub(crate) async fn resolve_profiles(
     for entry in ProfileEntry::list(document) {
         let attached = position_of_attached(&entry, document, &observed.unlisted);
         let attached = attached.map(|index| observed.unlisted.remove(index));
-        match catalog.select(&entry, attached.as_ref()).await? {
+        match catalog.select_for_run(&entry, attached.as_ref()).await? {
             Ok(profile) => observed
                 .resolved
                 .push(resolve(context, document, entry, profile, attached).await?),
@@ -150,6 +151,14 @@ fn has_name(attached: &AttachedProfile, entry: &ProfileEntry) -> bool {
         .name
         .as_ref()
         .is_some_and(|name| names.contains(&name))
+}
+
+fn is_version_of(attached: &AttachedProfile, entry: &ProfileEntry) -> bool {
+    has_name(attached, entry)
+        && entry
+            .desired
+            .scope
+            .is_none_or(|scope| scope == attached.scope())
 }
 
 /// An entry without a version never goes back, so reverting a profile's document does not revert its clusters.
@@ -311,11 +320,44 @@ struct Catalog<'a> {
 }
 
 impl Catalog<'_> {
+    /// Like [`Self::select`], but keeps the version that the run has selected first.
+    async fn select_for_run(
+        &mut self,
+        entry: &ProfileEntry,
+        attached: Option<&AttachedProfile>,
+    ) -> Result<Result<ClusterProfile, Problem>, Error> {
+        let versions = &self.context.limits.versions;
+        let Some(pinned) = versions.profile(&entry.path) else {
+            let selected = self.select(entry, attached, None).await?;
+            if let Ok(profile) = &selected {
+                let pinned = PinnedProfile {
+                    version: profile.spec.version.clone(),
+                    uid: profile.metadata.uid.clone(),
+                };
+                versions.pin_profile(&entry.path, pinned);
+            }
+            return Ok(selected);
+        };
+
+        // A later run of the same document may have installed a newer version, and an entry without one never goes back.
+        let newer = attached
+            .filter(|attached| is_version_of(attached, entry))
+            .map(|attached| &attached.copy.profile_version)
+            .filter(|version| parse_version(version) > parse_version(&pinned.version));
+        let mut entry = entry.clone();
+        entry
+            .desired
+            .version
+            .get_or_insert_with(|| newer.unwrap_or(&pinned.version).clone());
+        self.select(&entry, attached, Some(&pinned.uid)).await
+    }
+
     /// Returns the profile that an entry selects. The inner error explains why there is none.
     async fn select(
         &mut self,
         entry: &ProfileEntry,
         attached: Option<&AttachedProfile>,
+        preferred_uid: Option<&str>,
     ) -> Result<Result<ClusterProfile, Problem>, Error> {
         let context = self.context;
         let desired = &entry.desired;
@@ -329,9 +371,7 @@ impl Catalog<'_> {
             );
         }
 
-        let current = attached.filter(|attached| {
-            has_name(attached, entry) && desired.scope.is_none_or(|scope| scope == attached.scope())
-        });
+        let current = attached.filter(|attached| is_version_of(attached, entry));
         if let Some(current) = current
             .filter(|attached| desired.version.as_ref() == Some(&attached.copy.profile_version))
         {
@@ -340,7 +380,8 @@ impl Catalog<'_> {
 
         let scope = desired.scope.or(current.map(AttachedProfile::scope));
         let all = self.list().await?;
-        let versions = list_versions(all, desired.name.as_deref().unwrap_or_default());
+        let mut versions = list_versions(all, desired.name.as_deref().unwrap_or_default());
+        versions.sort_by_key(|listed| Some(listed.uid) != preferred_uid);
         let oldest = current.and_then(|attached| parse_version(&attached.copy.profile_version));
         let is_candidate = |listed: &&ProfileVersion<'_>| {
             let is_selected = match &desired.version {

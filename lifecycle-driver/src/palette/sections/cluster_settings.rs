@@ -10,6 +10,7 @@ use sdk_transport::Error;
 
 use super::node_pool_spec::keep_order_if_same_items;
 use super::packs::find_pack_by_layer;
+use crate::DocumentRef;
 use crate::Problem;
 use crate::palette::context::is_same_url;
 use crate::palette::diff::{
@@ -17,6 +18,17 @@ use crate::palette::diff::{
 };
 use crate::palette::profiles::ranges::read_range;
 use crate::palette::stored_cluster::StoredCluster;
+use crate::problem::problems_to_error;
+
+/// Fails for a document of another back end, before Palette is asked for a cluster that only shares its name.
+pub(crate) fn reject_other_back_end(source: DocumentRef<'_>) -> Result<(), Error> {
+    match check_managed_by_palette(source.document.managed_by) {
+        Some(problem) => Err(problems_to_error(
+            &[problem.with_position(source.positions)],
+        )),
+        None => Ok(()),
+    }
+}
 
 pub(crate) fn check_managed_by_palette(managed_by: ManagedBy) -> Option<Problem> {
     let (message, hint) = match managed_by {

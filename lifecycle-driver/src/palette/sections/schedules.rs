@@ -161,7 +161,7 @@ pub(crate) async fn send_schedule_update(
                 .os_patch_config()
                 .and_then(|config| config.once_after);
             options.once_after = once_after.filter(|time| *time > sender.context.clock.now());
-            cluster.set_os_patch_policy(&options).await
+            sender.permit.set_os_patch_policy(&cluster, &options).await
         }
         UpdateRequest::Scans => {
             sender.announce_update("the scan schedule").await;

@@ -12,6 +12,7 @@ use super::lease::Lease;
 use super::nodes::requests::uncordon;
 use super::protection::checks::prepare_release;
 use super::tick::Tick;
+use crate::gate::RecoveryPermit;
 use crate::gate::protections::reject_machines_in_maintenance;
 use crate::inventory::convert_machine_status;
 use crate::pools::context::Context;
@@ -434,7 +435,7 @@ async fn send_release_request(
     if must_preserve && released.status == NodeStatus::DiskErasing {
         // Erasing was enabled just now. The machine takes minutes to boot, so there is time to abort.
         let handle = ctx.maas.machine(&machine.system_id);
-        handle.abort(None).await?;
+        RecoveryPermit.abort_own_step(&handle).await?;
         return Err(erase_conflict_error(&pool));
     }
 

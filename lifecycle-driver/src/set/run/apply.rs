@@ -74,6 +74,7 @@ impl ApplyRun {
         mut self,
         reviewer: &mut R,
     ) -> Result<Vec<Result<AnyOutcome, Error>>, R::Exit> {
+        self.pin_versions();
         let planned = self.plan().await;
         let estimate = planned.estimate(self.schedule).await;
         let (previews, mut planned) = planned.split();
@@ -93,8 +94,15 @@ impl ApplyRun {
     }
 
     /// Applies the documents without a review. Returns the result of each.
-    pub(crate) async fn run(self, observer: &mut dyn RunObserver) -> Vec<DocumentResult> {
+    pub(crate) async fn run(mut self, observer: &mut dyn RunObserver) -> Vec<DocumentResult> {
+        self.pin_versions();
         self.judge_and_run(None, observer).await
+    }
+
+    fn pin_versions(&mut self) {
+        for member in &mut self.members {
+            member.driver.limits_mut().versions.enable();
+        }
     }
 
     fn plan(&self) -> BoxFuture<'_, PlannedSet> {
@@ -139,8 +147,11 @@ impl ApplyRun {
     async fn judge(&self, planned: Option<PlannedSet>) -> Result<Vec<AdmittedMember>, Vec<Error>> {
         // The operation of a single document asks the gate itself.
         if let [member] = &*self.members {
+            let mut bound = member.clone();
+            bound.driver.limits_mut().opening_plan =
+                planned.and_then(|planned| planned.opening_plan(0));
             return Ok(vec![AdmittedMember {
-                member: member.clone(),
+                member: bound,
                 footprint: Footprint {
                     name: member.document.name().to_owned(),
                     ..Footprint::default()

@@ -234,10 +234,10 @@ impl Work for DeletionRun {
     }
 
     /// Another process may have deleted a target since the preview. A forced deletion always leaves its machines.
-    fn has_succeeded(&self, result: &DocumentResult) -> bool {
-        result.as_ref().map_or_else(is_gone, |outcome| {
-            outcome.is_complete() || self.force.is_some()
-        })
+    fn tolerates(&self, result: &DocumentResult) -> bool {
+        result
+            .as_ref()
+            .map_or_else(is_gone, |_| self.force.is_some())
     }
 
     fn file(&self, index: usize) -> Option<&str> {

@@ -16,7 +16,7 @@ use crate::problem::problems_from_error;
 use crate::set::schedule::{Capacity, Footprint, Reason, Round, Schedule, ScheduleOptions};
 use crate::set::shortages::is_shortage;
 use crate::set::survey::Surveyor;
-use crate::set::verdict::stopped_error;
+use crate::set::verdict::{has_succeeded, stopped_error};
 use crate::{Created, Event, EventKind, Operation};
 
 /// How often the free machines are read while a document waits for them.
@@ -45,8 +45,9 @@ pub(super) trait Work: Send + Sync {
         Box::pin(std::future::ready(None))
     }
 
-    fn has_succeeded(&self, result: &DocumentResult) -> bool {
-        result.is_ok()
+    /// Returns whether the run expects a result that is no success, and goes on as after one.
+    fn tolerates(&self, _result: &DocumentResult) -> bool {
+        false
     }
 
     /// Returns the file that errors of the document refer to.
@@ -266,7 +267,7 @@ impl Documents<'_> {
             result = result.map_err(|error| error.in_file(file));
         }
         result = result.map_err(|error| self.name_earlier_failures(index, error));
-        let has_succeeded = self.work.has_succeeded(&result);
+        let has_succeeded = has_succeeded(&result) || self.work.tolerates(&result);
         self.schedule.record_end(index, has_succeeded);
         self.state.set(
             index,

@@ -75,3 +75,29 @@ async fn plan_allocates_a_machine_for_a_node_that_is_being_removed() {
     let preview = management.driver.preview(&document).await.unwrap();
     assert_eq!(preview.agreement.unwrap().taken.get(pool), Some(&1));
 }
+
+#[tokio::test(start_paused = true)]
+async fn update_keeps_a_pool_that_another_client_adds() {
+    let mut document = edge_cluster();
+    let management = FakeManagementCluster::start_with_cluster(&document).await;
+    let objects = || management.objects.lock().unwrap();
+    let machines = objects().machines().len();
+
+    document.workers[0].size += 1;
+    let mut update = management.driver.apply(&document, &ApplyOptions::new());
+    while objects().machines().len() == machines {
+        update.next().await.unwrap();
+    }
+    let mut extra = document.workers[0].clone();
+    extra.name = "extra".to_owned();
+    document.workers.push(extra);
+    management
+        .driver
+        .apply(&document, &ApplyOptions::new())
+        .await
+        .unwrap();
+
+    let error = update.await.unwrap_err();
+    assert_eq!(error.code(), PLAN_CHANGED, "{error}");
+    assert!(first_machine_of(&objects(), "extra").is_some());
+}

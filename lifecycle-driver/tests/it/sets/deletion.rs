@@ -3,7 +3,10 @@
 use lifecycle_core::{MachineSet, Pct};
 use lifecycle_driver::{PLAN_CHANGED, PoolDriver, SetOptions};
 
-use super::fixture::{Site, blocker_codes, cluster_on_latest_profile, pools, profile, to_set};
+use super::fixture::{
+    Site, blocker_codes, cluster, cluster_on_latest_profile, pools, profile, to_set,
+};
+use crate::support::fault_injection::{forbid, inject_fault};
 
 #[tokio::test(start_paused = true)]
 async fn blocked_deletion_stops_the_whole_set() {
@@ -86,4 +89,27 @@ async fn outdated_plan_of_one_document_stops_the_deletion_of_all() {
             .await,
         PLAN_CHANGED,
     );
+}
+
+#[tokio::test(start_paused = true)]
+async fn deletion_that_leftovers_have_stopped_fails() {
+    let site = Site::start(4).await;
+    let documents = ["east", "west"].map(|name| {
+        let mut document = cluster(1);
+        document["name"] = name.into();
+        document["cloud_account"]["name"] = format!("{name}-account").into();
+        document
+    });
+    site.apply(&documents).await;
+
+    let _fault = inject_fault(&site.testbed, forbid("DELETE", "/v1/cloudaccounts/maas/*"));
+    let options = SetOptions::new().fail_fast(true);
+    let error = site
+        .driver
+        .delete_set(&to_set(&documents), &options)
+        .await
+        .unwrap_err();
+    assert_eq!(error.code(), "NOT_STARTED", "{error}");
+    assert!(error.to_string().contains("west-account"), "{error}");
+    assert_eq!(site.hostnames("Deployed").len(), 2);
 }

@@ -4,6 +4,8 @@ mod concurrency;
 mod deletion;
 mod fixture;
 mod inventory;
+mod limits;
+mod opening_plan;
 mod reading;
 mod saved_plans;
 mod verdict;

@@ -236,6 +236,12 @@ impl Session {
                     .await;
                 self.finish(|| driver.resize_gateway(GATEWAY, size)).await
             }
+            Command::UpgradeGateway => {
+                self.show_plan(driver.preview_upgrade_gateway(GATEWAY))
+                    .await;
+                self.finish(|| driver.upgrade_gateway(GATEWAY, &ApplyOptions::new()))
+                    .await
+            }
             Command::Create => self.finish(|| driver.create(cluster, positions)).await,
             Command::Submit => self.finish(|| driver.submit(cluster, positions)).await,
             Command::UpdateWithoutAsking => {

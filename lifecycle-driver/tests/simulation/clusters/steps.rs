@@ -97,6 +97,7 @@ pub(crate) enum Command {
     RunSavedPlan,
     Scale(u32),
     ResizeGateway(u32),
+    UpgradeGateway,
     Service,
     /// Repairs the unhealthy workers, or restarts one worker.
     Repair(Option<usize>),
@@ -377,6 +378,7 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
                 &[
                     Action::Other(OtherAction::OfferGatewayUpgrade),
                     Action::Command(Command::AcceptUpdates(Subject::Gateway)),
+                    Action::Command(Command::UpgradeGateway),
                 ],
             ),
             one_of(

@@ -177,6 +177,13 @@ impl PreviewReport<'_> {
             effect.base = effect.base.with_operation_kind(PlanPurpose::Delete);
             return effect;
         }
+
+        let members = self.snapshot.member_machines();
+        effect.other_documents = members
+            .filter_map(|machine| machine.fingerprint.clone())
+            .collect();
+        effect.other_documents.remove(&self.desired.fingerprint);
+
         add_allocations(&mut effect, plan);
         effect.settings.extend(deployed_images(file, &effect.base));
         effect

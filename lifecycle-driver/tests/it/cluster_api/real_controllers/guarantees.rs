@@ -16,13 +16,26 @@ fn set_zones(document: &mut ClusterDocument, zones: &[&str]) {
 }
 
 /// Each edit applies to the result of the previous one.
-const EDITS: [(&str, Edit); 7] = [
+const EDITS: [(&str, Edit); 9] = [
     (
         "a label, which changes only the kubeadm template",
         |document| {
             document.workers[0]
                 .labels
                 .insert("lab.test/rack".to_owned(), "a".to_owned());
+        },
+    ),
+    (
+        "workloads on the control plane, which adds only an empty list",
+        |document| {
+            document.control_plane.allow_workloads = true;
+        },
+    ),
+    (
+        "no workloads on the control plane, and a description",
+        |document| {
+            document.control_plane.allow_workloads = false;
+            document.description = Some("lab".to_owned());
         },
     ),
     ("one more zone", |document| {

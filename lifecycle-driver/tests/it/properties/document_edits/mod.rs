@@ -11,12 +11,14 @@ mod machine_pools_test_cases;
 mod palette_fixture;
 mod saved_plans;
 mod test_case;
+mod variants;
 mod verify_against_preview;
 
 use std::collections::BTreeSet;
 
 use lifecycle_core::spec::{CLUSTER_FIELDS, POOLS_FIELDS};
 use test_case::Edit;
+use variants::{from_minimal_document, with_harmless_edit};
 
 use crate::support::case_runners::{assert_all_passed, run_in_parallel};
 use crate::support::sample_documents::EXAMPLE;
@@ -122,6 +124,41 @@ fn palette_apply_matches_preview() {
 fn cluster_api_apply_matches_preview() {
     let outcomes = verify_edits!(cluster_api_fixture, cluster_test_cases::all_edits());
     assert_all_passed(outcomes);
+}
+
+fn derive_edits(derive: fn(Edit) -> Edit) -> Vec<Edit> {
+    cluster_test_cases::all_edits()
+        .into_iter()
+        .map(derive)
+        .collect()
+}
+
+#[test]
+fn palette_apply_matches_preview_from_a_minimal_document() {
+    assert_all_passed(verify_edits!(
+        palette_fixture,
+        derive_edits(from_minimal_document)
+    ));
+}
+
+#[test]
+fn palette_apply_matches_preview_together_with_a_harmless_edit() {
+    let edits = derive_edits(|edit| with_harmless_edit(from_minimal_document(edit)));
+    assert_all_passed(verify_edits!(palette_fixture, edits));
+}
+
+#[test]
+fn cluster_api_apply_matches_preview_from_a_minimal_document() {
+    assert_all_passed(verify_edits!(
+        cluster_api_fixture,
+        derive_edits(from_minimal_document)
+    ));
+}
+
+#[test]
+fn cluster_api_apply_matches_preview_together_with_a_harmless_edit() {
+    let edits = derive_edits(|edit| with_harmless_edit(from_minimal_document(edit)));
+    assert_all_passed(verify_edits!(cluster_api_fixture, edits));
 }
 
 /// Runs each edit that changes the cluster with protected machines, with interruptions, and with interruptions under a saved plan.

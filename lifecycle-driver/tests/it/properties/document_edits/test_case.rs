@@ -37,6 +37,8 @@ pub(crate) struct Edit {
     /// New values by JSON pointer. `null` removes an item from a list.
     pub(crate) change: Value,
     pub(crate) expected: Expected,
+    /// Whether `change` also has an edit that is made in place.
+    pub(crate) has_harmless_edit: bool,
 }
 
 impl Edit {
@@ -95,6 +97,7 @@ pub(crate) fn new_edit(field: &'static str, variant: &str, change: Value) -> Edi
         },
         change,
         expected: Expected::ByTable,
+        has_harmless_edit: false,
     }
 }
 

@@ -189,6 +189,11 @@ fn check_preview_against_table<B: BackEnd>(
     };
     let is_right = match expected {
         "a refusal" => !preview.feasible,
+        "nothing" if edit.has_harmless_edit => {
+            preview.feasible
+                && preview.replaces.is_empty()
+                && preview.changes.len() == usize::from(!preview.is_new)
+        }
         "nothing" => preview.feasible && preview.changes.is_empty(),
         "a change" => preview.feasible && !preview.changes.is_empty(),
         "something" => {

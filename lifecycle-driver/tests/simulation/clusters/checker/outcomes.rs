@@ -42,6 +42,7 @@ impl Checker {
                 | Command::ApplyGateway(_)
                 | Command::Scale(_)
                 | Command::ResizeGateway(_)
+                | Command::UpgradeGateway
         );
         let plan = match &run.plan {
             _ if run.is_disturbed && has_plan => {
@@ -109,7 +110,10 @@ impl Checker {
                 format!("{outcome} before its nodes were ready")
             }));
         }
-        if !matches!(run.command, Command::Scale(_) | Command::ResizeGateway(_)) {
+        if !matches!(
+            run.command,
+            Command::Scale(_) | Command::ResizeGateway(_) | Command::UpgradeGateway
+        ) {
             verdicts.extend(self.check_matches(
                 run.subject(),
                 run.subject_document(),

@@ -188,7 +188,10 @@ impl Checker {
             ..
         } = transition;
         let run = &self.runs[&write.process];
-        let accepts_update = matches!(run.command, Command::AcceptUpdates(_));
+        let accepts_update = matches!(
+            run.command,
+            Command::AcceptUpdates(_) | Command::UpgradeGateway
+        );
 
         let mut verdicts = Vec::new();
         for (profile, stored) in entries(&after.settings["profiles"]) {

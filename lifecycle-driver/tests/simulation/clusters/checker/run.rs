@@ -100,6 +100,7 @@ impl Run {
             Command::ApplyGateway(_)
             | Command::InstallGateway
             | Command::ResizeGateway(_)
+            | Command::UpgradeGateway
             | Command::DeleteGateway
             | Command::AcceptUpdates(Subject::Gateway) => Subject::Gateway,
             _ => Subject::Cluster,
@@ -146,6 +147,8 @@ impl Run {
             Command::Apply(apply) | Command::ApplyGateway(apply) => {
                 apply.approve || self.saved_plan.is_some()
             }
+            // Replacing the nodes is all that this command is for.
+            Command::UpgradeGateway => true,
             _ => false,
         }
     }

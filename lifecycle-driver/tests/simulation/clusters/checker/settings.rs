@@ -28,7 +28,9 @@ impl Run {
         let scaled = &self.document["workers"][0]["name"];
         match (self.command, change.segments().as_slice()) {
             (_, ["annotations", key]) => key.starts_with("palette-maas/"),
-            (Command::AcceptUpdates(_), ["profiles", _, "packs", ..]) => true,
+            (Command::AcceptUpdates(_) | Command::UpgradeGateway, ["profiles", _, "packs", ..]) => {
+                true
+            }
             (Command::Scale(size), ["pools", pool, "size"] | ["pools", pool, "config", "size"]) => {
                 scaled == pool && change.after == size
             }
