@@ -41,8 +41,11 @@ cp ../examples/cluster.yaml "$consumer/"
   say 'examples'
   for example in examples/*.mjs; do node "$example"; done
 )
-say 'strict TypeScript over a consumer'
+say 'strict TypeScript over a consumer and an example'
+cp ../examples/node/site-lifecycle.mts "$consumer/"
 cp test/consumer.ts "$consumer/consumer.ts"
-node_modules/.bin/tsc --noEmit --strict --exactOptionalPropertyTypes --noUncheckedIndexedAccess --skipLibCheck false \
-  --target es2022 --lib es2023,esnext.disposable --module nodenext --moduleResolution nodenext --typeRoots node_modules/@types --types node "$consumer/consumer.ts"
+node_modules/.bin/tsc --strict --exactOptionalPropertyTypes --noUncheckedIndexedAccess --skipLibCheck false \
+  --target es2022 --lib es2023,esnext.disposable --module nodenext --moduleResolution nodenext --typeRoots node_modules/@types --types node "$consumer/consumer.ts" \
+  "$consumer/site-lifecycle.mts"
+node "$consumer/site-lifecycle.mjs"
 say 'Node: all passed'

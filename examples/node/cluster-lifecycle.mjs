@@ -49,17 +49,19 @@ const driver = new Driver(new maas.Client(), clusters, { maasApiKey: process.env
 const signal = interrupted.signal;
 try {
   const document = await ClusterDocument.read(process.argv[2] ?? new URL('../cluster.yaml', import.meta.url));
-  const preflight = await driver.preflight(document);
-  console.log(preflight);
-  if (preflight.checks.some((check) => check.outcome === 'failed')) throw new Error('The cluster failed its preflight checks');
+  const checked = await driver.check(document);
+  console.log(checked);
+  if (!checked.ok) throw new Error('The cluster failed its preflight checks');
+  const creation = await driver.preview(document);
+  if (!creation.is_new) throw new Error('The cluster already exists, and this example would delete it');
 
-  console.log(await watch('Create', driver.create(document, { signal })));
+  console.log(await watch('Create', driver.apply(document, { plan: creation, signal })));
 
   const rolled = await nextVersion(document, clusters);
   if (rolled) {
-    const preview = await driver.previewUpdate(rolled);
-    console.log([...preview.changes, preview.plan].join('\n'));
-    console.log(await watch('Roll', driver.update(rolled, { approve_repave: true }, { signal })));
+    const preview = await driver.preview(rolled);
+    console.log(preview);
+    console.log(await watch('Roll', driver.apply(rolled, { plan: preview, signal })));
   }
 
   console.log(await watch('Delete', driver.delete(document.name, { signal })));

@@ -77,16 +77,19 @@ def main() -> int:
     try:
         document = ClusterDocument.read(sys.argv[1] if len(sys.argv) > 1 else EXAMPLE)
         with servers() as (driver, clusters):
-            preflight = driver.preflight(document)
-            console.print(str(preflight), markup=False)
-            if any(check.outcome == "failed" for check in preflight.checks):
+            checked = driver.check(document)
+            console.print(str(checked), markup=False)
+            if not checked.ok:
                 return 1
-            console.print(str(watch("Create", driver.create(document))))
+            preview = driver.preview(document)
+            if not preview.is_new:
+                raise SystemExit(f"Cluster {document.name} already exists, and this example would delete it.")
+            console.print(str(watch("Create", driver.apply(document, plan=preview))))
 
             if rolled := next_version(document, clusters):
-                preview = driver.preview_update(rolled)
-                console.print(*map(str, preview.changes), str(preview.plan), sep="\n", markup=False)
-                console.print(str(watch("Roll", driver.update(rolled, approve_repave=True))))
+                preview = driver.preview(rolled)
+                console.print(str(preview), markup=False)
+                console.print(str(watch("Roll", driver.apply(rolled, plan=preview))))
 
             console.print(str(watch("Delete", driver.delete(document.name))), markup=False)
     except palette_maas.Error as error:

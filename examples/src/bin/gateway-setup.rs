@@ -9,9 +9,9 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::Parser;
-use lifecycle_driver::document::{read_checked_gateway, write};
+use lifecycle_driver::document::write;
 use lifecycle_driver::gateway::{AnswerKind, GatewayQuestion, Reply, vendor_installers};
-use lifecycle_driver::{Driver, EventKind};
+use lifecycle_driver::{ApplyOptions, Driver, EventKind, GatewayDocument};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 use testbed::Testbed;
@@ -147,13 +147,8 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
             arguments.write
         }
     };
-    let text = std::fs::read_to_string(&path)?;
-    let (document, positions, _) =
-        read_checked_gateway(&text).map_err(|error| error.in_file(path.display().to_string()))?;
-    println!(
-        "\n{}",
-        driver.preflight_gateway(&document, &positions).await
-    );
+    let document = GatewayDocument::read(&path)?;
+    println!("\n{}", driver.check(&document).await);
     if !arguments.install {
         println!(
             "Pass `--install` to install it through Palette's API, or use one of Spectro Cloud's installers:\n"
@@ -164,7 +159,9 @@ async fn run() -> Result<(), Box<dyn std::error::Error>> {
         return Ok(());
     }
     let manifest = path.with_extension("manifest.yaml");
-    let mut installation = driver.install_gateway(&document, &positions, manifest);
+    let mut installation = driver
+        .gateway_manifest(manifest)
+        .apply(&document, &ApplyOptions::new());
     while let Some(event) = installation.next().await {
         println!("{event}");
         if let (EventKind::ApplyManifest { file }, Some(bed)) = (&event.kind, &simulated) {

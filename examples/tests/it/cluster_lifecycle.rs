@@ -127,7 +127,7 @@ fn json_output_contains_only_json_lines_and_traces_go_to_standard_error() {
         assert!(
             traces
                 .lines()
-                .any(|it| it.contains("operation{action=\"create\"}") && it.contains(step)),
+                .any(|it| it.contains("operation{action=\"apply\"}") && it.contains(step)),
             "{traces}"
         );
     }

@@ -14,6 +14,8 @@ mod recorded_answers;
 #[allow(dead_code)]
 #[path = "../../rust/regions.rs"]
 mod regions;
+#[path = "../../rust/site_lifecycle.rs"]
+mod site_lifecycle;
 #[allow(dead_code)]
 #[path = "../../rust/tool.rs"]
 mod tool;

@@ -9,9 +9,7 @@ use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use lifecycle_core::{Plan, duration_text};
 use lifecycle_driver::document::DocumentError;
 use lifecycle_driver::progress::{Detail, ProgressLog, Tone};
-use lifecycle_driver::{
-    Check, CheckOutcome, Comparison, Created, Difference, Event, EventKind, Problem,
-};
+use lifecycle_driver::{Check, CheckOutcome, Created, Difference, Event, EventKind, Problem};
 use sdk_transport::Error;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -155,23 +153,31 @@ impl Reporter {
     }
 
     /// Prints how the rollout differed from its plan.
-    pub(crate) fn print_plan_comparison(&self, comparison: &Comparison) {
+    pub(crate) fn print_plan_comparison(
+        &self,
+        planned_s: u32,
+        observed_s: u32,
+        differences: &[Difference],
+    ) {
         if self.mode == OutputMode::Json {
-            return self.print_json_with_kind("comparison", comparison);
+            let comparison = serde_json::json!({
+                "planned": {"duration_s": planned_s},
+                "observed": {"duration_s": observed_s},
+                "differences": differences,
+            });
+            return self.print_json_with_kind("comparison", &comparison);
         }
-        let planned = &comparison.planned;
-        let observed = &comparison.observed;
-        if !comparison.differences.iter().any(Difference::is_worse) {
+        if !differences.iter().any(Difference::is_worse) {
             self.print_success(
                 "comparison",
                 &format!(
                     "upgraded in {} (estimate: {}), within the planned time and machine counts",
-                    duration_text(observed.duration_s),
-                    duration_text(planned.duration_s)
+                    duration_text(observed_s),
+                    duration_text(planned_s)
                 ),
             );
         }
-        for difference in &comparison.differences {
+        for difference in differences {
             let mark = if difference.is_worse() {
                 style("✗").red()
             } else {

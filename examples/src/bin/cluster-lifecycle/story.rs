@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_core::{Plan, Strategy, Verb, duration_text};
-use lifecycle_driver::{Created, EventKind, Operation, UpdateOptions, document};
+use lifecycle_driver::{ApplyOptions, Created, Difference, Driver, EventKind, Operation, document};
 use palette_client::{ClusterProfileFilter, PackLayer};
 use sdk_transport::ErrorKind;
 use serde::Deserialize;
@@ -259,6 +259,26 @@ async fn summarize_inventory(servers: &Servers) -> Result<String, ExitReason> {
     ))
 }
 
+/// Returns a driver that can only create the cluster. The demo ends with a deletion, so it takes over no existing cluster.
+async fn plan_creation(servers: &Servers, input: &ClusterInput) -> Result<Driver, ExitReason> {
+    let preview = servers
+        .driver
+        .preview((&input.document, &input.positions))
+        .await?;
+    if !preview.is_new {
+        let message = format!("cluster \"{}\" already exists", input.name());
+        return Err(sdk_transport::Error::refused("E_NAME_TAKEN", message)
+            .with_hint("choose another name in the document")
+            .into());
+    }
+
+    let driver = servers.driver.clone();
+    Ok(match &preview.agreement {
+        Some(plan) => driver.plan(plan),
+        None => driver,
+    })
+}
+
 /// Stage 2: runs the preflight checks.
 pub(crate) async fn run_preflight(
     servers: &Servers,
@@ -268,13 +288,13 @@ pub(crate) async fn run_preflight(
     show.print_stage_heading(2, "Preflight");
     let preflight = servers
         .driver
-        .preflight(&input.document, &input.positions)
+        .check((&input.document, &input.positions))
         .await;
     for check in &preflight.checks {
         show.print_preflight_check(check, &input.file);
     }
     if preflight.ok {
-        return Ok(());
+        return plan_creation(servers, input).await.map(drop);
     }
     let (errors, warnings): (Vec<_>, Vec<_>) =
         preflight.problems().partition(|problem| problem.is_error());
@@ -357,11 +377,13 @@ impl Demo<'_> {
 
     async fn run_create_stage(&self, input: &ClusterInput) -> Result<(), ExitReason> {
         self.show.print_stage_heading(3, "Create");
-        let operation = self
+        let driver = self
             .servers
-            .driver
-            .create(&input.document, &input.positions);
-        let cluster = self.follow_operation(operation, None).await?;
+            .interrupt
+            .run_cancellable(plan_creation(self.servers, input))
+            .await?;
+        let operation = driver.apply((&input.document, &input.positions), &ApplyOptions::new());
+        let (cluster, _) = self.follow_operation(operation, None).await?;
         let text = format!(
             "{} is running and healthy after {}",
             cluster.name,
@@ -425,9 +447,13 @@ impl Demo<'_> {
             }
         }
 
-        let operation = driver.update(&next, &UpdateOptions::new().approve_repave(true));
-        let updated = self.follow_operation(operation, None).await?;
-        self.show.print_plan_comparison(&updated.comparison);
+        let operation = driver.apply(&next, &ApplyOptions::new().approve_repave(true));
+        let (updated, differences) = self.follow_operation(operation, None).await?;
+        self.show.print_plan_comparison(
+            preview.plan.duration_p50_s,
+            updated.duration_s,
+            &differences,
+        );
         Ok(())
     }
 
@@ -436,7 +462,7 @@ impl Demo<'_> {
         let operation = self.servers.driver.delete(input.name());
         // Try a force delete only on the demo's own simulator.
         let forced = self.servers.testbed.as_ref().map(|_| input.name());
-        let gone = self.follow_operation(operation, forced).await?;
+        let (gone, _) = self.follow_operation(operation, forced).await?;
 
         for machine in &gone.machines {
             self.show.print_json_only_value(
@@ -482,7 +508,7 @@ impl Demo<'_> {
         &self,
         mut operation: Operation<T>,
         mut forced: Option<&str>,
-    ) -> Result<T, ExitReason> {
+    ) -> Result<(T, Vec<Difference>), ExitReason> {
         let started_ms = self.servers.now_ms();
         self.show.start_progress(started_ms);
 
@@ -494,6 +520,7 @@ impl Demo<'_> {
         let mut held = forced.and_then(|_| hold());
 
         let mut listed = Created::default();
+        let mut differences = Vec::new();
         loop {
             let event = tokio::select! {
                 event = operation.next() => event,
@@ -517,6 +544,7 @@ impl Demo<'_> {
                         }
                     }
                 }
+                EventKind::Difference { difference } => differences.push(difference.clone()),
                 // Resume the simulated clock, because the operation waits on it for its next poll.
                 EventKind::Progress { .. } | EventKind::LookFailed { .. } => held = None,
                 _ => {}
@@ -525,7 +553,7 @@ impl Demo<'_> {
 
         drop(held);
         self.show.clear_progress();
-        Ok(operation.finish().await?)
+        Ok((operation.finish().await?, differences))
     }
 
     async fn try_early_force_delete(&self, name: &str) -> Result<(), ExitReason> {
