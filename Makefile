@@ -1,12 +1,12 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python node docs manual site live prove explore bench packages image licences clean
+.PHONY: help demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node docs manual site live prove explore bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
-lint lint-benchmarks rust-quick rust-long python node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
-lint lint-benchmarks rust-quick rust-long python node docs: export CLIPPY_ARGS = -Dwarnings
+lint lint-benchmarks rust-quick rust-long python python-hosts node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
+lint lint-benchmarks rust-quick rust-long python python-hosts node docs: export CLIPPY_ARGS = -Dwarnings
 # Huge pages make the compiler about 10% faster.
 ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
 export MALLOC_CONF ?= thp:always,metadata_thp:always
@@ -24,7 +24,7 @@ demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only
 test: lint-scripts lint ## Run the linters and the test suites of all languages.
 	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node docs manual
 
-test-long: rust-long ## Run the long searches and the exhaustive tables, which `make test` leaves out.
+test-long: rust-long python-hosts ## Run the long searches, the exhaustive tables and the Python host programs, which `make test` leaves out.
 
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
 	@cargo build --quiet --locked -p generate -p command-line
@@ -63,6 +63,9 @@ rust-long: lint
 
 python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh
+
+python-hosts: ## Run the Python package under Gunicorn, Celery and pytest-xdist.
+	bash bindings-python/test.sh --hosts
 
 node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
 	bash bindings-node/test.sh

@@ -9,7 +9,7 @@ import { environment, NativeClient } from './native.js';
 import { optionsOf } from './plain-data.js';
 import type { ResponseLog } from './response.js';
 import type { Settings } from './settings.js';
-import { simulatedServers } from './simulations.js';
+import { simulatedServers, watchReplacement } from './simulations.js';
 import { clockOfEnvironment, SimulatedClock } from './testbed.js';
 
 /**
@@ -56,6 +56,11 @@ class Source {
       this.#testbed = testbed;
     }
     return this.#opened;
+  }
+
+  /** For a driver, which keeps the current connection: returns a test of whether a simulator has replaced its server. */
+  watchReplacement(): () => boolean {
+    return this.#follows ? watchReplacement(this.opened.url) : () => false;
   }
 
   /** Returns a source for the same server with a different scope. */
@@ -178,3 +183,11 @@ export abstract class AnyClient extends Calls implements Disposable {
     return new (this.constructor as new (connection: Connection) => this)(connection);
   }
 }
+
+// Other SDKs rotate the key this way. Here, the assignment would have no effect.
+Object.defineProperty(AnyClient.prototype, 'apiKey', {
+  configurable: true,
+  set(): never {
+    throw invalidInput('cannot set `apiKey`', 'to rotate the key, create a new client with the new `apiKey`, and close this one');
+  },
+});

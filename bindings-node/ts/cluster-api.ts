@@ -2,14 +2,15 @@
 
 import './external.js';
 
-import { call, open, stringify } from './call.js';
+import { open, stringify } from './call.js';
 import { decided } from './decisive.js';
 import { ClusterDocument, written } from './documents.js';
+import { runQuery } from './driver-calls.js';
 import { invalidInput } from './error.js';
 import type { ClusterDocument as ClusterFields, Manifests, Preflight, Problem } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
-import { clusterApi, environment, NativeDriver } from './native.js';
-import { checked, type OperationOptions } from './operation-options.js';
+import { clusterApi, NativeDriver } from './native.js';
+import { type OperationOptions } from './operation-options.js';
 import { optionsOf } from './plain-data.js';
 import { inWordsToo } from './words.js';
 
@@ -74,6 +75,5 @@ export async function check(document: ClusterFields, maas: MaasClient, options?:
   if (!(maas instanceof MaasClient)) throw invalidInput('`maas` must be a MAAS client');
   const driver = new NativeDriver();
   open(driver.open(maas._connection.native, undefined, '{}'));
-  const answer = await call((...parts) => driver.ask('check_manifests', environment(), ...parts), written(document), checked(options), { logger: 'driver' });
-  return inWordsToo('Preflight', answer as Preflight);
+  return runQuery(driver, 'check_manifests', 'Preflight', written(document), options);
 }

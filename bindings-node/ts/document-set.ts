@@ -16,6 +16,7 @@ import { lifecycle, lifecycleAsync, type NativeDriver } from './native.js';
 import { APPROVALS, checked, type GatewayApplyOptions, type OperationLimits, type OperationOptions, pathIfUrl, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
+import { withTimeLimit } from './time-limit.js';
 
 /** A document of any kind. */
 export type AnyDocument = ClusterDocument | GatewayDocument | PoolsDocument | ProfileDocument;
@@ -60,7 +61,7 @@ export interface SetApplyOptions
   extends SetLimits, WindowOptions, Omit<GatewayApplyOptions, 'plan' | 'agreed' | 'despite_blockers'> {}
 
 /** Options for {@link DocumentSet.read}. */
-export interface ReadOptions {
+export interface ReadOptions extends OperationOptions {
   /** Read subdirectories too. A link to a directory is not followed, and gives a warning. */
   recursive?: boolean | undefined;
   /** Glob patterns of files and subdirectories to skip, such as `*.sops.yaml`. */
@@ -133,13 +134,13 @@ export class DocumentSet implements Iterable<AnyDocument> {
   static async read(
     sources: DocumentSource | Iterable<DocumentSource>, options?: ReadOptions,
   ): Promise<DocumentSet> {
-    const { recursive, exclude } = knownOptions(options, ['recursive', 'exclude']);
+    const { recursive, exclude, ...limits } = knownOptions(options, ['recursive', 'exclude', 'signal', 'timeoutMs']);
     const list = isList(sources) ? [...sources] : [sources];
     if (list.length === 0) throw invalidInput('expected at least one file, directory or document');
 
     const paths = list.filter(isPath).map((path) => (typeof path === 'string' ? path : fileURLToPath(path)));
     const request = [stringify({ paths, recursive, exclude: typeof exclude === 'string' ? [exclude] : exclude })];
-    const read = (await call((...rest) => lifecycleAsync('read_documents', ...rest), request, {})) as ReadResult;
+    const read = (await withTimeLimit(limits, (signal) => call((...rest) => lifecycleAsync('read_documents', ...rest), request, { signal }))) as ReadResult;
     for (const warning of read.warnings) process.emitWarning(warning, 'PaletteMaasWarning');
 
     const documents = read.documents.map((it) => withSource(toDocument(it.kind, it.fields, it.warnings), it.text, it.file));

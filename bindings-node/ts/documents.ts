@@ -15,7 +15,9 @@ import type {
   PoolsDocument as PoolsFields, Problem, ProfileDocument as ProfileFields, WorkerPoolDocument,
 } from './lifecycle-types.js';
 import { documentText, lifecycle, readDocument, writeDocument } from './native.js';
+import type { OperationOptions } from './operation-options.js';
 import { plain } from './plain-data.js';
+import { withTimeLimit } from './time-limit.js';
 import { inWordsToo, resultTypes } from './words.js';
 
 /** The source text of each parsed document. Errors use it to report line numbers, even after the document is edited. */
@@ -55,9 +57,11 @@ export function withSource<Document extends object>(document: Document, text: st
 const MAX_FILE_BYTES = 32 * 1024 * 1024;
 
 /** @internal Reads a document file, detecting the text encodings that editors commonly use. */
-export async function textOf(path: string | URL): Promise<string> {
+export async function textOf(path: string | URL, options?: OperationOptions): Promise<string> {
+  // `paths.map(ClusterDocument.read)` passes an index.
+  const limits = typeof options === 'object' ? options : undefined;
   // `end` is inclusive. One byte more than the limit lets the native code report an oversized file.
-  const content = await buffer(createReadStream(path, { end: MAX_FILE_BYTES }));
+  const content = await withTimeLimit(limits, (signal) => buffer(createReadStream(path, { end: MAX_FILE_BYTES, signal })));
   return open(documentText(content, String(path))) as string;
 }
 
@@ -130,8 +134,11 @@ export class ClusterDocument extends Written<ClusterFields> {
    * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
    * and `details.problems` lists them individually.
    */
-  static async read(path: string | URL): Promise<ClusterDocument> {
-    return ClusterDocument.parse(await textOf(path), String(path));
+  static read(path: string | URL, options: OperationOptions): Promise<ClusterDocument>;
+  /** Reads and validates a document file, without a signal or a timeout. */
+  static read(path: string | URL): Promise<ClusterDocument>;
+  static async read(path: string | URL, options?: OperationOptions): Promise<ClusterDocument> {
+    return ClusterDocument.parse(await textOf(path, options), String(path));
   }
 
   /** Parses the document from YAML or JSON text. `file` is the file name to show in error messages. */
@@ -199,8 +206,11 @@ export class GatewayDocument extends Written<GatewayFields> {
    * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
    * and `details.problems` lists them individually.
    */
-  static async read(path: string | URL): Promise<GatewayDocument> {
-    return GatewayDocument.parse(await textOf(path), String(path));
+  static read(path: string | URL, options: OperationOptions): Promise<GatewayDocument>;
+  /** Reads and validates a document file, without a signal or a timeout. */
+  static read(path: string | URL): Promise<GatewayDocument>;
+  static async read(path: string | URL, options?: OperationOptions): Promise<GatewayDocument> {
+    return GatewayDocument.parse(await textOf(path, options), String(path));
   }
 
   /** Parses the document from YAML or JSON text. `file` is the file name to show in error messages. */
@@ -255,8 +265,11 @@ export class ProfileDocument extends Written<ProfileFields> {
    *
    * @throws {@link InvalidInputError} with every problem in the document and its line number.
    */
-  static async read(path: string | URL): Promise<ProfileDocument> {
-    return ProfileDocument.parse(await textOf(path), path instanceof URL ? fileURLToPath(path) : path);
+  static read(path: string | URL, options: OperationOptions): Promise<ProfileDocument>;
+  /** Reads and validates a document file, without a signal or a timeout. */
+  static read(path: string | URL): Promise<ProfileDocument>;
+  static async read(path: string | URL, options?: OperationOptions): Promise<ProfileDocument> {
+    return ProfileDocument.parse(await textOf(path, options), path instanceof URL ? fileURLToPath(path) : path);
   }
 
   /** Parses YAML or JSON text. `file` names the source in errors, and manifest paths are relative to it. */
@@ -316,8 +329,11 @@ export class PoolsDocument extends Written<PoolsFields> {
    * @throws {@link InvalidInputError} if the document is invalid. The message gives every problem with its line number,
    * and `details.problems` lists them individually.
    */
-  static async read(path: string | URL): Promise<PoolsDocument> {
-    return PoolsDocument.parse(await textOf(path), String(path));
+  static read(path: string | URL, options: OperationOptions): Promise<PoolsDocument>;
+  /** Reads and validates a document file, without a signal or a timeout. */
+  static read(path: string | URL): Promise<PoolsDocument>;
+  static async read(path: string | URL, options?: OperationOptions): Promise<PoolsDocument> {
+    return PoolsDocument.parse(await textOf(path, options), String(path));
   }
 
   /**

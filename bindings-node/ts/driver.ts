@@ -3,10 +3,11 @@
 import './external.js';
 
 import { withSnakeCase } from './any-case.js';
-import { call, open, stringify } from './call.js';
+import { open, stringify } from './call.js';
 import { decided } from './decisive.js';
 import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
 import { ClusterDocument, type ClusterInput, GatewayDocument, kindOf, ProfileDocument, targetOf, written } from './documents.js';
+import { runQuery, watchClients } from './driver-calls.js';
 import { invalidInput } from './error.js';
 import type {
   AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, GatewayDocument as GatewayFields, GatewayQuestion,
@@ -17,14 +18,13 @@ import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, 
 import { Client as MaasClient } from './maas.js';
 import { environment, NativeDriver } from './native.js';
 import {
-  APPLY_LIMITS, type ApplyOptions, APPROVALS, checked, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, type UpdateOptions,
+  APPLY_LIMITS, type ApplyOptions, APPROVALS, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
 import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
 import { optionsOf } from './plain-data.js';
 import { Secret } from './secret.js';
 import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions, clusterServiceOf } from './service.js';
-import { inWordsToo } from './words.js';
 
 export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { ClusterDocument, type ClusterInput, GatewayDocument, ProfileDocument, type WithPatches, Written } from './documents.js';
@@ -121,7 +121,7 @@ class ManagementCluster {
 }
 
 /** Options for {@link Driver.forceDelete}. */
-export interface ForceDeleteOptions {
+export interface ForceDeleteOptions extends OperationOptions {
   /** The reason for the force delete, which is recorded. */
   reason: string;
 }
@@ -166,6 +166,7 @@ export class Driver {
       if (!(maas instanceof MaasClient)) throw invalidInput('`maas` must be a MAAS client');
       const { places } = palette as unknown as ManagementCluster;
       open(this.#native.openClusterApi(maas._connection.native, stringify(places), stringify(options), environment()));
+      watchClients(this.#native, maas._connection);
       return;
     }
     if (!(maas instanceof MaasClient) || !(palette instanceof PaletteClient)) {
@@ -173,6 +174,7 @@ export class Driver {
     }
     decided(options, 'maasApiKey', 'maasEndpoint');
     open(this.#native.open(maas._connection.native, palette._connection.native, stringify(options)));
+    watchClients(this.#native, maas._connection, palette._connection);
   }
 
   /**
@@ -214,6 +216,8 @@ export class Driver {
 
   /**
    * Checks a cluster that must not exist yet. Prefer {@link Driver.check}, which also accepts an existing cluster.
+   *
+   * @deprecated Use `check()`.
    */
   async preflight(document: ClusterInput, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight', 'Preflight', written(document), options);
@@ -238,7 +242,11 @@ export class Driver {
     return this.#ask('preview', kindOf(document) === 'profile' ? 'ProfilePreview' : 'ClusterPreview', written(document), options);
   }
 
-  /** Returns the plan for {@link Driver.update}. Prefer {@link Driver.preview}, which also accepts a new cluster. */
+  /**
+   * Returns the plan for {@link Driver.update}. Prefer {@link Driver.preview}, which also accepts a new cluster.
+   *
+   * @deprecated Use `preview()`.
+   */
   async previewUpdate(document: ClusterInput, options?: OperationOptions): Promise<UpdatePreview> {
     return this.#ask('preview_update', 'UpdatePreview', written(document), options);
   }
@@ -338,7 +346,11 @@ export class Driver {
     });
   }
 
-  /** Creates a cluster that must not exist yet, and waits for it. Prefer {@link Driver.apply}, which can also resume. */
+  /**
+   * Creates a cluster that must not exist yet, and waits for it. Prefer {@link Driver.apply}, which can also resume.
+   *
+   * @deprecated Use `apply()`.
+   */
   create(document: ClusterInput, options?: OperationLimits): Operation<CreatedCluster> {
     return new Operation(this.#native, 'create', 'CreatedCluster', () => ({ given: written(document), options, known: LIMITS }));
   }
@@ -347,6 +359,8 @@ export class Driver {
    * Updates an existing cluster, and waits for it. Prefer {@link Driver.apply}, which replaces no node without approval.
    *
    * If the document has not changed but the creation or an earlier update is still in progress, waits for it to finish.
+   *
+   * @deprecated Use `apply()`.
    */
   update(document: ClusterInput, update: UpdateOptions = {}, options?: OperationOptions): Operation<UpdatedCluster> {
     return new Operation(this.#native, 'update', 'UpdatedCluster', () => withLimits(document, update, options));
@@ -398,10 +412,11 @@ export class Driver {
    * first failure stops the operation, and the failed machine stays out of service. After an interruption or a repair,
    * repeat the call to continue with the remaining machines. Palette clusters support restarts only, not tests.
    */
-  service(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
+  service(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions & OperationOptions = {}, options?: OperationLimits): Operation<ServicedPools> {
     return new Operation(this.#native, 'service', 'ServicedPools', () => {
-      const { service, hooks } = clusterServiceOf(what);
-      return { given: [targetOf(cluster), service], options, known: LIMITS, hooks };
+      const [own, limits] = splitLimits(what, options);
+      const { service, hooks } = clusterServiceOf(own);
+      return { given: [targetOf(cluster), service], options: limits, known: LIMITS, hooks };
     });
   }
 
@@ -411,18 +426,20 @@ export class Driver {
    * Also handles repair requests made with node labels. Machines listed in `machines` are repaired immediately, even if
    * they are healthy.
    */
-  repair(cluster: string | ClusterInput | ListedCluster, what: ClusterRepairOptions = {}, options?: OperationLimits): Operation<RepairedMachines> {
+  repair(cluster: string | ClusterInput | ListedCluster, what: ClusterRepairOptions & OperationOptions = {}, options?: OperationLimits): Operation<RepairedMachines> {
     return new Operation(this.#native, 'repair', 'RepairedMachines', () => {
-      const { repair, hooks } = clusterRepairOf(what);
-      return { given: [targetOf(cluster), repair], options, known: LIMITS, hooks };
+      const [own, limits] = splitLimits(what, options);
+      const { repair, hooks } = clusterRepairOf(own);
+      return { given: [targetOf(cluster), repair], options: limits, known: LIMITS, hooks };
     });
   }
 
   /** Lists the unhealthy workers and the steps that {@link Driver.repair} would take. Changes nothing. */
-  async previewRepair(cluster: string | ClusterInput | ListedCluster, what: ClusterRepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
+  async previewRepair(cluster: string | ClusterInput | ListedCluster, what: ClusterRepairOptions & OperationOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
     return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
-      const { repair, hooks } = clusterRepairOf(what);
-      return { given: [targetOf(cluster), repair], options, known: LIMITS, hooks };
+      const [own, limits] = splitLimits(what, options);
+      const { repair, hooks } = clusterRepairOf(own);
+      return { given: [targetOf(cluster), repair], options: limits, known: LIMITS, hooks };
     });
   }
 
@@ -431,9 +448,10 @@ export class Driver {
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async previewService(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
-    const { service, hooks } = clusterServiceOf(what);
-    return this.#ask('preview_service', 'ServicePreview', [targetOf(cluster), service, Object.keys(hooks)], options);
+  async previewService(cluster: string | ClusterInput | ListedCluster, what: ClusterServiceOptions & OperationOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
+    const [own, limits] = splitLimits(what, options);
+    const { service, hooks } = clusterServiceOf(own);
+    return this.#ask('preview_service', 'ServicePreview', [targetOf(cluster), service, Object.keys(hooks)], limits);
   }
 
   /** Cancels a cluster that is still provisioning, and releases its resources. */
@@ -449,9 +467,9 @@ export class Driver {
    */
   forceDelete(cluster: string | ClusterInput | ListedCluster, force: ForceDeleteOptions, options?: OperationOptions): Operation<DeletedCluster> {
     return new Operation(this.#native, 'force_delete', 'DeletedCluster', () => {
-      const { reason } = optionsOf(force);
+      const { reason, ...limits } = optionsOf(force);
       if (reason === undefined) throw invalidInput('`reason` is missing');
-      return { given: [targetOf(cluster), reason], options };
+      return { given: [targetOf(cluster), reason], options: splitLimits(limits, options)[1] };
     });
   }
 
@@ -491,7 +509,11 @@ export class Driver {
     });
   }
 
-  /** Checks a gateway document. Prefer {@link Driver.check}, which does the same. */
+  /**
+   * Checks a gateway document. Prefer {@link Driver.check}, which does the same.
+   *
+   * @deprecated Use `check()`.
+   */
   async preflightGateway(gateway: GatewayFields, options?: OperationOptions): Promise<Preflight> {
     return this.#ask('preflight_gateway', 'Preflight', written(gateway), options);
   }
@@ -516,7 +538,11 @@ export class Driver {
     }
   }
 
-  /** @hidden The former name of `gatewayWizard`. */
+  /**
+   * @hidden The former name of `gatewayWizard`.
+   *
+   * @deprecated Use `gatewayWizard()`.
+   */
   async guideGateway(ask: (question: GatewayQuestion) => unknown, options?: OperationOptions): Promise<GatewayDocument> {
     return this.gatewayWizard(ask, options);
   }
@@ -539,6 +565,8 @@ export class Driver {
    * `manifest` is the path to write the installer manifest to. The file contains secrets. When you receive the
    * `apply_manifest` event, apply the file to a small cluster that can reach Palette and MAAS. A cluster from `kind
    * create cluster` is enough.
+   *
+   * @deprecated Use `apply()`.
    */
   installGateway(gateway: GatewayFields, manifest: string, options?: OperationLimits): Operation<InstalledGateway> {
     return new Operation(this.#native, 'install_gateway', 'InstalledGateway', () => {
@@ -548,7 +576,6 @@ export class Driver {
   }
 
   async #ask<T>(name: string, kind: string, given: object | string | null, options?: OperationOptions): Promise<T> {
-    const answer = await call((...parts) => this.#native.ask(name, environment(), ...parts), given, checked(options), { logger: 'driver' });
-    return inWordsToo(kind, answer as T);
+    return runQuery(this.#native, name, kind, given, options);
   }
 }

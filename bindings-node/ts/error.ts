@@ -122,9 +122,10 @@ export class PaletteMaasError extends Error {
   /** Whether retrying the same call later may succeed. */
   readonly retryable: boolean;
 
-  /** @internal */
-  constructor(info: ErrorInfo) {
-    super(info.text, info.cause === null ? undefined : { cause: causeWithCode(info.cause) });
+  /** Creates an error with the code of its class, for example for a stub: `new NotFoundError('no such machine')`. */
+  constructor(message: string | ErrorInfo = '', options?: { cause?: unknown }) {
+    const info = typeof message === 'string' ? infoOf(codeOf(new.target), message) : message;
+    super(info.text, info.cause === null ? options : { cause: causeWithCode(info.cause) });
     this.code = info.code;
     this.hint = info.hint;
     this.operation = info.operation;
@@ -234,10 +235,7 @@ const classes: Record<string, new (info: ErrorInfo) => PaletteMaasError> = {
 /** @internal Creates an error that originates in the TypeScript layer. */
 export function failure(code: string, message: string, hint: string | null = null): PaletteMaasError {
   const text = `${code}: ${message}${hint === null ? '' : `\n  hint: ${hint}`}`;
-  return toError({
-    kind: code, code, message, text, hint, operation: null, serverCode: null, reference: null, status: null, attempts: 0,
-    body: null, fields: {}, details: null, retryAfterMs: null, retryable: false, cause: null,
-  });
+  return toError({ ...infoOf(code, message), text, hint });
 }
 
 /** @internal */
@@ -248,4 +246,15 @@ export function invalidInput(message: string, hint?: string): PaletteMaasError {
 /** @internal */
 export function toError(info: ErrorInfo): PaletteMaasError {
   return new (classes[info.kind] ?? PaletteMaasError)(info);
+}
+
+function codeOf(type: { prototype: object }): string {
+  return Object.entries(classes).find(([, known]) => known === type || Object.prototype.isPrototypeOf.call(known, type))?.[0] ?? '';
+}
+
+function infoOf(code: string, message: string): ErrorInfo {
+  return {
+    kind: code, code, message, text: message, hint: null, operation: null, serverCode: null, reference: null, status: null, attempts: 0,
+    body: null, fields: {}, details: null, retryAfterMs: null, retryable: false, cause: null,
+  };
 }

@@ -606,7 +606,7 @@ export interface ClusterPreview {
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -891,7 +891,7 @@ export interface DeletionPreview {
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2769,7 +2769,7 @@ export interface PoolsPreview {
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -2927,7 +2927,7 @@ export interface ProfilePreview {
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3385,7 +3385,7 @@ export interface ServicePreview {
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }
@@ -3444,7 +3444,7 @@ export interface SetPreview {
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;
   /** Formats the value as text. */
   toString(): string;
 }

@@ -27,6 +27,7 @@ import type {
 } from './lifecycle-types.js';
 import type { ClusterState } from './palette/cluster.js';
 import { knownOptions } from './plain-data.js';
+import { withTimeLimit } from './time-limit.js';
 import { inWordsToo } from './words.js';
 
 export type * from './lifecycle-types.js';
@@ -135,23 +136,25 @@ export function planChange(before: WorldSource | DocumentSet, after: WorldSource
 export interface AsyncPlanOptions {
   /** Stops the planning when it is aborted. */
   signal?: AbortSignal | undefined;
+  /** Maximum duration of the call, in milliseconds. */
+  timeoutMs?: number | undefined;
 }
 
-async function planOnThread<T = Plan>(name: string, arguments_: (object | null)[], signal: AbortSignal | undefined, kind = 'Plan'): Promise<T> {
-  const plan = await call((...rest) => lifecycleAsync(name, ...rest), arguments_.map((it) => stringify(it)), { signal });
+async function planOnThread<T = Plan>(name: string, arguments_: (object | null)[], options: AsyncPlanOptions, kind = 'Plan'): Promise<T> {
+  const plan = await withTimeLimit(options, (signal) => call((...rest) => lifecycleAsync(name, ...rest), arguments_.map((it) => stringify(it)), { signal }));
   return inWordsToo(kind, plan as T);
 }
 
 /** Like {@link planRollout}, but does not block the event loop. */
 export async function planRolloutAsync(options: RolloutOptions & AsyncPlanOptions): Promise<Plan> {
-  const { signal, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'signal']);
-  return planOnThread('plan_rollout', [pool], signal);
+  const { signal, timeoutMs, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'signal', 'timeoutMs']);
+  return planOnThread('plan_rollout', [pool], { signal, timeoutMs });
 }
 
 /** Like {@link planResize}, but does not block the event loop. */
 export async function planResizeAsync(options: (RolloutOptions & { to: number } & AsyncPlanOptions) | (ResizeFromOptions & AsyncPlanOptions)): Promise<Plan> {
-  const { signal, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'from', 'to', 'signal']);
-  return planOnThread('plan_resize', [renameFromToSize(pool)], signal);
+  const { signal, timeoutMs, ...pool } = knownOptions(options, [...ROLLOUT_OPTIONS, 'from', 'to', 'signal', 'timeoutMs']);
+  return planOnThread('plan_resize', [renameFromToSize(pool)], { signal, timeoutMs });
 }
 
 /** Like {@link planChange}, but does not block the event loop. */
@@ -161,15 +164,15 @@ export function planChangeAsync(before: WorldSource, after: WorldSource, options
 export async function planChangeAsync(
   before: WorldSource | DocumentSet, after: WorldSource | DocumentSet, options?: { spareMachines?: number | undefined } & AsyncPlanOptions,
 ): Promise<Plan | SetPreview> {
-  const { signal, ...others } = knownOptions(options, ['spareMachines', 'signal']);
+  const { signal, timeoutMs, ...others } = knownOptions(options, ['spareMachines', 'signal', 'timeoutMs']);
   const [name, kind, documents] = changeRequest(before, after);
-  return planOnThread<Plan | SetPreview>(name, [{ ...documents, ...others }], signal, kind);
+  return planOnThread<Plan | SetPreview>(name, [{ ...documents, ...others }], { signal, timeoutMs }, kind);
 }
 
 /** Like {@link preview}, but does not block the event loop. */
 export async function previewAsync(world: World, request: Request | null = null, options: AnyCase<PreviewOptions> & AsyncPlanOptions = {}): Promise<Plan> {
-  const { signal, ...others } = options;
-  return planOnThread('preview', [world, request, withSnakeCase(others)], signal);
+  const { signal, timeoutMs, ...others } = options;
+  return planOnThread('preview', [world, request, withSnakeCase(others)], { signal, timeoutMs });
 }
 
 /** Builds a {@link World} in which a cluster or a set of machine pools is running. By default, no machine is free. */

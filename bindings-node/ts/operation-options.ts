@@ -8,7 +8,10 @@ import type { SavedPlan } from './lifecycle-types.js';
 import { optionsOf } from './plain-data.js';
 
 /** Options for cancelling a driver call or operation. */
-export type OperationOptions = Pick<CallOptions, 'signal'>;
+export type OperationOptions = Pick<CallOptions, 'signal'> & {
+  /** Maximum duration of the whole call, in milliseconds. Default: the driver's timeout for an operation, and else none. */
+  timeoutMs?: number | undefined;
+};
 
 /** Options for an operation: its approved plan, timeout and cancellation signal. */
 export interface OperationLimits extends OperationOptions {
@@ -119,11 +122,17 @@ export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undef
 }
 
 /** @internal */
-export function checked(options: OperationLimits | null | undefined, known = ['signal']): OperationOptions {
+export function checked(options: OperationLimits | null | undefined, known = ['signal', 'timeoutMs']): OperationOptions {
   const given = optionsOf(options);
   const other = Object.keys(given).find((name) => !known.includes(name));
   if (other !== undefined) throw invalidInput(`unknown option \`${other}\``, `valid options are \`${known.filter((name) => name !== 'agreed' && !name.includes('_')).join('`, `')}\``);
   const { signal } = given;
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw invalidInput('`signal` must be an AbortSignal');
   return signal ? { signal } : {};
+}
+
+/** @internal Moves `signal` and `timeoutMs` from a call's own options to its limits, because both places accept them. */
+export function splitLimits<Own extends object, Limits extends OperationOptions>(own: Own, limits: Limits | undefined): [Own, Limits] {
+  const { signal, timeoutMs, ...rest } = optionsOf(own as Own & OperationOptions);
+  return [rest as Own, { signal, timeoutMs, ...optionsOf(limits) }];
 }

@@ -4,6 +4,7 @@ import { inspect } from 'node:util';
 
 import { Awaitable } from './awaitable.js';
 import { call, open, stringify } from './call.js';
+import { checkMayRun } from './driver-calls.js';
 import { invalidInput, PaletteMaasError } from './error.js';
 import type { Event, ObservedNode, Resource } from './lifecycle-types.js';
 import { environment, type NativeDriver, NativeOperation } from './native.js';
@@ -19,8 +20,8 @@ export class OperationStopped extends Error {
   /** The resources that the operation created, or may have created if the outcome of a request is unknown. */
   readonly created: Resource[];
 
-  /** @internal */
-  constructor(message: string, created: Resource[], cause: unknown) {
+  /** Creates the error, for example for a stub. */
+  constructor(message: string, created: Resource[] = [], cause?: unknown) {
     super(message, { cause });
     this.created = created;
   }
@@ -43,6 +44,9 @@ interface Question {
   hook: string;
   machine: ObservedNode;
 }
+
+/** A continuous reconciliation never ends, so only its latest events are kept for readers. */
+const MAX_KEPT_EVENTS = 10_000;
 
 /** Running operations. If the process exits, their leftover resources are printed. */
 const running = new Set<Operation<unknown>>();
@@ -82,6 +86,11 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   readonly #result: Promise<T>;
   #waiting: (() => void)[] = [];
   #ended = false;
+  /** The number of events that `#events` no longer has. */
+  #dropped = 0;
+  /** The position of the first reader, which is the operation itself. */
+  readonly #cursor = { position: 0 };
+  #hasReader = false;
   #isHandled = false;
   #write: ((line: string) => unknown) | undefined;
 
@@ -128,9 +137,13 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
    * ```
    */
   events(): AsyncIterableIterator<Event> {
+    // Only the first reader stops the operation when it leaves. Each further reader gets all events too.
+    const isFirst = !this.#hasReader;
+    this.#hasReader = true;
+    const cursor = isFirst ? this.#cursor : { position: 0 };
     const events: AsyncIterableIterator<Event> = {
-      next: () => this.next(),
-      return: () => this.return(),
+      next: () => this.#read(cursor),
+      return: () => (isFirst ? this.return() : Promise.resolve({ done: true, value: undefined })),
       [Symbol.asyncIterator]: () => events,
     };
     return events;
@@ -155,15 +168,20 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
 
   /** Returns the next progress event. If the operation failed, throws its error after the last event. */
   async next(): Promise<IteratorResult<Event, undefined>> {
+    return this.#read(this.#cursor);
+  }
+
+  async #read(cursor: { position: number }): Promise<IteratorResult<Event, undefined>> {
     const result = this.#markHandled();
-    while (this.#events.length === 0) {
+    while (cursor.position >= this.#dropped + this.#events.length || this.#events.length === 0) {
       if (this.#ended) {
         await result;
         return { done: true, value: undefined };
       }
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }
-    return { done: false, value: this.#events.shift() as Event };
+    cursor.position = Math.max(cursor.position, this.#dropped);
+    return { done: false, value: this.#events[cursor.position++ - this.#dropped] as Event };
   }
 
   /** Stops the operation. JavaScript calls this when you leave a `for await` loop early. */
@@ -177,6 +195,9 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   }
 
   [Symbol.asyncIterator](): this {
+    // A loop needs only the iterator's methods.
+    if (this.#hasReader) return this.events() as this;
+    this.#hasReader = true;
     return this;
   }
 
@@ -204,11 +225,16 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       const { signal: its } = checked(limits, known);
       if (its) signals.push(its);
       const signal = AbortSignal.any(signals);
+      checkMayRun(driver, this.#name);
       open(this.#native.begin(driver, this.#name, stringify(given as object), Object.keys(hooks), stringify(limitsOf(limits)), environment()));
       running.add(this);
       const onEvent = (message: unknown): void => {
         const [event, line] = message as [Event, string | null];
         this.#events.push(inWordsToo('Event', event));
+        if (this.#events.length > MAX_KEPT_EVENTS) {
+          this.#events.shift();
+          this.#dropped += 1;
+        }
         try {
           if (line !== null) this.#write?.(line);
         } catch (error) {

@@ -2,9 +2,10 @@
 
 import './external.js';
 
-import { call, open, stringify } from './call.js';
+import { open, stringify } from './call.js';
 import { DocumentSet, type SetApplyOptions, setArgument, type SetLimits, setPreviewArgument, type SetScheduleOptions, startSetOperation } from './document-set.js';
 import { PoolsDocument, targetOf, written } from './documents.js';
+import { runQuery, watchClients } from './driver-calls.js';
 import { invalidInput } from './error.js';
 import type {
   AdoptedMachines, AdoptionPreview, DisownedMachines, DisownPreview, MachineHolders,
@@ -12,8 +13,8 @@ import type {
   ServicedPools, ServicePreview, SetCheck, SetOutcome, SetPreview,
 } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
-import { environment, NativeDriver } from './native.js';
-import { APPLY_LIMITS, type ApplyLimits, checked, LIMITS, type OperationLimits, type OperationOptions, type WindowOptions } from './operation-options.js';
+import { NativeDriver } from './native.js';
+import { APPLY_LIMITS, type ApplyLimits, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { type RepairOptions, serviceOf, type ServiceOptions } from './service.js';
@@ -149,6 +150,7 @@ export class PoolDriver {
     if (afterService) this.#hooks['after_service'] = afterService;
     if (shutDown) this.#hooks['shut_down'] = shutDown;
     open(this.#native.open(maas._connection.native, undefined, stringify(others)));
+    watchClients(this.#native, maas._connection);
   }
 
   /** Checks every document of a set against what the earlier documents will leave. Changes nothing. */
@@ -247,7 +249,11 @@ export class PoolDriver {
     return new Operation(this.#native, 'watch', 'null', () => ({ given: textOrDocument(pools), options, hooks: this.#hooks }));
   }
 
-  /** The former name of {@link PoolDriver.reconcile}. */
+  /**
+   * The former name of {@link PoolDriver.reconcile}.
+   *
+   * @deprecated Use `reconcile()`.
+   */
   watch(pools: string | PoolsFields, options?: OperationOptions): Operation<null> {
     return this.reconcile(pools, options);
   }
@@ -292,8 +298,11 @@ export class PoolDriver {
    * Kubernetes workers are drained first. The first failure stops the operation, and the failed machine stays out of
    * service. After an interruption or a repair, repeat the call to continue with the remaining machines.
    */
-  service(document: PoolsFields, what: ServiceOptions = {}, options?: OperationLimits & WindowOptions): Operation<ServicedPools> {
-    return new Operation(this.#native, 'service', 'ServicedPools', () => ({ given: [written(document), serviceOf(what)], options, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
+  service(document: PoolsFields, what: ServiceOptions & OperationOptions = {}, options?: OperationLimits & WindowOptions): Operation<ServicedPools> {
+    return new Operation(this.#native, 'service', 'ServicedPools', () => {
+      const [own, limits] = splitLimits(what, options);
+      return { given: [written(document), serviceOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks };
+    });
   }
 
   /**
@@ -301,8 +310,9 @@ export class PoolDriver {
    *
    * `blockers` lists the problems that would prevent the operation.
    */
-  async previewService(document: PoolsFields, what: ServiceOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
-    return this.#ask('preview_service', 'ServicePreview', [written(document), serviceOf(what), Object.keys(this.#hooks)], options);
+  async previewService(document: PoolsFields, what: ServiceOptions & OperationOptions = {}, options?: OperationOptions): Promise<ServicePreview> {
+    const [own, limits] = splitLimits(what, options);
+    return this.#ask('preview_service', 'ServicePreview', [written(document), serviceOf(own), Object.keys(this.#hooks)], limits);
   }
 
   /**
@@ -311,8 +321,11 @@ export class PoolDriver {
    * If `ready.replace_after_s` is set, a machine that cannot be repaired is marked Broken and replaced. Other changes
    * in the document are not applied.
    */
-  repair(document: PoolsFields, what: RepairOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedMachines> {
-    return new Operation(this.#native, 'repair', 'RepairedMachines', () => ({ given: [written(document), optionsOf(what)], options, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
+  repair(document: PoolsFields, what: RepairOptions & OperationOptions = {}, options?: OperationLimits & WindowOptions): Operation<RepairedMachines> {
+    return new Operation(this.#native, 'repair', 'RepairedMachines', () => {
+      const [own, limits] = splitLimits(what, options);
+      return { given: [written(document), optionsOf(own)], options: limits, known: [...LIMITS, 'ignoreWindows'], hooks: this.#hooks };
+    });
   }
 
   /**
@@ -320,13 +333,17 @@ export class PoolDriver {
    *
    * Changes nothing, and calls no hook other than `isReady`.
    */
-  async previewRepair(document: PoolsFields, what: RepairOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
-    return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => ({ given: [written(document), optionsOf(what)], options, known: LIMITS, hooks: this.#hooks }));
+  async previewRepair(document: PoolsFields, what: RepairOptions & OperationOptions = {}, options?: OperationOptions): Promise<RepairPreview> {
+    return new Operation<RepairPreview>(this.#native, 'preview_repair', 'RepairPreview', () => {
+      const [own, limits] = splitLimits(what, options);
+      return { given: [written(document), optionsOf(own)], options: limits, known: LIMITS, hooks: this.#hooks };
+    });
   }
 
   /** Returns the plan for {@link PoolDriver.adopt}, and for the `apply` after it. Changes nothing. */
-  async previewAdopt(document: PoolsFields, selection: AdoptOptions, options?: OperationOptions): Promise<AdoptionPreview> {
-    return this.#ask('preview_adopt', 'AdoptionPreview', [written(document), adoptionOf(selection)], options);
+  async previewAdopt(document: PoolsFields, selection: AdoptOptions & OperationOptions, options?: OperationOptions): Promise<AdoptionPreview> {
+    const [own, limits] = splitLimits(selection, options);
+    return this.#ask('preview_adopt', 'AdoptionPreview', [written(document), adoptionOf(own)], limits);
   }
 
   /**
@@ -334,8 +351,9 @@ export class PoolDriver {
    *
    * Requires the API key of the machines' owner, who must be a MAAS administrator.
    */
-  async adopt(document: PoolsFields, selection: AdoptOptions, options?: OperationOptions): Promise<AdoptedMachines> {
-    return this.#ask('adopt', 'AdoptedMachines', [written(document), adoptionOf(selection)], options);
+  async adopt(document: PoolsFields, selection: AdoptOptions & OperationOptions, options?: OperationOptions): Promise<AdoptedMachines> {
+    const [own, limits] = splitLimits(selection, options);
+    return this.#ask('adopt', 'AdoptedMachines', [written(document), adoptionOf(own)], limits);
   }
 
   /** Returns the plan for {@link PoolDriver.disown}, without changing anything. */
@@ -414,7 +432,6 @@ export class PoolDriver {
   }
 
   async #ask<T>(name: string, kind: string, given: object | string | null, options?: OperationOptions): Promise<T> {
-    const answer = await call((...parts) => this.#native.ask(name, environment(), ...parts), given, checked(options), { logger: 'driver' });
-    return inWordsToo(kind, answer as T);
+    return runQuery(this.#native, name, kind, given, options);
   }
 }

@@ -35,3 +35,17 @@ export function simulate(servers: object, variables: Record<string, string>): ()
     }
   };
 }
+
+const ORIGINS = Symbol.for('palette-maas.simulator-origins');
+const origins = ((globalThis as { [ORIGINS]?: Set<string> })[ORIGINS] ??= new Set());
+
+/** Records that a URL belongs to a simulator of this process. */
+export function addSimulator(url: string): void {
+  origins.add(new URL(url).origin);
+}
+
+/** For a URL that was just read from the environment, returns a test of whether a simulator has replaced it since. */
+export function watchReplacement(url: string): () => boolean {
+  const known = [...running];
+  return () => !origins.has(new URL(url).origin) && running.some((simulation) => !known.includes(simulation));
+}

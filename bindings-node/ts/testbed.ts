@@ -8,7 +8,7 @@ import { decided } from './decisive.js';
 import { invalidInput } from './error.js';
 import { NativeTestbed } from './native.js';
 import { optionsOf } from './plain-data.js';
-import { simulate, simulatedServers } from './simulations.js';
+import { addSimulator, simulate, simulatedServers } from './simulations.js';
 
 /** Options for starting the simulated MAAS and Palette servers. */
 export interface TestbedOptions {
@@ -65,7 +65,10 @@ export interface Fault {
   probability?: number | undefined;
   /** Whether the server still processes the request, even though its response is lost or replaced. */
   deedDone?: boolean | undefined;
-  /** @hidden The former name of `deedDone`. */
+  /**
+   * @hidden The former name of `deedDone`.
+   * @deprecated Use `deedDone`.
+   */
   deed_done?: boolean | undefined;
   /** The length of a `delay` fault, in milliseconds of real time. */
   ms?: number | undefined;
@@ -73,7 +76,10 @@ export interface Fault {
   status?: number | undefined;
   /** The `Retry-After` header that a `status` fault returns, in seconds. */
   retryAfter?: number | undefined;
-  /** @hidden The former name of `retryAfter`. */
+  /**
+   * @hidden The former name of `retryAfter`.
+   * @deprecated Use `retryAfter`.
+   */
   retry_after?: number | undefined;
   /** The response body that a `status` fault returns. */
   body?: string | undefined;
@@ -275,7 +281,10 @@ export class Testbed implements AsyncDisposable {
     return (await this.#call('fault.order', withSnakeCase(fault, ['deedDone', 'retryAfter']), options)) as number;
   }
 
-  /** @hidden The former name of `injectFault`. */
+  /**
+   * @hidden The former name of `injectFault`.
+   * @deprecated Use `injectFault`.
+   */
   async orderFault(fault: Fault, options?: CallOptions): Promise<number> {
     return this.injectFault(fault, options);
   }
@@ -364,10 +373,10 @@ export class Testbed implements AsyncDisposable {
   }
 
   /** Stops the simulated MAAS and Palette servers. */
-  async stop(): Promise<void> {
+  async stop(options?: CallOptions): Promise<void> {
     this.#leaveEnvironment?.();
     this.#leaveEnvironment = undefined;
-    await this.#call('stop', {});
+    await this.#call('stop', {}, options);
   }
 
   #call(operation: string, arguments_: object, options?: CallOptions): Promise<unknown> {
@@ -380,17 +389,18 @@ export class Testbed implements AsyncDisposable {
 }
 
 /** Starts the simulated MAAS and Palette servers on loopback. */
-export async function start(options: TestbedOptions = {}): Promise<Testbed> {
+export async function start(options: TestbedOptions & CallOptions = {}): Promise<Testbed> {
   // Otherwise the code under test would connect to the real servers in the environment.
   const given = optionsOf(options);
   decided(given, 'environment');
   const native = new NativeTestbed();
-  const { startTime, environment, ...rest } = given;
+  const { startTime, environment, signal, timeoutMs, ...rest } = given;
   if (startTime !== undefined && startTime !== null && !(startTime instanceof Date && Number.isFinite(startTime.getTime()))) {
     throw invalidInput('`startTime` must be a valid Date');
   }
-  const urls = await call((...parts) => native.call('start', ...parts), { ...rest, startTime: startTime?.getTime() });
+  const urls = await call((...parts) => native.call('start', ...parts), { ...rest, startTime: startTime?.getTime() }, { signal, timeoutMs });
   const testbed = new Testbed(native, urls as Urls);
+  addSimulator(testbed.maasUrl);
   if (environment) await testbed._enterEnvironment();
   return testbed;
 }

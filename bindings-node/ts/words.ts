@@ -7,6 +7,8 @@ import { call, open } from './call.js';
 import { getter } from './kinds.js';
 import { type Eligibility, type Plan, worded } from './lifecycle-types.js';
 import { inWords, lifecycle, lifecycleAsync } from './native.js';
+import type { OperationOptions } from './operation-options.js';
+import { withTimeLimit } from './time-limit.js';
 
 /** The type of each object that a driver has returned. */
 export const resultTypes = new WeakMap<object, string>();
@@ -14,9 +16,10 @@ export const resultTypes = new WeakMap<object, string>();
 const hasChanges = (kind: string): [string, PropertyDescriptor] =>
   getter('has_changes', (preview: object) => open(lifecycle(`${kind}.has_changes`, [JSON.stringify({ preview })])));
 
-async function savePreview(this: object, file: string | URL): Promise<void> {
+async function savePreview(this: object, file: string | URL, options?: OperationOptions): Promise<void> {
   const path = file instanceof URL ? fileURLToPath(file) : file;
-  await call((...rest) => lifecycleAsync('save_plan', ...rest), [JSON.stringify({ preview: this, path })], {});
+  const request = [JSON.stringify({ preview: this, path })];
+  await withTimeLimit(options, (signal) => call((...rest) => lifecycleAsync('save_plan', ...rest), request, { signal }));
 }
 
 const save: [string, PropertyDescriptor] = ['save', { value: savePreview, configurable: true }];

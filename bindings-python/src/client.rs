@@ -1,5 +1,7 @@
 //! The native client for both MAAS and Palette. `invoke` dispatches every call by name.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::{pin::pin, sync::Arc};
 
 use base64::{Engine, engine::general_purpose::STANDARD};
@@ -9,6 +11,7 @@ use pyo3::{
     prelude::*,
     types::{PyBytes, PyDict},
 };
+use sdk_transport::unstable::{PerProcess, read_only};
 use sdk_transport::{
     ChangeLog, Error, ErrorKind, Page, Pager, Settings,
     definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, key_of},
@@ -30,8 +33,8 @@ use crate::{
     model::JsonSlice,
     pages::Pages,
     response::{Response, ResponseLog},
-    runtime::ProcessLocal,
     secret::Secret,
+    test_isolation::{Provenance, refusal},
     testbed::{self, TestbedClock},
 };
 
@@ -64,18 +67,42 @@ macro_rules! map_client {
 /// A connection to a MAAS or Palette server. Calls block, or return coroutines if `awaited` is set.
 #[pyclass(frozen, module = "palette_maas._native")]
 pub(crate) struct Client {
-    server: ProcessLocal<ApiClient>,
+    /// Only threads that are attached to Python take this lock, so no thread holds it at a fork.
+    server: Mutex<Option<ApiClient>>,
+    pub(crate) provenance: Provenance,
     is_maas: bool,
     awaited: bool,
     /// Whether the client is closed. Shared with all clients derived from this client.
-    closed: Arc<watch::Sender<bool>>,
+    closed: Arc<Closed>,
+}
+
+#[derive(Default)]
+struct Closed {
+    is_set: AtomicBool,
+    /// Wakes the calls in progress, which belong to one process.
+    signal: PerProcess<watch::Sender<bool>>,
 }
 
 impl Client {
+    fn lock_server(&self) -> MutexGuard<'_, Option<ApiClient>> {
+        self.server.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn open_new(server: ApiClient, awaited: bool, is_from_environment: bool) -> Self {
+        let origin =
+            with_client!(&server, client => client.base_url().origin().ascii_serialization());
+        let mut client = Self::open(server, awaited);
+        if is_from_environment {
+            client.provenance = Provenance::of_environment(&origin);
+        }
+        client
+    }
+
     fn open(server: ApiClient, awaited: bool) -> Self {
         Self {
             is_maas: matches!(server, ApiClient::Maas(_)),
-            server: ProcessLocal::new("client", server),
+            server: Mutex::new(Some(server)),
+            provenance: Provenance::default(),
             awaited,
             closed: Arc::default(),
         }
@@ -85,15 +112,16 @@ impl Client {
     fn derive_client(&self, server: ApiClient) -> Self {
         Self {
             closed: Arc::clone(&self.closed),
+            provenance: self.provenance,
             ..Self::open(server, self.awaited)
         }
     }
 
     pub(crate) fn api_client(&self) -> PyResult<ApiClient> {
-        if *self.closed.borrow() {
-            self.server.take();
+        let mut server = self.lock_server();
+        if self.closed.is_set.load(Ordering::SeqCst) {
+            server.take();
         }
-        let server = self.server.lock().map_err(|error| to_py_err(&error))?;
         server.clone().ok_or_else(|| {
             to_py_err(
                 &Error::invalid_input("the client is closed").with_hint("create a new client"),
@@ -146,6 +174,11 @@ impl Client {
             let changes = changes.clone();
             move || interrupted(&changes)
         });
+        let call = if self.provenance.is_replaced() {
+            Either::Left(read_only(refusal, call))
+        } else {
+            Either::Right(call)
+        };
         let call = PreparedCall::with_logging(py, logger, progress, call)?
             .with_change_tracking(changes, interrupted);
 
@@ -175,7 +208,7 @@ impl Client {
         } else {
             is_one_request::<palette_client::Client>(name)
         };
-        let mut closed = self.closed.subscribe();
+        let mut closed = self.closed.signal.get().subscribe();
         async move {
             let closed = async {
                 // Dropping the client does not close it.
@@ -300,7 +333,8 @@ impl Client {
         let server = server
             .map(|(url, key)| extract_url_and_key(&url, &key))
             .transpose()?;
-        let (settings, clock) = self::parse_settings(settings, clock, server.is_none())?;
+        let is_from_environment = server.is_none();
+        let (settings, clock) = self::parse_settings(settings, clock, is_from_environment)?;
         let client = || {
             let builder = match server {
                 Some((url, Some(key))) => maas_client::Client::builder(url).api_key(key.parse()?),
@@ -310,7 +344,11 @@ impl Client {
             build!(builder, settings, clock)
         };
         let client = client().map_err(|error| to_py_err(&error))?;
-        Ok(Self::open(ApiClient::Maas(client), awaited))
+        Ok(Self::open_new(
+            ApiClient::Maas(client),
+            awaited,
+            is_from_environment,
+        ))
     }
 
     /// Creates a Palette client. Without a URL and API key, reads them from the environment.
@@ -329,7 +367,8 @@ impl Client {
         let project = project
             .map(|name| extract_string("project", name))
             .transpose()?;
-        let (settings, clock) = self::parse_settings(settings, clock, server.is_none())?;
+        let is_from_environment = server.is_none();
+        let (settings, clock) = self::parse_settings(settings, clock, is_from_environment)?;
 
         let client = || {
             let mut builder = match server {
@@ -348,7 +387,11 @@ impl Client {
         };
 
         let client = client().map_err(|error| to_py_err(&error))?;
-        Ok(Self::open(ApiClient::Palette(client), awaited))
+        Ok(Self::open_new(
+            ApiClient::Palette(client),
+            awaited,
+            is_from_environment,
+        ))
     }
 
     /// The base URL of the API.
@@ -582,8 +625,9 @@ impl Client {
 
     /// Closes the client's connections.
     fn close(&self) {
-        self.closed.send_replace(true);
-        self.server.take();
+        self.closed.is_set.store(true, Ordering::SeqCst);
+        self.closed.signal.get().send_replace(true);
+        self.lock_server().take();
     }
 }
 

@@ -19,11 +19,13 @@ mod list;
 mod logging;
 mod method_hints;
 mod model;
+mod operation;
 mod pages;
 mod places;
 mod response;
 mod runtime;
 mod secret;
+mod test_isolation;
 mod testbed;
 
 use std::ffi::OsString;
@@ -56,7 +58,7 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add_class::<response::ResponseLog>()?;
     module.add_class::<response::ResponseMeta>()?;
     module.add_class::<driver::Driver>()?;
-    module.add_class::<driver::Operation>()?;
+    module.add_class::<operation::Operation>()?;
 
     module.add_function(wrap_pyfunction!(run_command, module)?)?;
     module.add_function(wrap_pyfunction!(driver::document_text, module)?)?;

@@ -1,6 +1,6 @@
-//! Forwards the traces of API calls to Python's `logging`.
+//! Forwards the traces of API calls and driver operations to Python's `logging`.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use futures_util::future::BoxFuture;
 use pyo3::{
@@ -9,7 +9,7 @@ use pyo3::{
     types::{PyDict, PyTuple},
 };
 use sdk_transport::record::{self, Record};
-use tracing::instrument::WithSubscriber;
+use tracing::{Dispatch, Level, instrument::WithSubscriber};
 
 use crate::call::ProgressChannel;
 
@@ -25,7 +25,47 @@ fn python_level(level: &str) -> u8 {
     }
 }
 
-/// Forwards the call's traces to the named logger only. If the logger is disabled, the only cost is one level check.
+tokio::task_local! {
+    /// Receives the records of the current call.
+    static LISTENER: Box<dyn Fn(Record) + Send>;
+}
+
+/// Returns the subscriber for the most verbose level that the logger handles, if there is one.
+///
+/// All calls share the subscribers, because the span of an operation outlives the call that has opened it.
+fn select_subscriber(logger: &Bound<'_, PyAny>) -> PyResult<Option<Dispatch>> {
+    const LEVELS: [(&str, Level); 3] = [
+        ("debug", Level::TRACE),
+        ("info", Level::INFO),
+        ("warn", Level::WARN),
+    ];
+    static SUBSCRIBERS: [OnceLock<Dispatch>; 3] = [const { OnceLock::new() }; 3];
+
+    // Without a handler, Python would print each warning to standard error.
+    if !logger.call_method0("hasHandlers")?.is_truthy()? {
+        return Ok(None);
+    }
+    for ((name, level), subscriber) in LEVELS.into_iter().zip(&SUBSCRIBERS) {
+        if logger
+            .call_method1("isEnabledFor", (python_level(name),))?
+            .is_truthy()?
+        {
+            return Ok(Some(
+                subscriber
+                    .get_or_init(|| record::tell_up_to(level, notify_listener))
+                    .clone(),
+            ));
+        }
+    }
+    Ok(None)
+}
+
+/// A span that closes after its call has ended has no listener.
+fn notify_listener(record: Record) {
+    LISTENER.try_with(|listener| listener(record)).ok();
+}
+
+/// Forwards the call's traces to the named logger only.
 ///
 /// Records are logged on the caller's thread or event loop, never on a runtime thread.
 pub(crate) fn forward_traces<T: Send + 'static>(
@@ -35,16 +75,13 @@ pub(crate) fn forward_traces<T: Send + 'static>(
     call: BoxFuture<'static, T>,
 ) -> PyResult<BoxFuture<'static, T>> {
     let logger = py.import("logging")?.call_method1("getLogger", (logger,))?;
-    if !logger
-        .call_method1("isEnabledFor", (DEBUG,))?
-        .extract::<bool>()?
-    {
+    let Some(subscriber) = select_subscriber(&logger)? else {
         return Ok(call);
-    }
+    };
 
     let logger = Arc::new(logger.unbind());
     let progress = progress.clone();
-    let dispatch = record::tell(move |record| {
+    let listener = Box::new(move |record| {
         let logger = Arc::clone(&logger);
         progress.run_on_caller(move |py| {
             match log_record(logger.bind(py), &record) {
@@ -57,7 +94,9 @@ pub(crate) fn forward_traces<T: Send + 'static>(
             }
         });
     });
-    Ok(Box::pin(call.with_subscriber(dispatch)))
+    Ok(Box::pin(
+        LISTENER.scope(listener, call.with_subscriber(subscriber)),
+    ))
 }
 
 fn log_record(logger: &Bound<'_, PyAny>, record: &Record) -> PyResult<()> {

@@ -1,5 +1,6 @@
 //! Python bindings for the testbed, which runs simulated MAAS and Palette servers.
 
+use std::sync::{Arc, OnceLock};
 use std::sync::{Mutex, PoisonError};
 
 use jiff::Timestamp;
@@ -11,9 +12,11 @@ use sdk_transport::{
     Clock, Error,
     input::{self, Quoting},
 };
+use sdk_transport::{SIMULATED_CLOCK, simulated_clock};
 use serde::Deserialize;
 use testbed::{Fault, SimClock};
 
+use crate::test_isolation;
 use crate::{
     call::{PreparedCall, ProgressChannel, ready_coroutine},
     data::{extract_duration, extract_string, from_python, to_datetime, to_python, type_name},
@@ -106,8 +109,10 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
     let running = py
         .detach(|| runtime.block_on(builder.start()))
         .map_err(|error| to_py_err(&Error::invalid_input(error.to_string())))?;
+    test_isolation::add_simulator(&running.palette_url());
     Ok(Testbed {
         running: ProcessLocal::new("testbed", running),
+        clock_file: Arc::default(),
     })
 }
 
@@ -147,10 +152,14 @@ fn region_error(error: testbed::maas::RegionError) -> PyErr {
 ///     client.machine(machine).release(wait=True)
 ///     assert bed.leftovers() == []
 /// ```
-#[pyclass(frozen, module = "palette_maas.testbed")]
+#[pyclass(frozen, weakref, module = "palette_maas.testbed")]
 pub(crate) struct Testbed {
+    clock_file: ClockFile,
     running: ProcessLocal<testbed::Testbed>,
 }
+
+/// The file through which other processes follow the clock. It is set before a fork.
+type ClockFile = Arc<OnceLock<String>>;
 
 impl Testbed {
     fn with_running<T>(&self, action: impl FnOnce(&testbed::Testbed) -> T) -> PyResult<T> {
@@ -232,9 +241,12 @@ impl Testbed {
     /// Returns the environment variables that point other processes to these servers and their simulated clock.
     fn _environment<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let variables = self.with_running(testbed::Testbed::environment)?;
-        variables
-            .map_err(|error| to_py_err(&Error::invalid_input(error.to_string())))?
-            .into_py_dict(py)
+        let variables =
+            variables.map_err(|error| to_py_err(&Error::invalid_input(error.to_string())))?;
+        if let Some((_, file)) = variables.iter().find(|(name, _)| *name == SIMULATED_CLOCK) {
+            self.clock_file.get_or_init(|| file.clone());
+        }
+        variables.into_py_dict(py)
     }
 
     /// The testbed's CA certificate in PEM format, if the testbed serves HTTPS.
@@ -246,7 +258,9 @@ impl Testbed {
     /// The simulated clock. Pass it to your clients so that they wait in simulated time.
     #[getter]
     fn clock(&self) -> PyResult<TestbedClock> {
-        self.with_running(|running| TestbedClock(running.clock()))
+        self.with_running(|running| {
+            TestbedClock::new(running.clock(), Arc::clone(&self.clock_file))
+        })
     }
 
     /// Injects a fault into future requests that match `method` and `path`, and returns the fault's ID.
@@ -450,34 +464,50 @@ impl Testbed {
 
 /// The simulated clock.
 #[pyclass(frozen, name = "Clock", module = "palette_maas.testbed")]
-pub(crate) struct TestbedClock(SimClock);
+pub(crate) struct TestbedClock {
+    simulated: SimClock,
+    for_clients: Clock,
+}
 
 impl TestbedClock {
-    /// Returns the simulated clock in the form that clients use for waiting.
-    pub(crate) fn client_clock(&self) -> Clock {
-        let now = self.0.clone();
-        let sleep = self.0.clone();
-        let clock = Clock::new(move || now.now(), move |duration| sleep.sleep(duration));
+    fn new(simulated: SimClock, file: ClockFile) -> Self {
+        let now = simulated.clone();
+        let sleep = simulated.clone();
+        let mut clock = Clock::new(move || now.now(), move |duration| sleep.sleep(duration));
+        if simulated.is_virtual() {
+            let held = simulated.clone();
+            clock = clock.in_virtual_time(move || held.hold());
+        }
 
-        let held = self.0.clone();
-        if held.is_virtual() {
-            clock.in_virtual_time(move || held.hold())
-        } else {
-            clock
+        // If the simulator has stopped, the child's requests fail whatever its clock says.
+        let for_clients =
+            clock.reopened_after_fork(move || open_shared_clock(&file).unwrap_or_default());
+        Self {
+            simulated,
+            for_clients,
         }
     }
+
+    /// Returns the simulated clock in the form that clients use for waiting.
+    pub(crate) fn client_clock(&self) -> Clock {
+        self.for_clients.clone()
+    }
+}
+
+fn open_shared_clock(file: &ClockFile) -> Option<Clock> {
+    simulated_clock(&"http://127.0.0.1".parse().ok()?, |_| file.get().cloned()).ok()?
 }
 
 #[pymethods]
 impl TestbedClock {
     /// Returns the current simulated time, in UTC.
     fn now<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        to_datetime(py, self.0.now())
+        to_datetime(py, self.for_clients.now())
     }
 
     /// Advances the clock by `duration` (seconds or a timedelta), and runs all events that become due.
     fn advance(&self, py: Python<'_>, duration: &Bound<'_, PyAny>) -> PyResult<()> {
-        let clock = self.0.clone();
+        let clock = self.simulated.clone();
         let duration = extract_duration("duration", duration)?;
         let advance = PreparedCall::new::<(), _>(ProgressChannel::default(), async move {
             clock.advance(duration).await;
@@ -488,35 +518,40 @@ impl TestbedClock {
 
     /// Pauses the clock. While it is paused, only `advance()` moves it.
     fn pause(&self) {
-        self.0.pause();
+        self.simulated.pause();
     }
 
     /// Resumes the simulated clock after a pause.
     fn resume(&self) {
-        self.0.resume();
+        self.simulated.resume();
     }
 
     /// Simulated seconds per real second.
     #[getter]
     fn speed(&self) -> f64 {
-        self.0.speed()
+        self.simulated.speed()
     }
 
     fn __repr__(&self) -> String {
-        if self.0.is_virtual() {
-            return format!("Clock({}, virtual_time=True)", self.0.now());
+        if self.simulated.is_virtual() {
+            return format!("Clock({}, virtual_time=True)", self.simulated.now());
         }
-        format!("Clock({}, speed={})", self.0.now(), self.0.speed())
+        format!(
+            "Clock({}, speed={})",
+            self.simulated.now(),
+            self.simulated.speed()
+        )
     }
 }
 
-static ENVIRONMENT_CLOCK: Mutex<Option<SimClock>> = Mutex::new(None);
+static ENVIRONMENT_CLOCK: Mutex<Option<Clock>> = Mutex::new(None);
 
 /// Sets the clock for clients created with `from_env()`. Pass `None` to use real time.
 #[pyfunction]
-#[pyo3(signature = (clock))]
-fn set_environment_clock(clock: Option<&Bound<'_, TestbedClock>>) {
-    let clock = clock.map(|clock| clock.get().0.clone());
+#[pyo3(signature = (clock, block = 0))]
+fn set_environment_clock(clock: Option<&Bound<'_, TestbedClock>>, block: u64) {
+    test_isolation::set_active_block(block);
+    let clock = clock.map(|clock| clock.get().client_clock());
     *ENVIRONMENT_CLOCK
         .lock()
         .unwrap_or_else(PoisonError::into_inner) = clock;
@@ -527,9 +562,7 @@ pub(crate) fn environment_clock() -> Option<Clock> {
     let clock = ENVIRONMENT_CLOCK
         .lock()
         .unwrap_or_else(PoisonError::into_inner);
-    clock
-        .clone()
-        .map(|clock| TestbedClock(clock).client_clock())
+    clock.clone()
 }
 
 /// Adds the classes and functions to the Python module.

@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
 from palette_maas import maas, testbed
+
+# Lets the tests import `driver_methods`.
+sys.path.append(str(Path(__file__).parent))
 
 
 @pytest.fixture

@@ -1,25 +1,13 @@
 """Each driver method acts on what its argument describes, or refuses the argument before any request."""
 
-import json
-from pathlib import Path
-from urllib.request import ProxyHandler, Request, build_opener
-
 import pytest
+from driver_methods import BACK_ENDS, DOCUMENTS, FURTHER_ARGUMENTS, clear_history, create_driver, list_methods
 
-from palette_maas import Error, errors, maas, palette, testbed
+from palette_maas import Error, errors, palette, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument, Operation, ProfileDocument
-from palette_maas.pools import PoolDriver, PoolsDocument
+from palette_maas.pools import PoolsDocument
 
-TABLE = json.loads((Path(__file__).parents[2] / "tests/fixtures/driver-arguments.json").read_text())
-DOCUMENTS = TABLE["documents"]
 CLASSES = {"gateway": GatewayDocument, "pools": PoolsDocument, "profile": ProfileDocument}
-FURTHER_ARGUMENTS = {
-    "force_delete": {"reason": "a test"},
-    "install_gateway": {"manifest": "manifest.yaml"},
-    "scale": {"size": 1},
-    **{method: {"machine": "node01"} for method in ("remove", "readmit")},
-    **{method: {"machines": "node01"} for method in ("adopt", "preview_adopt", "disown", "preview_disown")},
-}
 
 
 @pytest.fixture
@@ -45,23 +33,6 @@ def list_arguments():
     ]
 
 
-def create_driver(back_end, bed):
-    if back_end != "cluster_api":
-        return (Driver if back_end == "palette" else PoolDriver).from_env(timeout=60)
-    kubeconfig = {
-        "current-context": "lab",
-        "contexts": [{"name": "lab", "context": {"cluster": "lab", "user": "lab"}}],
-        "clusters": [{"name": "lab", "cluster": {"server": bed.palette_url}}],
-        "users": [{"name": "lab", "user": {"token": "made-up"}}],
-    }
-    Path("kubeconfig").write_text(json.dumps(kubeconfig))
-    return Driver.cluster_api(maas=maas.Client.from_env(), kubeconfig="kubeconfig", timeout=60)
-
-
-def clear_history(bed):
-    build_opener(ProxyHandler({})).open(Request(f"{bed.palette_url.rstrip('/')}/_testbed/history", method="DELETE")).close()
-
-
 def is_accepted(bed, call, argument, **options):
     """Returns whether the call sends a request, or succeeds without one."""
     clear_history(bed)
@@ -75,20 +46,18 @@ def is_accepted(bed, call, argument, **options):
     return bool(bed.history()) or getattr(result, "feasible", True)
 
 
-@pytest.mark.parametrize("back_end", ["palette", "cluster_api", "pools"])
+@pytest.mark.parametrize("back_end", BACK_ENDS)
 def test_every_method_accepts_only_the_listed_arguments(back_end, bed, driver):
     arguments = list_arguments()
     tested = create_driver(back_end, bed)
-    expected = {method: kinds.split() for methods, kinds in TABLE[back_end].items() for method in methods.split()}
     for verb in ("GET", "POST"):
         bed.inject_fault(method=verb, path="*", kind="status", status=401)
 
-    methods = {name for name in dir(type(tested)) if not name.startswith("_")} - set(TABLE["other_arguments"].split())
     wrong = [
         f"{method}({kind}: {type(argument).__name__})"
-        for method in sorted(methods)
+        for method, kinds in list_methods(back_end, tested).items()
         for kind, argument in arguments
-        if is_accepted(bed, getattr(tested, method), argument, **FURTHER_ARGUMENTS.get(method, {})) != (kind in expected[method])
+        if is_accepted(bed, getattr(tested, method), argument, **FURTHER_ARGUMENTS.get(method, {})) != (kind in kinds)
     ]
     assert wrong == []
 

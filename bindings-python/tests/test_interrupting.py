@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import gc
-import multiprocessing
 import os
 import shlex
 import signal
@@ -232,35 +231,6 @@ def test_a_closed_client_refuses(bed: testbed.Testbed) -> None:
     with pytest.raises(palette_maas.InvalidInputError, match="closed"):
         zones.list()
     assert repr(client) == "Client(closed)"
-
-
-def in_child(bed: testbed.Testbed, client: maas.Client, url: str, key: str, answers: "multiprocessing.SimpleQueue[str]") -> None:
-    try:
-        client.zones.list()
-        answers.put("no error")
-    except palette_maas.Error as error:
-        answers.put(str(error))
-    with maas.Client(url, key) as own:
-        answers.put(f"{len(own.zones.list())} zones")
-    client.close()
-    bed.stop()
-
-
-def test_a_fork_is_noticed_and_a_new_client_works_in_the_child(bed: testbed.Testbed, client: maas.Client) -> None:
-    fork = multiprocessing.get_context("fork")
-    for _ in range(5):
-        assert len(client.zones.list()) == 3
-        answers = fork.SimpleQueue()
-        child = fork.Process(target=in_child, args=(bed, client, bed.maas_url, bed.maas_api_key, answers))
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore", DeprecationWarning)
-            child.start()
-        child.join(timeout=20)
-        assert child.exitcode == 0
-        refusal = answers.get()
-        assert "INVALID_INPUT" in refusal and "fork" in refusal and "create it in the child process" in refusal
-        assert answers.get() == "3 zones"
-    assert len(client.zones.list()) == 3
 
 
 def notes(error: BaseException | None) -> str:

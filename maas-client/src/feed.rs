@@ -7,6 +7,7 @@ use std::{collections::HashMap, time::Duration};
 
 use jiff::Timestamp;
 use sdk_transport::Error;
+use sdk_transport::unstable::PerProcess;
 use tokio::sync::Mutex;
 
 use crate::{Client, EventFilter};
@@ -19,7 +20,7 @@ pub(crate) const FULL_POLL_INTERVAL: Duration = Duration::from_secs(120);
 const MAX_EVENTS_PER_PAGE: u32 = 1000;
 
 #[derive(Debug, Default)]
-pub(crate) struct StatusChangeFeed(Mutex<Option<FeedState>>);
+pub(crate) struct StatusChangeFeed(PerProcess<Mutex<Option<FeedState>>>);
 
 #[derive(Debug)]
 struct FeedState {
@@ -36,7 +37,7 @@ impl StatusChangeFeed {
         client: &Client,
         choose: impl FnOnce(i64, &HashMap<String, i64>) -> T,
     ) -> Result<T, Error> {
-        let mut state = self.0.lock().await;
+        let mut state = self.0.get().lock().await;
         let now = client.clock().now();
         let filter = EventFilter::new().level("DEBUG");
         let state = match &mut *state {

@@ -6,6 +6,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
 use jiff::Timestamp;
+use sdk_transport::unstable::PerProcess;
 use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
     Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
@@ -76,7 +77,7 @@ enum Scope {
 
 struct ProjectScope {
     name_or_uid: String,
-    uid: OnceCell<String>,
+    uid: PerProcess<OnceCell<String>>,
 }
 
 /// Palette UIDs are 24 hexadecimal digits.
@@ -86,9 +87,17 @@ fn is_uid(text: &str) -> bool {
 
 impl ProjectScope {
     fn new(name_or_uid: String) -> Self {
-        // A value that is not a UID is a project name, which is resolved on first use.
-        let uid = OnceCell::new_with(is_uid(&name_or_uid).then(|| name_or_uid.clone()));
-        Self { name_or_uid, uid }
+        Self {
+            name_or_uid,
+            uid: PerProcess::default(),
+        }
+    }
+
+    /// A value that is not a UID is a project name, which is resolved on first use.
+    fn uid(&self) -> &OnceCell<String> {
+        self.uid.get_or_init(|| {
+            OnceCell::new_with(is_uid(&self.name_or_uid).then(|| self.name_or_uid.clone()))
+        })
     }
 }
 
@@ -415,7 +424,7 @@ impl Client {
             })?;
             Ok(found.metadata.uid)
         };
-        let uid = project.uid.get_or_try_init(|| lookup).await?;
+        let uid = project.uid().get_or_try_init(|| lookup).await?;
         Ok(Some(uid.clone()))
     }
 

@@ -5,6 +5,7 @@ use std::sync::{PoisonError, RwLock};
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use http::{HeaderName, HeaderValue, header};
 use jiff::{SignedDuration, Timestamp};
+use sdk_transport::unstable::PerProcess;
 use sdk_transport::{
     Error, ErrorKind, Secret, Suggestion,
     definition::{calls, model},
@@ -33,8 +34,10 @@ pub struct SessionToken {
 pub(crate) struct Credentials {
     key: Option<HeaderValue>,
     token: RwLock<Option<Token>>,
-    /// Held while a session is renewed, so that all calls wait for one renewal.
-    log_in: Mutex<Option<LoginCredentials>>,
+    /// Kept to begin a new session if the token cannot be refreshed.
+    log_in: RwLock<Option<LoginCredentials>>,
+    /// Held during a login or a renewal, so that concurrent calls share one.
+    renewal: PerProcess<Mutex<()>>,
 }
 
 #[derive(Clone)]
@@ -128,10 +131,14 @@ impl Client {
             password: password.clone(),
             organization: organization.map(str::to_owned),
         };
-        let mut stored_login = self.credentials.log_in.lock().await;
+        let _renewal = self.credentials.renewal.get().lock().await;
         self.credentials
             .set_token(self.begin_session(&log_in).await?);
-        *stored_login = Some(log_in);
+        *self
+            .credentials
+            .log_in
+            .write()
+            .unwrap_or_else(PoisonError::into_inner) = Some(log_in);
         Ok(())
     }
 
@@ -190,7 +197,7 @@ impl Client {
             return Ok(Some(token));
         }
 
-        let log_in = self.credentials.log_in.lock().await;
+        let _renewal = self.credentials.renewal.get().lock().await;
         // Another call may have renewed it meanwhile.
         if let Some(token) = fresh() {
             return Ok(Some(token));
@@ -204,6 +211,12 @@ impl Client {
                 .ok(),
             Some(_) => None,
         };
+        let log_in = self
+            .credentials
+            .log_in
+            .read()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone();
         let token = match (refreshed, log_in.as_ref()) {
             (Some(token), _) => token,
             (None, Some(log_in)) => self.begin_session(log_in).await?,

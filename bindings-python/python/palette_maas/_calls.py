@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Callable, ClassVar, NoReturn, Protocol, T
 
 from . import _native, errors
 from ._listing import instance_dir
+from ._mocking import MarksOnInspection, mark_awaitable, returns
 
 F = TypeVar("F", bound=Callable[..., Any])
 
@@ -70,9 +71,8 @@ def _checking(
             _clear_locals(error.__traceback__)
             raise
 
-    mark: Callable[[Callable[..., Any]], object] | None = getattr(inspect, "markcoroutinefunction", None)
-    if mark and inspect.iscoroutinefunction(method):
-        mark(refusing)  # Python 3.12 or newer: mocks of the class then know which methods are async.
+    if inspect.iscoroutinefunction(method) or returns(method, "AsyncPages["):
+        mark_awaitable(refusing)
     return refusing
 
 
@@ -135,7 +135,8 @@ def missing(of: object, name: str, elsewhere: Callable[[], str | None]) -> Attri
 class Calls:
     """Base class for a group of API methods."""
 
-    __slots__ = ("_client",)
+    __slots__ = ("_client", "__dict__")
+    _apply_marks = MarksOnInspection()
     __dir__ = instance_dir
 
     def __init__(self, client: _native.Client) -> None:
@@ -147,7 +148,7 @@ class Calls:
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown methods.
 
         def __getattr__(self, name: str) -> Any:
-            raise missing(self, name, lambda: self._client.elsewhere(type(self).__name__, name))
+            raise missing(self, name, lambda: self._client and self._client.elsewhere(type(self).__name__, name))
 
 
 class Handle(Calls):

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+import inspect
+from typing import TYPE_CHECKING
+
 from . import errors
+from ._mocking import Collection, apply_marks, is_sdk_class, returns
 from ._native import Client, ResponseLog
 from ._typing import Self
 
@@ -12,6 +16,23 @@ class _Connected:
 
     def __init__(self, client: Client) -> None:
         self._client = client
+
+    def __init_subclass__(cls) -> None:
+        super().__init_subclass__()
+        if cls.__module__.startswith("palette_maas."):
+            for name, member in list(vars(cls).items()):
+                if isinstance(member, property) and member.fget and returns(member.fget, "maas.", "palette."):
+                    setattr(cls, name, Collection(member.fget))
+
+    if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
+
+        def __setattr__(self, name: str, value: object) -> None:
+            is_new = is_sdk_class(self) and not hasattr(type(self), name)
+            if is_new and name in inspect.signature(type(self)).parameters:
+                action = "rotate the key" if name == "api_key" else "change it"
+                raise AttributeError(f"cannot set {name!r}: to {action}, create a new client with `{name}=`, and close this one")
+            apply_marks()
+            super().__setattr__(name, value)
 
     @classmethod
     def _of(cls, client: Client) -> Self:

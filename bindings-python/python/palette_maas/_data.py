@@ -77,6 +77,22 @@ class Data(dict[str, Any]):
                 self[key] = value  # Stored, so that changes to the default persist.
             return value
 
+        def __missing__(self, key: str) -> Any:
+            """Returns the default of an omitted field, or the value of a property, as the attribute does."""
+            for name in (f"{key}", f"{key}_"):
+                if name in self._defaults or isinstance(getattr(type(self), name, None), property):
+                    return getattr(self, name)
+            raise KeyError(key)
+
+        def get(self, key: str, default: Any = None, /) -> Any:
+            """Returns the field or property. An omitted field has its own default, unless you pass one."""
+            if key in self or isinstance(getattr(type(self), f"{key}", None), property):
+                return self[key]
+            if default is not None:
+                return default
+            own = self._defaults.get(key, self._defaults.get(f"{key}_"))
+            return shaped(_hints(type(self)).get(key, Any), copy.deepcopy(own))
+
         def __setattr__(self, name: str, value: Any) -> None:
             if name.startswith("_"):
                 object.__setattr__(self, name, value)

@@ -59,6 +59,10 @@ class Error(Exception):
     retryable: bool = False
     """Whether retrying the same call later may succeed."""
 
+    def __init__(self, *args: object) -> None:
+        super().__init__(*args)
+        self.message = str(args[0]) if args else ""
+
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
 
         def __getattr__(self, name: str) -> Any:

@@ -13,6 +13,8 @@ from ._calls import missing
 # The fields that `repr` shows: the first title that the model has, and its state.
 TITLES = ("hostname", "name", "username", "cidr", "version")
 STATES = ("status", "state")
+# The models that are a verdict, with the field that is their truth value.
+VERDICTS = {"DeployCheck": "deployable", "Outcome": "done"}
 
 if typing.TYPE_CHECKING:
     other_name = property
@@ -66,9 +68,16 @@ class Model(_native.Model):
             raise missing(self, name, lambda: self._elsewhere(name))
 
     def __getitem__(self, name: str) -> Any:
-        if name in self._names():
+        if name in self._names() or self._is_accessor(name):
             return getattr(self, name)
         return self.extra[name]
+
+    def _is_accessor(self, name: object) -> bool:
+        return isinstance(name, str) and isinstance(getattr(type(self), name, None), property)
+
+    def __bool__(self) -> bool:
+        verdict = VERDICTS.get(type(self).__name__)
+        return verdict is None or bool(self[verdict])
 
     def __contains__(self, name: object) -> bool:
         return name in self._names() or name in self.extra
@@ -89,7 +98,7 @@ class Model(_native.Model):
 
     def get(self, name: str, default: Any = None) -> Any:
         """Returns the value of the named field, or `default` if there is no such field."""
-        return self[name] if name in self else default
+        return self[name] if name in self or self._is_accessor(name) else default
 
     @classmethod
     def __get_pydantic_core_schema__(cls, _source: Any, _handler: Any) -> Any:

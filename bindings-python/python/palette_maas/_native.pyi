@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from datetime import datetime, timedelta
 from typing import Any, Generic, Literal, NoReturn, TypeVar, final
 
-from typing_extensions import Self, disjoint_base
+from typing_extensions import Self, deprecated, disjoint_base
 
 _T = TypeVar("_T", covariant=True)
 _R = TypeVar("_R")
@@ -211,9 +211,9 @@ class Driver:
     @staticmethod
     def cluster_api(maas: Client, awaited: bool, watch: dict[str, int], management: dict[str, str]) -> Driver:
         """Creates a driver from a MAAS client and a Cluster API management cluster."""
-    def ask(self, name: str, given: Any) -> Any:
+    def ask(self, name: str, given: Any, timeout: float | timedelta | None = None) -> Any:
         """Calls a driver method that returns a single result, such as `check` or `preview`, by name."""
-    def kubeconfig(self, cluster: object) -> Any:
+    def kubeconfig(self, cluster: object, timeout: float | timedelta | None = None) -> Any:
         """Returns the kubeconfig of the named cluster."""
     def start(self, name: str, given: Any, hooks: list[str] = ..., limits: Any = None) -> Operation:
         """Starts an operation by name.
@@ -227,7 +227,9 @@ class Operation:
 
     def answer(self, question: int, failure: str | None, ready: bool = True) -> None:
         """Reports the result of a hook call: the error message if the hook failed, or whether the machine is ready."""
-    def next(self, awaited: bool) -> Any:
+    def past_event(self, position: int) -> dict[str, Any] | None:
+        """Returns the event at `position` if it has already happened."""
+    def next(self, awaited: bool, position: int | None = None, only_listens: bool = False) -> Any:
         """Returns the next event, a hook request (`{"question": …}`), or `None` when the operation has finished."""
     def finish(self, awaited: bool) -> Any:
         """Runs the operation to completion and returns its result. Later calls return the same result."""
@@ -260,7 +262,7 @@ def cluster_api(name: str, given: Any) -> Any:
 def in_words(kind: str, value: Any) -> str | None:
     """Formats a value of the named type for display, as Rust does. Returns `None` if the type has no text form."""
 
-def set_environment_clock(clock: TestbedClock | None) -> None:
+def set_environment_clock(clock: TestbedClock | None, block: int = 0) -> None:
     """Sets the clock for clients created with `from_env()`. Pass `None` to use real time."""
 
 def start(
@@ -328,6 +330,7 @@ class Testbed:
     @property
     def clock(self) -> TestbedClock:
         """The simulated clock. Pass it to your clients so that they wait in simulated time."""
+    @deprecated("Use `inject_fault()`.")
     def order_fault(
         self,
         *,

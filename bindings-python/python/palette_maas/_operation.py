@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import os
 import sys
 import warnings
+import weakref
 from collections.abc import AsyncIterator, Callable, Coroutine, Generator, Iterator
 from contextlib import contextmanager, suppress
 from typing import Any, Generic, TypeVar
 
 from . import _native, errors
 from ._data import given
+from ._event_reader import EventReader
 from ._hooks import Hooks
 from ._typing import Self
 from .lifecycle_types import Event, Resource
@@ -22,10 +25,11 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
 
     Iterate over it with `for` or `async for` to receive progress events. Call `result()`, or `await` it, to get the
     result. The operation only makes progress while you do one of these. You can therefore leave the loop before an
-    announced step runs.
+    announced step runs. Waiting for the result takes no events from a loop, and loops that run at the same time get the
+    same events.
 
     Ctrl-C, cancelling the awaiting task, or leaving the `with` block stops the operation. The traceback or a warning
-    then lists the resources that it left behind. To resume, repeat the call; to resume `create()`, call `update()`.
+    then lists the resources that it left behind. To resume, repeat the call.
 
     ```python
     from palette_maas.pools import PoolDriver, PoolsDocument
@@ -47,6 +51,10 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         "_is_awaited",
         "_write",
         "_coroutines",
+        "_position",
+        "_readers",
+        "_waiters",
+        "_process_id",
         "__weakref__",
     )
 
@@ -59,6 +67,12 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         self._write: Callable[[str], object] | None = None
         # Several tasks can wait for one operation, so each task has its own coroutine.
         self._coroutines: dict[object, Coroutine[Any, Any, T]] = {}
+        # The first event that no loop has read.
+        self._position = 0
+        self._readers: weakref.WeakSet[EventReader] = weakref.WeakSet()
+        # The number of tasks that wait for the result.
+        self._waiters = 0
+        self._process_id = os.getpid()
 
     @property
     def _outcome(self) -> T | errors.Error | None:
@@ -94,11 +108,11 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         self._write = write or _print_progress
         return self
 
-    def _receive(self, fields: dict[str, Any]) -> Event:
-        line = fields.pop("progress_line")
+    def _receive(self, fields: dict[str, Any]) -> dict[str, Any]:
+        line = fields.pop("progress_line", None)
         if self._write is not None and line is not None:
             self._write(line)
-        return given(Event, fields)  # type: ignore[arg-type]
+        return fields
 
     def result(self) -> T:
         """Blocks until the operation finishes, and returns its result.
@@ -109,7 +123,7 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         """
         if self._is_awaited and _within_event_loop():
             raise errors.InvalidInputError(f"`result()` would block the event loop; use `await driver.{self._name}(…)`")
-        for _event in self:
+        while self._advance(None) is not None:
             pass
         return self._result_or_raise()
 
@@ -140,8 +154,12 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         return awaited
 
     async def _awaited(self) -> T:
-        async for _event in self:
-            pass
+        self._waiters += 1
+        try:
+            while await self._advance_async(None) is not None:
+                pass
+        finally:
+            self._waiters -= 1
         return self._result_or_raise()
 
     def _result_or_raise(self) -> T:
@@ -151,40 +169,67 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         return outcome
 
     def __iter__(self) -> Iterator[Event]:
-        return self
+        return self._open_reader()
 
     def __next__(self) -> Event:
         """Returns the next progress event. If the operation failed, raises its error after the last event."""
         if (task := _current_task()) is not None and task.get_coro() is self:
             # asyncio resumes a coroutine with `__next__` instead of `send`, if it has both.
             return self.send(None)  # type: ignore[no-any-return]
+        return self._read(self._position)[0]
+
+    def __aiter__(self) -> AsyncIterator[Event]:
+        return self._open_reader()
+
+    async def __anext__(self) -> Event:
+        """Returns the next progress event. If the operation failed, raises its error after the last event."""
+        return (await self._read_async(self._position))[0]
+
+    def _open_reader(self) -> EventReader:
+        """A loop continues after those that have ended, and starts where a loop that still runs has started."""
+        reader = EventReader(self, min((other.start for other in list(self._readers)), default=self._position))
+        self._readers.add(reader)
+        return reader
+
+    def _read(self, position: int) -> tuple[Event, int]:
+        return self._deliver(self._advance(position), position, StopIteration)
+
+    async def _read_async(self, position: int) -> tuple[Event, int]:
+        return self._deliver(await self._advance_async(position), position, StopAsyncIteration)
+
+    def _deliver(self, fields: dict[str, Any] | None, position: int, end: type[Exception]) -> tuple[Event, int]:
+        """Returns a reader's event and its next position. The events that it has missed precede the outcome."""
+        fields = fields or self._native.past_event(position)
+        if fields is None:
+            self._result_or_raise()
+            raise end
+        position = fields.pop("position") + 1
+        self._position = max(self._position, position)
+        return given(Event, fields), position  # type: ignore[arg-type]
+
+    def _advance(self, position: int | None) -> dict[str, Any] | None:
+        """Returns the event at `position`, or without one the next event. Returns `None` once there is an outcome."""
         if self._outcome is None:
             with self._running():
-                while (event := self._native.next(awaited=False)) is not None:
+                while (event := self._native.next(False, position)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return self._receive(event)
                     self._hooks.answer(self._native, question)
                 # Another thread may have stopped it meanwhile.
                 if self._outcome is None:
                     self._outcomes.append(given(self._kind, self._native.finish(awaited=False)))
-        self._result_or_raise()
-        raise StopIteration
+        return None
 
-    def __aiter__(self) -> AsyncIterator[Event]:
-        return self
-
-    async def __anext__(self) -> Event:
-        """Returns the next progress event. If the operation failed, raises its error after the last event."""
+    async def _advance_async(self, position: int | None) -> dict[str, Any] | None:
         if self._outcome is None:
-            with self._running():
-                while (event := await self._native.next(awaited=True)) is not None:
+            with self._running(is_reader=position is not None):
+                while (event := await self._native.next(True, position, position is not None and self._waiters > 0)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return self._receive(event)
                     self._hooks.begin(self._native, question)
                 if self._outcome is None:
                     self._outcomes.append(given(self._kind, await self._native.finish(awaited=True)))
-        self._result_or_raise()
-        raise StopAsyncIteration
+        return None
 
     def __enter__(self) -> Self:
         return self
@@ -192,6 +237,8 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
     def __exit__(self, kind: object, error: BaseException | None, traceback: object) -> None:
         if self._outcome is None:
             self._stopped_by(error)
+            if error is None and not self._started:
+                self._warn_never_started()
 
     async def __aenter__(self) -> Self:
         return self
@@ -200,18 +247,19 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         self.__exit__(kind, error, traceback)
 
     @contextmanager
-    def _running(self) -> Generator[None, None, None]:
+    def _running(self, is_reader: bool = False) -> Generator[None, None, None]:
         self._started = True
         try:
             yield
         except errors.Error as error:
             self._outcomes.append(error)
-            # Otherwise the operation had already ended, and the caller reports that outcome.
+            # The caller raises the outcome, which is another one if the operation had already ended.
             if self._outcome is error:
                 self._add_note(error)
-                raise
         except BaseException as error:
-            self._stopped_by(error)
+            # A reader that leaves, such as a closed web request, must not stop the task that runs the operation.
+            if not (is_reader and self._waiters):
+                self._stopped_by(error)
             raise
 
     def _stopped_by(self, error: BaseException | None) -> None:
@@ -227,7 +275,7 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         return add_note is not None
 
     def _warn(self) -> None:
-        if left := self._native.left():
+        if self._process_id == os.getpid() and (left := self._native.left()):
             message = f"{self._name} was stopped before it finished. Current state:\n{left}"
             warnings.warn(message, RuntimeWarning, stacklevel=3, source=self)
 
@@ -239,9 +287,12 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
             return
         if self._started:
             self._warn()
-        else:
-            message = f"{self._name} was never started; call `result()`, await it, or iterate over its events"
-            warnings.warn(message, RuntimeWarning, stacklevel=2, source=self)
+        elif self._process_id == os.getpid():
+            self._warn_never_started()
+
+    def _warn_never_started(self) -> None:
+        message = f"{self._name} was never started; call `result()`, await it, or iterate over its events"
+        warnings.warn(message, RuntimeWarning, stacklevel=3, source=self)
 
 
 def _print_progress(line: str) -> None:

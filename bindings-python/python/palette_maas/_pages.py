@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import AsyncIterator, Generator, Iterator
 from itertools import islice
 from operator import index as to_index
@@ -22,6 +23,7 @@ class _Asked(Generic[T]):
     def __init__(self, client: Client, name: str, arguments: dict[str, Any], timeout: Any) -> None:
         self._client, self._name, self._arguments, self._timeout = client, name, arguments, timeout
         self.unreadable = []
+        _register_with_fastapi()
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} of {self._name}>"
@@ -57,6 +59,12 @@ class Pages(_Asked[T]):
         """Returns whether the list has any items. Sends one request."""
         return next(iter(self), None) is not None
 
+    @classmethod
+    def __get_pydantic_core_schema__(cls, source: Any, handler: Any) -> Any:
+        from . import _pydantic
+
+        return _pydantic.of_list(source, handler)
+
 
 class AsyncPages(_Asked[T]):
     """A paginated list. Use `async for` to fetch the pages as needed, or `await` to fetch all items."""
@@ -76,3 +84,15 @@ class AsyncPages(_Asked[T]):
 
     async def _all(self) -> list[T]:
         return [element async for element in self]
+
+
+def _register_with_fastapi() -> None:
+    """Lets a route without a response model return a paginated list. FastAPI knows only the built-in sequences."""
+    encoders: Any = sys.modules.get("fastapi.encoders")
+    by_type = getattr(encoders, "ENCODERS_BY_TYPE", {})
+    by_type.setdefault(Pages, lambda pages: encoders.jsonable_encoder(list(pages)))
+    by_type.setdefault(AsyncPages, _reject_unawaited)
+
+
+def _reject_unawaited(pages: object) -> None:
+    raise TypeError(f"{pages!r} was not awaited; write `return await …` in the route")

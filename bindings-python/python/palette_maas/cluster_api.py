@@ -14,6 +14,7 @@ print(manifests.yaml)
 from __future__ import annotations
 
 from collections.abc import Awaitable
+from datetime import timedelta
 from typing import Any, cast, overload
 
 from . import _native, errors, maas
@@ -59,10 +60,12 @@ def document(manifests: str, *, file: str = "manifests") -> ClusterDocument:
 
 
 @overload
-def check(document: Document, maas: maas.Client) -> Preflight: ...
+def check(document: Document, maas: maas.Client, *, timeout: float | timedelta | None = None) -> Preflight: ...
 @overload
-def check(document: Document, maas: maas.AsyncClient) -> Awaitable[Preflight]: ...
-def check(document: Document, maas: maas.Client | maas.AsyncClient) -> Preflight | Awaitable[Preflight]:
+def check(document: Document, maas: maas.AsyncClient, *, timeout: float | timedelta | None = None) -> Awaitable[Preflight]: ...
+def check(
+    document: Document, maas: maas.Client | maas.AsyncClient, *, timeout: float | timedelta | None = None
+) -> Preflight | Awaitable[Preflight]:
     """Checks that MAAS has everything that the cluster's manifests need. Changes nothing.
 
     Pass a client with the API key that the provider uses. The checks are:
@@ -80,7 +83,7 @@ def check(document: Document, maas: maas.Client | maas.AsyncClient) -> Preflight
 
     awaited = isinstance(maas, AsyncClient)
     driver = _native.Driver(client, None, awaited, {}, None, None)
-    answer = driver.ask("check_manifests", _written(document))
+    answer = driver.ask("check_manifests", _written(document), timeout)
     if not awaited:
         return given(Preflight, answer)
 

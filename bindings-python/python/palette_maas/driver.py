@@ -30,6 +30,7 @@ from ._arguments import Agreed as Agreed
 from ._arguments import _limits, _milliseconds, _repair, _service
 from ._calls import checked, decisive
 from ._data import given
+from ._deprecated import deprecated
 from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _kind, _target, _written
 from ._documents import Document as Document
@@ -37,6 +38,7 @@ from ._documents import Gateway as Gateway
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
 from ._listing import instance_dir, module_dir
+from ._mocking import Patchable
 from ._native import ANY, Secret
 from ._operation import Operation
 from ._operation import T as T
@@ -200,7 +202,7 @@ BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
 """Return this value from the `ask` callback of `gateway_wizard()` to go back to the previous prompt."""
 
 
-class _Driver:
+class _Driver(Patchable):
     """Constructors and operations shared by `Driver` and `AsyncDriver`."""
 
     __slots__ = ("_native",)
@@ -464,6 +466,7 @@ class _Driver:
         result: type[Any] = {"gateway": InstalledGateway, "profile": AppliedProfile}.get(_kind(document), AppliedCluster)
         return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost) | bootstrap)
 
+    @deprecated("Use `apply()`.")
     @checked
     def create(self, document: Document, *, plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None) -> Operation[CreatedCluster]:
         """Creates a cluster that must not exist yet, and waits for it. Prefer `apply()`, which can also resume.
@@ -472,6 +475,7 @@ class _Driver:
         """
         return self._begin("create", _written(document), CreatedCluster, _limits(timeout, plan, agreed))
 
+    @deprecated("Use `apply()`.")
     @checked
     def update(
         self,
@@ -650,7 +654,7 @@ class _Driver:
         return self._begin("abort", _target(cluster), DeletedCluster, _limits(timeout))
 
     @checked
-    def force_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, reason: str) -> Operation[DeletedCluster]:
+    def force_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, reason: str, timeout: float | timedelta | None = None) -> Operation[DeletedCluster]:
         """Force-deletes a cluster that has been in the Deleting state for at least 15 minutes.
 
         The machines are not released; the result lists them. Requires a tenant admin or project admin. The driver asks
@@ -660,7 +664,7 @@ class _Driver:
             cluster: The cluster's name or document.
             reason: The reason for the force delete, which is recorded.
         """
-        return self._begin("force_delete", [_target(cluster), reason], DeletedCluster, _limits())
+        return self._begin("force_delete", [_target(cluster), reason], DeletedCluster, _limits(timeout))
 
     @checked
     def delete_gateway(
@@ -702,6 +706,7 @@ class _Driver:
         arguments = [_target(gateway), {"ignore_blockers": ignore_blockers}]
         return self._begin("upgrade_gateway", arguments, AppliedCluster, _limits(timeout, plan, ANY, max_lost))
 
+    @deprecated("Use `apply()`.")
     @checked
     def install_gateway(
         self, gateway: Gateway, *, manifest: str | os.PathLike[str], plan: Agreed = ANY, agreed: Agreed = ANY, timeout: float | timedelta | None = None
@@ -758,12 +763,12 @@ class Driver(_Driver):
     __slots__ = ()
 
     @overload
-    def check(self, document: DocumentSet) -> SetCheck: ...
+    def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
-    def check(self, document: Document | Gateway) -> Preflight: ...
+    def check(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> Preflight: ...
 
-    def check(self, document: Document | Gateway | DocumentSet) -> Preflight | SetCheck:
+    def check(self, document: Document | Gateway | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
@@ -771,24 +776,25 @@ class Driver(_Driver):
         management cluster are skipped if it is unreachable.
         """
         if isinstance(document, DocumentSet):
-            return given(SetCheck, self._native.ask("check", _set_argument(document)))
-        return given(Preflight, self._native.ask("check", _written(document)))
+            return given(SetCheck, self._native.ask("check", _set_argument(document), timeout))
+        return given(Preflight, self._native.ask("check", _written(document), timeout))
 
-    def preflight(self, document: Document) -> Preflight:
+    @deprecated("Use `check()`.")
+    def preflight(self, document: Document, *, timeout: float | timedelta | None = None) -> Preflight:
         """Checks a cluster that must not exist yet. Prefer `check()`, which also accepts an existing cluster."""
-        return given(Preflight, self._native.ask("preflight", _written(document)))
+        return given(Preflight, self._native.ask("preflight", _written(document), timeout))
 
     @overload
-    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
+    def preview(self, document: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfilePreview: ...  # type: ignore[overload-overlap]
 
     @overload
-    def preview(self, document: Document | Gateway) -> ClusterPreview: ...
+    def preview(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview: ...
 
     def preview(
-        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
     ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -799,25 +805,25 @@ class Driver(_Driver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, self._native.ask("preview", asked))
-        preview = self._native.ask("preview", _written(document))
+            return given(SetPreview, self._native.ask("preview", asked, timeout))
+        preview = self._native.ask("preview", _written(document), timeout)
         return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
-    def preview_delete(self, cluster: DocumentSet) -> SetPreview: ...
+    def preview_delete(self, cluster: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> DeletionPreview: ...
+    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet) -> DeletionPreview | SetPreview:
+    def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(cluster, DocumentSet):
-            return given(SetPreview, self._native.ask("preview_delete", _set_argument(cluster)))
-        return given(DeletionPreview, self._native.ask("preview_delete", _target(cluster)))
+            return given(SetPreview, self._native.ask("preview_delete", _set_argument(cluster), timeout))
+        return given(DeletionPreview, self._native.ask("preview_delete", _target(cluster), timeout))
 
     def preview_service(
         self,
@@ -832,93 +838,96 @@ class Driver(_Driver):
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
         shut_down: Hook | None = None,
+        timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything or calling any hook.
 
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []]))
+        return given(ServicePreview, self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []], timeout))
 
     def preview_repair(
-        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None, timeout: float | timedelta | None = None
     ) -> RepairPreview:
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
-        return self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks).result()
+        return self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, _limits(timeout), hooks).result()
 
-    def preview_update(self, document: Document) -> UpdatePreview:
+    @deprecated("Use `preview()`.")
+    def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
-        return given(UpdatePreview, self._native.ask("preview_update", _written(document)))
+        return given(UpdatePreview, self._native.ask("preview_update", _written(document), timeout))
 
-    def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> World:
+    def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> World:
         """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
 
         Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
         or the document of a cluster that may not exist yet.
         """
-        return cast(World, self._native.ask("observe", _target(cluster)))
+        return cast(World, self._native.ask("observe", _target(cluster), timeout))
 
-    def describe_profile(self, profile: str | ProfileDocument) -> ProfileDocument:
+    def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
-        return cast(ProfileDocument, ProfileDocument._shaped(self._native.ask("describe_profile", _target(profile))))
+        return cast(ProfileDocument, ProfileDocument._shaped(self._native.ask("describe_profile", _target(profile), timeout)))
 
     @overload
-    def describe(self, cluster: ProfileDocument) -> ProfileDocument: ...
+    def describe(self, cluster: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument: ...
 
     @overload
-    def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument: ...
+    def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
 
-    def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
+    def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
         a `patch` in place of `values` wherever it gives the same result.
         """
         if _kind(cluster) == "profile":
-            return self.describe_profile(cast(ProfileDocument, cluster))
+            return self.describe_profile(cast(ProfileDocument, cluster), timeout=timeout)
         query = "describe_with_patches" if patches else "describe"
-        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _target(cluster))))
+        return cast(ClusterDocument, ClusterDocument._shaped(self._native.ask(query, _target(cluster), timeout)))
 
-    def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Status:
+    def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
-        return given(Status, self._native.ask("status", _target(cluster)))
+        return given(Status, self._native.ask("status", _target(cluster), timeout))
 
-    def machine_holders(self) -> MachineHolders:
+    def machine_holders(self, *, timeout: float | timedelta | None = None) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
-        return given(MachineHolders, self._native.ask("machine_holders", None))
+        return given(MachineHolders, self._native.ask("machine_holders", None, timeout))
 
-    def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> list[ObservedNode]:
+    def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
-        return self.status(cluster).nodes
+        return self.status(cluster, timeout=timeout).nodes
 
-    def kubeconfig(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Secret[str]:
+    def kubeconfig(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Secret[str]:
         """Returns the cluster's admin kubeconfig. The value prints as `***`; call `expose()` to read it."""
-        return cast("Secret[str]", self._native.kubeconfig(_target(cluster)))
+        return cast("Secret[str]", self._native.kubeconfig(_target(cluster), timeout))
 
-    def read_back(self, created: Sequence[Resource | Mapping[str, Any]]) -> list[Resource]:
+    def read_back(self, created: Sequence[Resource | Mapping[str, Any]], *, timeout: float | timedelta | None = None) -> list[Resource]:
         """Returns the resources in `created` that still exist, plus the machines of any cluster among them.
 
         Use it to find out what an interrupted operation left behind.
         """
-        return given(list[Resource], self._native.ask("read_back", created))
+        return given(list[Resource], self._native.ask("read_back", created, timeout))
 
-    def preflight_gateway(self, gateway: Gateway) -> Preflight:
+    @deprecated("Use `check()`.")
+    def preflight_gateway(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> Preflight:
         """Checks a gateway document. Prefer `check()`, which does the same."""
-        return given(Preflight, self._native.ask("preflight_gateway", _written(gateway)))
+        return given(Preflight, self._native.ask("preflight_gateway", _written(gateway), timeout))
 
-    def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway) -> ClusterPreview:
+    def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview:
         """Returns the plan for `upgrade_gateway`, without changing anything."""
-        return given(ClusterPreview, self._native.ask("preview_upgrade_gateway", _target(gateway)))
+        return given(ClusterPreview, self._native.ask("preview_upgrade_gateway", _target(gateway), timeout))
 
-    def preview_delete_gateway(self, gateway: str | Gateway | palette.Gateway) -> DeletionPreview:
+    def preview_delete_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> DeletionPreview:
         """Lists the resources that `delete_gateway()` would release, without changing anything.
 
         To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
         """
-        return given(DeletionPreview, self._native.ask("preview_delete_gateway", _target(gateway)))
+        return given(DeletionPreview, self._native.ask("preview_delete_gateway", _target(gateway), timeout))
 
-    def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+    def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any], *, timeout: float | timedelta | None = None) -> GatewayDocument:
         """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
 
         Each prompt offers the choices that exist in your environment.
@@ -928,7 +937,7 @@ class Driver(_Driver):
                 the answer, or `BACK` to go back one prompt.
         """
         answers: dict[str, Any] = {}
-        while "ask" in (step := self._native.ask("gateway_question", answers)):
+        while "ask" in (step := self._native.ask("gateway_question", answers, timeout)):
             question = given(GatewayQuestion, step["ask"])
             answer = ask(question)
             if inspect.iscoroutine(answer):
@@ -937,16 +946,17 @@ class Driver(_Driver):
             _answered(answers, question, answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
 
-    def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+    @deprecated("Use `gateway_wizard()`.")
+    def guide_gateway(self, ask: Callable[[GatewayQuestion], Any], *, timeout: float | timedelta | None = None) -> GatewayDocument:
         """The former name of `gateway_wizard()`."""
-        return self.gateway_wizard(ask)
+        return self.gateway_wizard(ask, timeout=timeout)
 
-    def vendor_installers(self, gateway: Gateway) -> list[str]:
+    def vendor_installers(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> list[str]:
         """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
 
         Covers the current Palette CLI and the 2021 installer container.
         """
-        return given(list[str], self._native.ask("vendor_installers", _written(gateway)))
+        return given(list[str], self._native.ask("vendor_installers", _written(gateway), timeout))
 
 
 class AsyncDriver(_Driver):
@@ -957,12 +967,12 @@ class AsyncDriver(_Driver):
     _awaited = True
 
     @overload
-    async def check(self, document: DocumentSet) -> SetCheck: ...
+    async def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
-    async def check(self, document: Document | Gateway) -> Preflight: ...
+    async def check(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> Preflight: ...
 
-    async def check(self, document: Document | Gateway | DocumentSet) -> Preflight | SetCheck:
+    async def check(self, document: Document | Gateway | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing.
 
         Accepts a cluster, gateway or profile document, or a `DocumentSet`, whether or not the cluster exists. For an
@@ -970,24 +980,25 @@ class AsyncDriver(_Driver):
         management cluster are skipped if it is unreachable.
         """
         if isinstance(document, DocumentSet):
-            return given(SetCheck, await self._native.ask("check", _set_argument(document)))
-        return given(Preflight, await self._native.ask("check", _written(document)))
+            return given(SetCheck, await self._native.ask("check", _set_argument(document), timeout))
+        return given(Preflight, await self._native.ask("check", _written(document), timeout))
 
-    async def preflight(self, document: Document) -> Preflight:
+    @deprecated("Use `check()`.")
+    async def preflight(self, document: Document, *, timeout: float | timedelta | None = None) -> Preflight:
         """Checks a cluster that must not exist yet. Prefer `check()`, which also accepts an existing cluster."""
-        return given(Preflight, await self._native.ask("preflight", _written(document)))
+        return given(Preflight, await self._native.ask("preflight", _written(document), timeout))
 
     @overload
-    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    async def preview(self, document: ProfileDocument) -> ProfilePreview: ...  # type: ignore[overload-overlap]
+    async def preview(self, document: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfilePreview: ...  # type: ignore[overload-overlap]
 
     @overload
-    async def preview(self, document: Document | Gateway) -> ClusterPreview: ...
+    async def preview(self, document: Document | Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview: ...
 
     async def preview(
-        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+        self, document: Document | Gateway | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
     ) -> ClusterPreview | ProfilePreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -998,25 +1009,25 @@ class AsyncDriver(_Driver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, await self._native.ask("preview", asked))
-        preview = await self._native.ask("preview", _written(document))
+            return given(SetPreview, await self._native.ask("preview", asked, timeout))
+        preview = await self._native.ask("preview", _written(document), timeout)
         return given(ProfilePreview, preview) if _kind(document) == "profile" else given(ClusterPreview, preview)
 
     @overload
-    async def preview_delete(self, cluster: DocumentSet) -> SetPreview: ...
+    async def preview_delete(self, cluster: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> DeletionPreview: ...
+    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet) -> DeletionPreview | SetPreview:
+    async def preview_delete(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(cluster, DocumentSet):
-            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(cluster)))
-        return given(DeletionPreview, await self._native.ask("preview_delete", _target(cluster)))
+            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(cluster), timeout))
+        return given(DeletionPreview, await self._native.ask("preview_delete", _target(cluster), timeout))
 
     async def preview_service(
         self,
@@ -1031,93 +1042,96 @@ class AsyncDriver(_Driver):
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
         shut_down: Hook | None = None,
+        timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything or calling any hook.
 
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, await self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []]))
+        return given(ServicePreview, await self._native.ask("preview_service", [_target(cluster), options, ["shut_down"] if shut_down else []], timeout))
 
     async def preview_repair(
-        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None
+        self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, machines: Sequence[str] = (), allowed: Mapping[str, Any] | None = None, shut_down: Hook | None = None, timeout: float | timedelta | None = None
     ) -> RepairPreview:
         """Lists the unhealthy workers and the steps that `repair()` would take. Changes nothing and calls no hook."""
         hooks = {"shut_down": shut_down} if shut_down else {}
-        return await self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, {}, hooks)
+        return await self._begin("preview_repair", [_target(cluster), _repair(machines, allowed, False)], RepairPreview, _limits(timeout), hooks)
 
-    async def preview_update(self, document: Document) -> UpdatePreview:
+    @deprecated("Use `preview()`.")
+    async def preview_update(self, document: Document, *, timeout: float | timedelta | None = None) -> UpdatePreview:
         """Returns the plan for `update()`. Prefer `preview()`, which also accepts a new cluster."""
-        return given(UpdatePreview, await self._native.ask("preview_update", _written(document)))
+        return given(UpdatePreview, await self._native.ask("preview_update", _written(document), timeout))
 
-    async def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> World:
+    async def observe(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> World:
         """Reads a cluster's state from MAAS and Palette as a `World`, the input of the lifecycle engine.
 
         Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
         or the document of a cluster that may not exist yet.
         """
-        return cast(World, await self._native.ask("observe", _target(cluster)))
+        return cast(World, await self._native.ask("observe", _target(cluster), timeout))
 
-    async def describe_profile(self, profile: str | ProfileDocument) -> ProfileDocument:
+    async def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
-        return cast(ProfileDocument, ProfileDocument._shaped(await self._native.ask("describe_profile", _target(profile))))
+        return cast(ProfileDocument, ProfileDocument._shaped(await self._native.ask("describe_profile", _target(profile), timeout)))
 
     @overload
-    async def describe(self, cluster: ProfileDocument) -> ProfileDocument: ...
+    async def describe(self, cluster: ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument: ...
 
     @overload
-    async def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument: ...
+    async def describe(self, cluster: str | ClusterDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument: ...
 
-    async def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False) -> ClusterDocument | ProfileDocument:
+    async def describe(self, cluster: str | ClusterDocument | ProfileDocument | palette.Cluster | palette.ClusterSummary, *, patches: bool = False, timeout: float | timedelta | None = None) -> ClusterDocument | ProfileDocument:
         """Exports a running cluster as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. With `patches`, pack overrides have
         a `patch` in place of `values` wherever it gives the same result.
         """
         if _kind(cluster) == "profile":
-            return await self.describe_profile(cast(ProfileDocument, cluster))
+            return await self.describe_profile(cast(ProfileDocument, cluster), timeout=timeout)
         query = "describe_with_patches" if patches else "describe"
-        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _target(cluster))))
+        return cast(ClusterDocument, ClusterDocument._shaped(await self._native.ask(query, _target(cluster), timeout)))
 
-    async def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Status:
+    async def status(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the current state of a cluster, with its nodes and machines."""
-        return given(Status, await self._native.ask("status", _target(cluster)))
+        return given(Status, await self._native.ask("status", _target(cluster), timeout))
 
-    async def machine_holders(self) -> MachineHolders:
+    async def machine_holders(self, *, timeout: float | timedelta | None = None) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
-        return given(MachineHolders, await self._native.ask("machine_holders", None))
+        return given(MachineHolders, await self._native.ask("machine_holders", None, timeout))
 
-    async def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> list[ObservedNode]:
+    async def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
-        return (await self.status(cluster)).nodes
+        return (await self.status(cluster, timeout=timeout)).nodes
 
-    async def kubeconfig(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary) -> Secret[str]:
+    async def kubeconfig(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> Secret[str]:
         """Returns the cluster's admin kubeconfig. The value prints as `***`; call `expose()` to read it."""
-        return cast("Secret[str]", await self._native.kubeconfig(_target(cluster)))
+        return cast("Secret[str]", await self._native.kubeconfig(_target(cluster), timeout))
 
-    async def read_back(self, created: Sequence[Resource | Mapping[str, Any]]) -> list[Resource]:
+    async def read_back(self, created: Sequence[Resource | Mapping[str, Any]], *, timeout: float | timedelta | None = None) -> list[Resource]:
         """Returns the resources in `created` that still exist, plus the machines of any cluster among them.
 
         Use it to find out what an interrupted operation left behind.
         """
-        return given(list[Resource], await self._native.ask("read_back", created))
+        return given(list[Resource], await self._native.ask("read_back", created, timeout))
 
-    async def preflight_gateway(self, gateway: Gateway) -> Preflight:
+    @deprecated("Use `check()`.")
+    async def preflight_gateway(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> Preflight:
         """Checks a gateway document. Prefer `check()`, which does the same."""
-        return given(Preflight, await self._native.ask("preflight_gateway", _written(gateway)))
+        return given(Preflight, await self._native.ask("preflight_gateway", _written(gateway), timeout))
 
-    async def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway) -> ClusterPreview:
+    async def preview_upgrade_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> ClusterPreview:
         """Returns the plan for `upgrade_gateway`, without changing anything."""
-        return given(ClusterPreview, await self._native.ask("preview_upgrade_gateway", _target(gateway)))
+        return given(ClusterPreview, await self._native.ask("preview_upgrade_gateway", _target(gateway), timeout))
 
-    async def preview_delete_gateway(self, gateway: str | Gateway | palette.Gateway) -> DeletionPreview:
+    async def preview_delete_gateway(self, gateway: str | Gateway | palette.Gateway, *, timeout: float | timedelta | None = None) -> DeletionPreview:
         """Lists the resources that `delete_gateway()` would release, without changing anything.
 
         To approve the result, pass it as `plan`. `blockers` lists the problems that would prevent the deletion.
         """
-        return given(DeletionPreview, await self._native.ask("preview_delete_gateway", _target(gateway)))
+        return given(DeletionPreview, await self._native.ask("preview_delete_gateway", _target(gateway), timeout))
 
-    async def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+    async def gateway_wizard(self, ask: Callable[[GatewayQuestion], Any], *, timeout: float | timedelta | None = None) -> GatewayDocument:
         """Builds a gateway document interactively, with the same prompts as Spectro Cloud's installer.
 
         Each prompt offers the choices that exist in your environment.
@@ -1127,19 +1141,20 @@ class AsyncDriver(_Driver):
                 the answer, or `BACK` to go back one prompt. Can be a coroutine function.
         """
         answers: dict[str, Any] = {}
-        while "ask" in (step := await self._native.ask("gateway_question", answers)):
+        while "ask" in (step := await self._native.ask("gateway_question", answers, timeout)):
             question = given(GatewayQuestion, step["ask"])
             answer = ask(question)
             _answered(answers, question, await answer if inspect.isawaitable(answer) else answer)
         return cast(GatewayDocument, GatewayDocument._shaped(step["done"]))
 
-    async def guide_gateway(self, ask: Callable[[GatewayQuestion], Any]) -> GatewayDocument:
+    @deprecated("Use `gateway_wizard()`.")
+    async def guide_gateway(self, ask: Callable[[GatewayQuestion], Any], *, timeout: float | timedelta | None = None) -> GatewayDocument:
         """The former name of `gateway_wizard()`."""
-        return await self.gateway_wizard(ask)
+        return await self.gateway_wizard(ask, timeout=timeout)
 
-    async def vendor_installers(self, gateway: Gateway) -> list[str]:
+    async def vendor_installers(self, gateway: Gateway, *, timeout: float | timedelta | None = None) -> list[str]:
         """Returns the commands and prompt answers for installing this gateway with Spectro Cloud's own installers.
 
         Covers the current Palette CLI and the 2021 installer container.
         """
-        return given(list[str], await self._native.ask("vendor_installers", _written(gateway)))
+        return given(list[str], await self._native.ask("vendor_installers", _written(gateway), timeout))

@@ -505,6 +505,10 @@ class CapacityReport(Data):
     pools: list[PoolCapacity]
     """Result for each pool: the control plane first, then the worker pools in order."""
 
+    def __bool__(self) -> bool:
+        """Returns `enough`."""
+        return self.enough
+
 
 class Check(Data):
     """The result of one preflight check."""
@@ -517,6 +521,10 @@ class Check(Data):
     """The errors and warnings that the check found."""
     summary: str
     """A short summary of the result."""
+
+    def __bool__(self) -> bool:
+        """Returns `False` if the check has failed."""
+        return self.outcome != "failed"
 
 
 class Choice(Data):
@@ -1161,6 +1169,10 @@ class DocumentCheck(Data):
     """The name of the document."""
     preflight: Preflight
     """The checks and their findings."""
+
+    def __bool__(self) -> bool:
+        """Returns whether all checks have passed."""
+        return self.preflight.ok
 
 
 class DocumentOutcome(Data):
@@ -3146,6 +3158,10 @@ class Preflight(Data):
     ok: bool
     """Whether no check found an error."""
 
+    def __bool__(self) -> bool:
+        """Returns whether all checks have passed."""
+        return self.ok
+
 
 class PreviewOptions(TypedDict):
     """Options for `preview`, which plans a change without applying it."""
@@ -3813,6 +3829,10 @@ class SetCheck(Data):
     """The results for each document, in the order in which they are applied."""
     ok: bool
     """Whether no check of any document found an error."""
+
+    def __bool__(self) -> bool:
+        """Returns whether all checks have passed."""
+        return self.ok
 
 
 class SetOutcome(Data):

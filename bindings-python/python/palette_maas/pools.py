@@ -24,11 +24,13 @@ from . import _native, errors, maas
 from ._arguments import Agreed, _limits, _milliseconds, _repair, _service
 from ._calls import checked
 from ._data import given
+from ._deprecated import deprecated
 from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import PoolsDocument, _target, _written
 from ._hooks import Hook, Hooks
 from ._hooks import checked as checked_hooks
 from ._listing import instance_dir, module_dir
+from ._mocking import Patchable
 from ._native import ANY
 from ._operation import Operation, T
 from ._typing import Self
@@ -147,7 +149,7 @@ def _adoption(
     return {"pool": pool, **selection, "allow_replacement": allow_replacement, "ignore_agent_name": ignore_agent_name}
 
 
-class _PoolDriver:
+class _PoolDriver(Patchable):
     """Constructors and operations shared by `PoolDriver` and `AsyncPoolDriver`."""
 
     __slots__ = ("_native", "_hooks")
@@ -344,18 +346,19 @@ class _PoolDriver:
         """
         return self._begin("delete", _written(document), ReleasedPools, _limits(timeout, plan, agreed))
 
-    def watch(self, pools: str | os.PathLike[str] | Pools) -> Operation[None]:
+    @deprecated("Use `reconcile()`.")
+    def watch(self, pools: str | os.PathLike[str] | Pools, *, timeout: float | timedelta | None = None) -> Operation[None]:
         """The former name of `reconcile()`."""
-        return self.reconcile(pools)
+        return self.reconcile(pools, timeout=timeout)
 
-    def reconcile(self, pools: str | os.PathLike[str] | Pools) -> Operation[None]:
+    def reconcile(self, pools: str | os.PathLike[str] | Pools, *, timeout: float | timedelta | None = None) -> Operation[None]:
         """Reconciles the machine pools continuously, replacing machines that fail.
 
         Accepts a document or a file path. The file is reloaded when it changes. The operation continues after MAAS
         errors. To stop it, press Ctrl-C, call `stop()` or leave the loop over its events.
         """
         asked = _written(pools) if isinstance(pools, Mapping) else os.fspath(pools)
-        return self._begin("watch", asked, type(None), _limits())
+        return self._begin("watch", asked, type(None), _limits(timeout))
 
     @checked
     def service(
@@ -464,25 +467,25 @@ class PoolDriver(_PoolDriver):
     __slots__ = ()
 
     @overload
-    def check(self, document: DocumentSet) -> SetCheck: ...
+    def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
-    def check(self, document: Pools) -> Preflight: ...
+    def check(self, document: Pools, *, timeout: float | timedelta | None = None) -> Preflight: ...
 
-    def check(self, document: Pools | DocumentSet) -> Preflight | SetCheck:
+    def check(self, document: Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
         if isinstance(document, DocumentSet):
-            return given(SetCheck, self._native.ask("check", _set_argument(document)))
-        return given(Preflight, self._native.ask("check", _written(document)))
+            return given(SetCheck, self._native.ask("check", _set_argument(document), timeout))
+        return given(Preflight, self._native.ask("check", _written(document), timeout))
 
     @overload
-    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
+    def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    def preview(self, document: Pools) -> PoolsPreview: ...
+    def preview(self, document: Pools, *, timeout: float | timedelta | None = None) -> PoolsPreview: ...
 
     def preview(
-        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
     ) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -492,31 +495,31 @@ class PoolDriver(_PoolDriver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, self._native.ask("preview", asked))
-        return given(PoolsPreview, self._native.ask("preview", _written(document)))
+            return given(SetPreview, self._native.ask("preview", asked, timeout))
+        return given(PoolsPreview, self._native.ask("preview", _written(document), timeout))
 
     @overload
-    def preview_delete(self, pools: DocumentSet) -> SetPreview: ...
+    def preview_delete(self, pools: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    def preview_delete(self, pools: str | Pools) -> DeletionPreview: ...
+    def preview_delete(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    def preview_delete(self, pools: str | Pools | DocumentSet) -> DeletionPreview | SetPreview:
+    def preview_delete(self, pools: str | Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(pools, DocumentSet):
-            return given(SetPreview, self._native.ask("preview_delete", _set_argument(pools)))
-        return given(DeletionPreview, self._native.ask("preview_delete", _target(pools)))
+            return given(SetPreview, self._native.ask("preview_delete", _set_argument(pools), timeout))
+        return given(DeletionPreview, self._native.ask("preview_delete", _target(pools), timeout))
 
-    def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
+    def preview_repair(self, document: Pools, *, machines: Sequence[str] = (), timeout: float | timedelta | None = None) -> RepairPreview:
         """Lists the unhealthy machines and the steps that `repair()` would take.
 
         Changes nothing, and calls no hook other than `is_ready`.
         """
-        return self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, {}).result()
+        return self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, _limits(timeout)).result()
 
     def preview_service(
         self,
@@ -530,37 +533,38 @@ class PoolDriver(_PoolDriver):
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything.
 
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
+        return given(ServicePreview, self._native.ask("preview_service", [_written(document), options, list(self._hooks)], timeout))
 
-    def list(self) -> dict[str, Status]:
+    def list(self, *, timeout: float | timedelta | None = None) -> dict[str, Status]:
         """Returns the status of all machine pools in the MAAS region, keyed by document name."""
-        return given(dict[str, Status], self._native.ask("list", None))
+        return given(dict[str, Status], self._native.ask("list", None, timeout))
 
-    def get(self, name: str) -> Status:
+    def get(self, name: str, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the status of the machine pools with this document name.
 
         Raises:
             NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
-        return given(Status, self._native.ask("get", _target(name)))
+        return given(Status, self._native.ask("get", _target(name), timeout))
 
-    def describe(self, name: str) -> PoolsDocument:
+    def describe(self, name: str, *, timeout: float | timedelta | None = None) -> PoolsDocument:
         """Exports existing machine pools as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. Warnings name the settings that
         cannot be recovered from MAAS.
         """
-        return cast(PoolsDocument, PoolsDocument._shaped(self._native.ask("describe", _target(name))))
+        return cast(PoolsDocument, PoolsDocument._shaped(self._native.ask("describe", _target(name), timeout)))
 
-    def status(self, pools: str | Pools) -> Status:
+    def status(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the current MAAS status of the machines in a document's pools."""
-        return given(Status, self._native.ask(*_status_query(pools)))
+        return given(Status, self._native.ask(*_status_query(pools), timeout))
 
     @checked
     def preview_adopt(
@@ -574,10 +578,11 @@ class PoolDriver(_PoolDriver):
         resource_pool: str | None = None,
         allow_replacement: bool = False,
         ignore_agent_name: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> AdoptionPreview:
         """Returns the plan for `adopt()` with these arguments, and for the `apply()` after it. Changes nothing."""
         options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
-        return given(AdoptionPreview, self._native.ask("preview_adopt", [_written(document), options]))
+        return given(AdoptionPreview, self._native.ask("preview_adopt", [_written(document), options], timeout))
 
     @checked
     def adopt(
@@ -591,6 +596,7 @@ class PoolDriver(_PoolDriver):
         resource_pool: str | None = None,
         allow_replacement: bool = False,
         ignore_agent_name: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> AdoptedMachines:
         """Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
 
@@ -610,65 +616,65 @@ class PoolDriver(_PoolDriver):
             RefusedError: A machine cannot be adopted, or would be replaced.
         """
         options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
-        return given(AdoptedMachines, self._native.ask("adopt", [_written(document), options]))
+        return given(AdoptedMachines, self._native.ask("adopt", [_written(document), options], timeout))
 
-    def preview_disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownPreview:
+    def preview_disown(self, pools: str | Pools, machines: str | Sequence[str], *, timeout: float | timedelta | None = None) -> DisownPreview:
         """Returns the plan for `disown()`, without changing anything."""
-        return given(DisownPreview, self._native.ask("preview_disown", [_target(pools), _names(machines)]))
+        return given(DisownPreview, self._native.ask("preview_disown", [_target(pools), _names(machines)], timeout))
 
-    def disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownedMachines:
+    def disown(self, pools: str | Pools, machines: str | Sequence[str], *, timeout: float | timedelta | None = None) -> DisownedMachines:
         """Removes machines from their pools, by hostname or system ID, and leaves them running.
 
         The next `apply()` allocates replacements, unless you lower the pool's `size`.
         """
-        return given(DisownedMachines, self._native.ask("disown", [_target(pools), _names(machines)]))
+        return given(DisownedMachines, self._native.ask("disown", [_target(pools), _names(machines)], timeout))
 
-    def machine_holders(self) -> MachineHolders:
+    def machine_holders(self, *, timeout: float | timedelta | None = None) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS alone."""
-        return given(MachineHolders, self._native.ask("machine_holders", None))
+        return given(MachineHolders, self._native.ask("machine_holders", None, timeout))
 
-    def remove(self, pools: str | Pools, machine: str) -> None:
+    def remove(self, pools: str | Pools, machine: str, *, timeout: float | timedelta | None = None) -> None:
         """Marks a machine for removal from its pool, by hostname or system ID.
 
         The next `apply()` releases the machine and allocates a replacement. The pools do not allocate the machine again
         for a week, unless you call `readmit()`.
         """
-        self._native.ask("remove", [_target(pools), machine])
+        self._native.ask("remove", [_target(pools), machine], timeout)
 
-    def readmit(self, pools: str | Pools, machine: str) -> None:
+    def readmit(self, pools: str | Pools, machine: str, *, timeout: float | timedelta | None = None) -> None:
         """Makes a removed or failed machine eligible for allocation to these machine pools again."""
-        self._native.ask("readmit", [_target(pools), machine])
+        self._native.ask("readmit", [_target(pools), machine], timeout)
 
-    def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
+    def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> builtins.list[str]:
         """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
 
         Machines in maintenance are not replaced, released or allocated. This adds the MAAS tag `maintenance`, which
         requires an admin API key.
         """
-        return cast("builtins.list[str]", self._native.ask("begin_maintenance", _machines(machine, zone, tag)))
+        return cast("builtins.list[str]", self._native.ask("begin_maintenance", _machines(machine, zone, tag), timeout))
 
-    def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
+    def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> builtins.list[str]:
         """Takes machines out of maintenance, and returns their hostnames."""
-        return cast("builtins.list[str]", self._native.ask("end_maintenance", _machines(machine, zone, tag)))
+        return cast("builtins.list[str]", self._native.ask("end_maintenance", _machines(machine, zone, tag), timeout))
 
-    def scale(self, pools: str | Pools, size: int, pool: str | None = None) -> str:
+    def scale(self, pools: str | Pools, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None) -> str:
         """Sets the size of a machine pool without editing the document, and returns the pool's name.
 
         The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
         running `reconcile()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
-        return cast(str, self._native.ask("scale", [_target(pools), pool, size]))
+        return cast(str, self._native.ask("scale", [_target(pools), pool, size], timeout))
 
-    def pause(self, pools: str | Pools) -> None:
+    def pause(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> None:
         """Pauses the machine pools, so that no process updates, restarts or repairs them until you call `resume()`.
 
         `delete()` still releases the machines.
         """
-        self._native.ask("pause", _target(pools))
+        self._native.ask("pause", _target(pools), timeout)
 
-    def resume(self, pools: str | Pools) -> None:
+    def resume(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> None:
         """Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed."""
-        self._native.ask("resume", _target(pools))
+        self._native.ask("resume", _target(pools), timeout)
 
 
 class AsyncPoolDriver(_PoolDriver):
@@ -679,25 +685,25 @@ class AsyncPoolDriver(_PoolDriver):
     _awaited = True
 
     @overload
-    async def check(self, document: DocumentSet) -> SetCheck: ...
+    async def check(self, document: DocumentSet, *, timeout: float | timedelta | None = None) -> SetCheck: ...
 
     @overload
-    async def check(self, document: Pools) -> Preflight: ...
+    async def check(self, document: Pools, *, timeout: float | timedelta | None = None) -> Preflight: ...
 
-    async def check(self, document: Pools | DocumentSet) -> Preflight | SetCheck:
+    async def check(self, document: Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> Preflight | SetCheck:
         """Checks every prerequisite of `apply()` and reports all findings together. Changes nothing."""
         if isinstance(document, DocumentSet):
-            return given(SetCheck, await self._native.ask("check", _set_argument(document)))
-        return given(Preflight, await self._native.ask("check", _written(document)))
+            return given(SetCheck, await self._native.ask("check", _set_argument(document), timeout))
+        return given(Preflight, await self._native.ask("check", _written(document), timeout))
 
     @overload
-    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False) -> SetPreview: ...
+    async def preview(self, document: DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    async def preview(self, document: Pools) -> PoolsPreview: ...
+    async def preview(self, document: Pools, *, timeout: float | timedelta | None = None) -> PoolsPreview: ...
 
     async def preview(
-        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False
+        self, document: Pools | DocumentSet, *, concurrency: int = 1, fail_fast: bool = False, timeout: float | timedelta | None = None
     ) -> PoolsPreview | SetPreview:
         """Returns the plan for `apply()`, without changing anything.
 
@@ -707,31 +713,31 @@ class AsyncPoolDriver(_PoolDriver):
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(document, concurrency=concurrency, fail_fast=fail_fast)
-            return given(SetPreview, await self._native.ask("preview", asked))
-        return given(PoolsPreview, await self._native.ask("preview", _written(document)))
+            return given(SetPreview, await self._native.ask("preview", asked, timeout))
+        return given(PoolsPreview, await self._native.ask("preview", _written(document), timeout))
 
     @overload
-    async def preview_delete(self, pools: DocumentSet) -> SetPreview: ...
+    async def preview_delete(self, pools: DocumentSet, *, timeout: float | timedelta | None = None) -> SetPreview: ...
 
     @overload
-    async def preview_delete(self, pools: str | Pools) -> DeletionPreview: ...
+    async def preview_delete(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> DeletionPreview: ...
 
-    async def preview_delete(self, pools: str | Pools | DocumentSet) -> DeletionPreview | SetPreview:
+    async def preview_delete(self, pools: str | Pools | DocumentSet, *, timeout: float | timedelta | None = None) -> DeletionPreview | SetPreview:
         """Lists the resources that `delete()` would release, without changing anything.
 
         To approve the result, pass it back: `driver.delete("lab", plan=preview)`. `blockers` lists the problems that
         would prevent the deletion.
         """
         if isinstance(pools, DocumentSet):
-            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(pools)))
-        return given(DeletionPreview, await self._native.ask("preview_delete", _target(pools)))
+            return given(SetPreview, await self._native.ask("preview_delete", _set_argument(pools), timeout))
+        return given(DeletionPreview, await self._native.ask("preview_delete", _target(pools), timeout))
 
-    async def preview_repair(self, document: Pools, *, machines: Sequence[str] = ()) -> RepairPreview:
+    async def preview_repair(self, document: Pools, *, machines: Sequence[str] = (), timeout: float | timedelta | None = None) -> RepairPreview:
         """Lists the unhealthy machines and the steps that `repair()` would take.
 
         Changes nothing, and calls no hook other than `is_ready`.
         """
-        return await self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, {})
+        return await self._begin("preview_repair", [_written(document), _repair(machines, None, False)], RepairPreview, _limits(timeout))
 
     async def preview_service(
         self,
@@ -745,37 +751,38 @@ class AsyncPoolDriver(_PoolDriver):
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
         allow_power_cut: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> ServicePreview:
         """Returns the plan for `service()` with these arguments, without changing anything.
 
         `blockers` lists the problems that would prevent the operation.
         """
         options = _service(tests, parameters, pools, machines, max_parallel, between, older_than, allow_power_cut)
-        return given(ServicePreview, await self._native.ask("preview_service", [_written(document), options, list(self._hooks)]))
+        return given(ServicePreview, await self._native.ask("preview_service", [_written(document), options, list(self._hooks)], timeout))
 
-    async def list(self) -> dict[str, Status]:
+    async def list(self, *, timeout: float | timedelta | None = None) -> dict[str, Status]:
         """Returns the status of all machine pools in the MAAS region, keyed by document name."""
-        return given(dict[str, Status], await self._native.ask("list", None))
+        return given(dict[str, Status], await self._native.ask("list", None, timeout))
 
-    async def get(self, name: str) -> Status:
+    async def get(self, name: str, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the status of the machine pools with this document name.
 
         Raises:
             NotFoundError: No machine pools have this name. `str(error)` lists the names that exist.
         """
-        return given(Status, await self._native.ask("get", _target(name)))
+        return given(Status, await self._native.ask("get", _target(name), timeout))
 
-    async def describe(self, name: str) -> PoolsDocument:
+    async def describe(self, name: str, *, timeout: float | timedelta | None = None) -> PoolsDocument:
         """Exports existing machine pools as a document.
 
         Applying the exported document changes nothing. Use `to_yaml()` to save it. Warnings name the settings that
         cannot be recovered from MAAS.
         """
-        return cast(PoolsDocument, PoolsDocument._shaped(await self._native.ask("describe", _target(name))))
+        return cast(PoolsDocument, PoolsDocument._shaped(await self._native.ask("describe", _target(name), timeout)))
 
-    async def status(self, pools: str | Pools) -> Status:
+    async def status(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> Status:
         """Returns the current MAAS status of the machines in a document's pools."""
-        return given(Status, await self._native.ask(*_status_query(pools)))
+        return given(Status, await self._native.ask(*_status_query(pools), timeout))
 
     @checked
     async def preview_adopt(
@@ -789,10 +796,11 @@ class AsyncPoolDriver(_PoolDriver):
         resource_pool: str | None = None,
         allow_replacement: bool = False,
         ignore_agent_name: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> AdoptionPreview:
         """Returns the plan for `adopt()` with these arguments, and for the `apply()` after it. Changes nothing."""
         options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
-        return given(AdoptionPreview, await self._native.ask("preview_adopt", [_written(document), options]))
+        return given(AdoptionPreview, await self._native.ask("preview_adopt", [_written(document), options], timeout))
 
     @checked
     async def adopt(
@@ -806,6 +814,7 @@ class AsyncPoolDriver(_PoolDriver):
         resource_pool: str | None = None,
         allow_replacement: bool = False,
         ignore_agent_name: bool = False,
+        timeout: float | timedelta | None = None,
     ) -> AdoptedMachines:
         """Makes deployed machines members of a pool. It never powers, releases or redeploys them, and you can repeat it.
 
@@ -825,62 +834,62 @@ class AsyncPoolDriver(_PoolDriver):
             RefusedError: A machine cannot be adopted, or would be replaced.
         """
         options = _adoption(pool, machines, tags, zone, resource_pool, allow_replacement, ignore_agent_name)
-        return given(AdoptedMachines, await self._native.ask("adopt", [_written(document), options]))
+        return given(AdoptedMachines, await self._native.ask("adopt", [_written(document), options], timeout))
 
-    async def preview_disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownPreview:
+    async def preview_disown(self, pools: str | Pools, machines: str | Sequence[str], *, timeout: float | timedelta | None = None) -> DisownPreview:
         """Returns the plan for `disown()`, without changing anything."""
-        return given(DisownPreview, await self._native.ask("preview_disown", [_target(pools), _names(machines)]))
+        return given(DisownPreview, await self._native.ask("preview_disown", [_target(pools), _names(machines)], timeout))
 
-    async def disown(self, pools: str | Pools, machines: str | Sequence[str]) -> DisownedMachines:
+    async def disown(self, pools: str | Pools, machines: str | Sequence[str], *, timeout: float | timedelta | None = None) -> DisownedMachines:
         """Removes machines from their pools, by hostname or system ID, and leaves them running.
 
         The next `apply()` allocates replacements, unless you lower the pool's `size`.
         """
-        return given(DisownedMachines, await self._native.ask("disown", [_target(pools), _names(machines)]))
+        return given(DisownedMachines, await self._native.ask("disown", [_target(pools), _names(machines)], timeout))
 
-    async def machine_holders(self) -> MachineHolders:
+    async def machine_holders(self, *, timeout: float | timedelta | None = None) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS alone."""
-        return given(MachineHolders, await self._native.ask("machine_holders", None))
+        return given(MachineHolders, await self._native.ask("machine_holders", None, timeout))
 
-    async def remove(self, pools: str | Pools, machine: str) -> None:
+    async def remove(self, pools: str | Pools, machine: str, *, timeout: float | timedelta | None = None) -> None:
         """Marks a machine for removal from its pool, by hostname or system ID.
 
         The next `apply()` releases the machine and allocates a replacement. The pools do not allocate the machine again
         for a week, unless you call `readmit()`.
         """
-        await self._native.ask("remove", [_target(pools), machine])
+        await self._native.ask("remove", [_target(pools), machine], timeout)
 
-    async def readmit(self, pools: str | Pools, machine: str) -> None:
+    async def readmit(self, pools: str | Pools, machine: str, *, timeout: float | timedelta | None = None) -> None:
         """Makes a removed or failed machine eligible for allocation to these machine pools again."""
-        await self._native.ask("readmit", [_target(pools), machine])
+        await self._native.ask("readmit", [_target(pools), machine], timeout)
 
-    async def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
+    async def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> builtins.list[str]:
         """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
 
         Machines in maintenance are not replaced, released or allocated. This adds the MAAS tag `maintenance`, which
         requires an admin API key.
         """
-        return cast("builtins.list[str]", await self._native.ask("begin_maintenance", _machines(machine, zone, tag)))
+        return cast("builtins.list[str]", await self._native.ask("begin_maintenance", _machines(machine, zone, tag), timeout))
 
-    async def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None) -> builtins.list[str]:
+    async def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> builtins.list[str]:
         """Takes machines out of maintenance, and returns their hostnames."""
-        return cast("builtins.list[str]", await self._native.ask("end_maintenance", _machines(machine, zone, tag)))
+        return cast("builtins.list[str]", await self._native.ask("end_maintenance", _machines(machine, zone, tag), timeout))
 
-    async def scale(self, pools: str | Pools, size: int, pool: str | None = None) -> str:
+    async def scale(self, pools: str | Pools, size: int, pool: str | None = None, *, timeout: float | timedelta | None = None) -> str:
         """Sets the size of a machine pool without editing the document, and returns the pool's name.
 
         The size must be between the document's `min_size` and `max_size`. The next `apply()` makes the change; a
         running `reconcile()` picks it up within a minute. You can omit `pool` if only one pool is scalable.
         """
-        return cast(str, await self._native.ask("scale", [_target(pools), pool, size]))
+        return cast(str, await self._native.ask("scale", [_target(pools), pool, size], timeout))
 
-    async def pause(self, pools: str | Pools) -> None:
+    async def pause(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> None:
         """Pauses the machine pools, so that no process updates, restarts or repairs them until you call `resume()`.
 
         `delete()` still releases the machines.
         """
-        await self._native.ask("pause", _target(pools))
+        await self._native.ask("pause", _target(pools), timeout)
 
-    async def resume(self, pools: str | Pools) -> None:
+    async def resume(self, pools: str | Pools, *, timeout: float | timedelta | None = None) -> None:
         """Resumes paused machine pools. Also retries a rolling update that was suspended because machines failed."""
-        await self._native.ask("resume", _target(pools))
+        await self._native.ask("resume", _target(pools), timeout)

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import argparse
+import itertools
 import os
 import shlex
 import signal
 import threading
+import weakref
 from collections.abc import Generator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from datetime import datetime
 
-from . import _native
+from . import _native, errors
 from ._calls import checked
 from ._listing import module_dir
 from ._native import Testbed
@@ -48,7 +50,7 @@ def start(
         healthy: Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty.
         machines: Total number of machines. To reach this number, the simulator copies its built-in free machines.
     """
-    return _native.start(
+    servers = _native.start(
         speed=speed,
         virtual_time=virtual_time,
         seed=seed,
@@ -59,10 +61,24 @@ def start(
         healthy=healthy,
         machines=machines,
     )
+    _started.add(servers)
+    return servers
 
 
-_entered: list[tuple[Clock, dict[str, str | None]]] = []
-"""For each active `environment()` block: the testbed's clock and the previous values of the variables."""
+def _share_clocks() -> None:
+    """Makes each running simulator publish its clock, so that the clients of a forked child can follow it."""
+    for servers in list(_started):
+        with suppress(errors.InvalidInputError):  # It has stopped, or belongs to the parent process.
+            servers._environment()
+
+
+_started: weakref.WeakSet[Testbed] = weakref.WeakSet()
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(before=_share_clocks)
+
+_block_numbers = itertools.count(1)
+_entered: list[tuple[Clock, int, dict[str, str | None]]] = []
+"""For each active `environment()` block: the testbed's clock, the block's number and the previous values of the variables."""
 
 
 @contextmanager
@@ -74,22 +90,24 @@ def environment(testbed: Testbed) -> Generator[Testbed]:
     - `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT` point to the testbed.
     - `PALETTE_MAAS_SIMULATED_CLOCK` shares the simulated clock with child processes.
     - With `tls`, `SSL_CERT_FILE` points to the testbed's CA certificate.
+    - A client or driver that was created earlier from the replaced variables can read, but refuses to write.
 
     If several blocks overlap, the most recent block that is still open takes effect.
     """
     ours = testbed._environment()
     before = {name: os.environ.get(name) for name in ours}
-    entry = (testbed.clock, before)
+    entry = (testbed.clock, next(_block_numbers), before)
     os.environ.update(ours)
     _entered.append(entry)
-    _native.set_environment_clock(testbed.clock)
+    _native.set_environment_clock(*entry[:2])
     try:
         yield testbed
     finally:
         index = _entered.index(entry)
-        later = [found for _, found in _entered[index + 1 :]]
+        later = [found for _, _, found in _entered[index + 1 :]]
         del _entered[index]
-        _native.set_environment_clock(_entered[-1][0] if _entered else None)
+        clock, block = _entered[-1][:2] if _entered else (None, 0)
+        _native.set_environment_clock(clock, block)
         for name, value in before.items():
             # A later block saved this testbed's values, and must restore the earlier ones instead.
             following = next((found for found in later if name in found), None)

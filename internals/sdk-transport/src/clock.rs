@@ -108,6 +108,26 @@ impl Clock {
         self
     }
 
+    /// Returns a clock that follows this one, and in a forked child process the one that `open` returns there.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn reopened_after_fork(self, open: impl Fn() -> Self + Send + Sync + 'static) -> Self {
+        let is_virtual = self.hold.is_some();
+        let clocks = crate::per_process::PerProcess::new(self);
+        let current = Arc::new(move || clocks.get_or_init(&open).clone());
+        let (reading, sleeping) = (Arc::clone(&current), Arc::clone(&current));
+
+        let clock = Self::new(
+            move || reading().now(),
+            move |duration| (sleeping().sleep)(duration),
+        );
+        if is_virtual {
+            clock.in_virtual_time(move || current().hold.map(|hold| hold()))
+        } else {
+            clock
+        }
+    }
+
     /// Holds this clock. If it does not run in virtual time, holds that of the running operation instead.
     pub(crate) fn hold(&self) -> Hold {
         match &self.hold {

@@ -29,6 +29,7 @@ pub use read_cache::ReadCache;
 pub use response_log::{ResponseLog, ResponseMeta};
 pub use service::{Call, Failure, Retryability, Service};
 
+use crate::per_process::PerProcess;
 use crate::{
     Clock, Error, List, Redactor, Secret, Transport, WaitOptions, Waiter, lenient,
     route::ProxyServer,
@@ -56,7 +57,7 @@ struct SharedState {
     proxy: Option<ProxyServer>,
     /// Whether the user has named CA certificates, in the options or in the environment.
     has_own_ca: bool,
-    permits: Semaphore,
+    permits: PerProcess<Semaphore>,
     /// The number of permits granted so far, which shows whether the queue is moving.
     permits_granted: AtomicU64,
     server_time: ServerTime,
@@ -124,7 +125,7 @@ impl HttpClient {
                 origin: base.clone(),
                 proxy,
                 has_own_ca: options.tls.has_own_ca(),
-                permits: Semaphore::new(options.max_in_flight.min(Semaphore::MAX_PERMITS)),
+                permits: PerProcess::default(),
                 permits_granted: AtomicU64::new(0),
                 server_time: ServerTime::default(),
                 user_agent: user_agent_value,

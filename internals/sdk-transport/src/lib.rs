@@ -55,8 +55,11 @@ mod multipart;
 #[cfg(feature = "client")]
 pub mod pager;
 pub mod patch;
+mod per_process;
 #[cfg(feature = "client")]
 mod proxy;
+#[cfg(feature = "client")]
+mod read_only;
 #[cfg(feature = "record")]
 pub mod record;
 #[cfg(feature = "client")]
@@ -124,3 +127,11 @@ pub use {
 
 // Lets macro-generated `::sdk_transport` paths resolve inside this crate.
 extern crate self as sdk_transport;
+
+/// Items that only the project's other crates need. They can change in any release.
+#[doc(hidden)]
+#[cfg(feature = "client")]
+pub mod unstable {
+    pub use crate::per_process::PerProcess;
+    pub use crate::read_only::read_only;
+}

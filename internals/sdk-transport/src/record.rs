@@ -6,7 +6,7 @@ use std::{fmt, sync::LazyLock};
 use serde::Serialize;
 use serde_json::{Map, Value};
 use tracing::{
-    Dispatch, Event, Metadata, Subscriber,
+    Dispatch, Event, Level, Metadata, Subscriber,
     field::{Field, Visit},
     span::{Attributes, Id, Record as Values},
     subscriber::NoSubscriber,
@@ -20,7 +20,8 @@ use tracing_subscriber::{
 use crate::text::{OneLine, into_one_line};
 
 /// The `tracing` targets to forward. Traces from dependencies are dropped: they can contain headers and addresses.
-const SDK_TARGETS: [&str; 4] = [
+const SDK_TARGETS: [&str; 5] = [
+    "palette_maas",
     "sdk_transport",
     "maas_client",
     "palette_client",
@@ -72,14 +73,23 @@ impl fmt::Display for Record {
 /// Attach it only to a call's future, with [`WithSubscriber`](tracing::instrument::WithSubscriber). The listener runs
 /// during the call, on the call's thread, so it must not block.
 pub fn tell(listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
+    tell_up_to(Level::TRACE, listener)
+}
+
+/// Like [`tell`], but skips the records that are more verbose than `level`.
+#[doc(hidden)]
+pub fn tell_up_to(level: Level, listener: impl Fn(Record) + Send + Sync + 'static) -> Dispatch {
     // With only one subscriber, `tracing` caches the interest of the first thread that reaches a span.
     static EXTRA_DISPATCH: LazyLock<Dispatch> =
         LazyLock::new(|| Dispatch::new(NoSubscriber::new()));
     LazyLock::force(&EXTRA_DISPATCH);
-    Dispatch::new(Registry::default().with(RecordLayer(listener)))
+    Dispatch::new(Registry::default().with(RecordLayer { listener, level }))
 }
 
-struct RecordLayer<F>(F);
+struct RecordLayer<F> {
+    listener: F,
+    level: Level,
+}
 
 /// The fields recorded for a call so far.
 struct SpanState {
@@ -94,7 +104,8 @@ where
 {
     fn enabled(&self, metadata: &Metadata<'_>, _: Context<'_, S>) -> bool {
         let origin = metadata.target().split("::").next();
-        origin.is_some_and(|origin| SDK_TARGETS.contains(&origin))
+        *metadata.level() <= self.level
+            && origin.is_some_and(|origin| SDK_TARGETS.contains(&origin))
     }
 
     fn on_new_span(&self, attributes: &Attributes<'_>, id: &Id, context: Context<'_, S>) {
@@ -103,7 +114,8 @@ where
         if let Some(span) = context.span(id) {
             span.extensions_mut().insert(SpanState {
                 fields: fields.0,
-                is_reported: false,
+                // An operation logs its own end.
+                is_reported: span.name() == "operation",
             });
         }
     }
@@ -133,7 +145,7 @@ where
             }
         }
         fields.extend(own.0);
-        (self.0)(Record {
+        (self.listener)(Record {
             level: level_name(event.metadata()),
             message,
             fields,
@@ -150,7 +162,7 @@ where
             is_reported: false,
         }) = state
         {
-            (self.0)(Record {
+            (self.listener)(Record {
                 level: level_name(span.metadata()),
                 message: format!("{} ended", span.name()),
                 fields,
@@ -161,11 +173,11 @@ where
 
 fn level_name(metadata: &Metadata<'_>) -> &'static str {
     match *metadata.level() {
-        tracing::Level::ERROR => "error",
-        tracing::Level::WARN => "warn",
-        tracing::Level::INFO => "info",
-        tracing::Level::DEBUG => "debug",
-        tracing::Level::TRACE => "trace",
+        Level::ERROR => "error",
+        Level::WARN => "warn",
+        Level::INFO => "info",
+        Level::DEBUG => "debug",
+        Level::TRACE => "trace",
     }
 }
 

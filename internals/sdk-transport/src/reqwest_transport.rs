@@ -12,7 +12,7 @@ use reqwest::{dns, redirect};
 pub use crate::Proxy;
 use crate::{
     BodyStream, Error, ErrorKind, TlsOptions, Transport, TransportError, TransportErrorKind,
-    route::ProxyServer,
+    per_process::PerProcess, route::ProxyServer,
 };
 
 /// The settings of a [`ReqwestTransport`].
@@ -28,19 +28,13 @@ pub(crate) struct ReqwestOptions<'a> {
 /// The default transport, which sends requests over the network with reqwest.
 #[derive(Clone, Debug)]
 pub struct ReqwestTransport {
-    client: reqwest::Client,
+    pool: Arc<ConnectionPool>,
     /// Overrides the host in request URLs, because reqwest takes the TLS server name from the URL.
     server_name: Option<String>,
 }
 
 impl ReqwestTransport {
     pub(crate) fn new(options: &ReqwestOptions<'_>) -> Result<Self, Error> {
-        let mut builder = reqwest::Client::builder()
-            .redirect(redirect::Policy::none())
-            .connect_timeout(options.connect_timeout)
-            .tcp_keepalive(Duration::from_secs(30))
-            .user_agent(options.user_agent);
-
         let proxy = options
             .proxy
             .map(|proxy| parse_proxy(proxy.expose_url().as_str()))
@@ -53,30 +47,80 @@ impl ReqwestTransport {
         } else {
             tls.server_name.as_ref()
         };
-        builder =
-            builder.tls_backend_preconfigured(tls.client_config(options.origin, proxy.is_some())?);
-        builder = match proxy {
-            Some(proxy) => builder.proxy(proxy),
-            None => builder.no_proxy(),
-        };
-        if let (Some(name), Some(host)) = (server_name, options.origin.host_str()) {
-            builder = builder.dns_resolver(Arc::new(AliasResolver {
-                name: name.clone(),
-                host: host.trim_matches(['[', ']']).to_owned(),
-            }));
-        }
+        let resolver = server_name
+            .zip(options.origin.host_str())
+            .map(|(name, host)| {
+                Arc::new(AliasResolver {
+                    name: name.clone(),
+                    host: host.trim_matches(['[', ']']).to_owned(),
+                })
+            });
 
-        let client = builder.build().map_err(|error| {
+        let mut pool = ConnectionPool {
+            tls: tls.client_config(options.origin, proxy.is_some())?,
+            proxy,
+            resolver,
+            connect_timeout: options.connect_timeout,
+            user_agent: options.user_agent.to_owned(),
+            client: PerProcess::default(),
+        };
+        let client = pool.build_client().map_err(|error| {
             Error::new(
                 ErrorKind::Tls,
                 format!("cannot create the HTTP client: {}", root_cause(&error)),
             )
             .with_source(error)
         })?;
+        pool.client = PerProcess::new(Ok(client));
         Ok(Self {
-            client,
+            pool: Arc::new(pool),
             server_name: server_name.cloned(),
         })
+    }
+}
+
+/// The connections of each process, and the settings with which a forked child opens its own.
+struct ConnectionPool {
+    tls: rustls::ClientConfig,
+    proxy: Option<reqwest::Proxy>,
+    resolver: Option<Arc<AliasResolver>>,
+    connect_timeout: Duration,
+    user_agent: String,
+    client: PerProcess<reqwest::Result<reqwest::Client>>,
+}
+
+impl ConnectionPool {
+    fn build_client(&self) -> reqwest::Result<reqwest::Client> {
+        // A TLS session ticket is for one use, so processes must not share any.
+        let mut tls = self.tls.clone();
+        tls.resumption = rustls::client::Resumption::default();
+
+        let mut builder = reqwest::Client::builder()
+            .redirect(redirect::Policy::none())
+            .connect_timeout(self.connect_timeout)
+            .tcp_keepalive(Duration::from_secs(30))
+            .user_agent(&self.user_agent)
+            .tls_backend_preconfigured(tls);
+        builder = match &self.proxy {
+            Some(proxy) => builder.proxy(proxy.clone()),
+            None => builder.no_proxy(),
+        };
+        if let Some(resolver) = &self.resolver {
+            builder = builder.dns_resolver(Arc::clone(resolver));
+        }
+        builder.build()
+    }
+
+    fn client(&self) -> Result<&reqwest::Client, TransportError> {
+        let client = self.client.get_or_init(|| self.build_client()).as_ref();
+        client.map_err(|error| TransportError::new(TransportErrorKind::Refused, root_cause(error)))
+    }
+}
+
+/// Omits the proxy, whose URL may contain a password.
+impl std::fmt::Debug for ConnectionPool {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("ConnectionPool").finish_non_exhaustive()
     }
 }
 
@@ -134,7 +178,8 @@ impl Transport for ReqwestTransport {
         }
 
         let response = self
-            .client
+            .pool
+            .client()?
             .execute(request)
             .await
             .map_err(to_transport_error)?;

@@ -14,6 +14,7 @@ use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
 use super::documents::{DocumentArg, to_json};
+use super::queries::only_reads;
 use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
 use crate::any::offline_preview::{plan_documents, to_world_source};
@@ -73,6 +74,7 @@ pub fn call_engine(
                 exclude: args.optional("exclude")?.unwrap_or_default(),
             },
         ),
+        "only_reads" => to_json(&only_reads(&args.required::<String>("name")?)),
         "kind_of" => to_json(&args.required::<DocumentArg>("document")?.detect_kind()),
         "order_documents" => order_documents(&args.required::<Vec<_>>("documents")?),
         "running_world" => {

@@ -31,6 +31,7 @@ pub use self::documents::{cluster_api, read_document, write_document};
 pub use self::engine::call_engine;
 pub use self::operations::Limits;
 pub(crate) use self::operations::start_operation_without_hooks;
+pub use self::queries::only_reads;
 pub use crate::any::AnyDriver;
 pub use crate::plan::run_cancellable;
 

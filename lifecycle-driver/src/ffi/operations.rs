@@ -108,14 +108,13 @@ pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<An
         (None, Some(plan)) => Some(parse_saved_plan("agreed", plan)?),
         (None, None) => None,
     };
-    let driver = driver
+    let mut driver = driver
         .with_limits(plan.as_ref(), limits.max_lost)
         .ignore_windows(limits.ignore_windows)
         .with_bootstrap_kubeconfig(limits.bootstrap_kubeconfig.as_deref());
-    Ok(match limits.timeout_ms {
-        Some(timeout_ms) => driver.timeout(Duration::from_millis(timeout_ms)),
-        None => driver,
-    })
+    let timeout = limits.timeout_ms.map(Duration::from_millis);
+    driver.limits_mut().call_timeout = timeout;
+    Ok(timeout.into_iter().fold(driver, AnyDriver::timeout))
 }
 
 pub(super) fn start_operation(
@@ -137,8 +136,12 @@ pub(super) fn start_operation(
         }
         (_, OperationRequest::PreviewRepair(target, options)) => {
             let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
+            let timeout = driver.clone().limits_mut().call_timeout;
             (
-                targets.start_repair_preview(options).into_json(),
+                targets
+                    .start_repair_preview(options)
+                    .cut_off_after(timeout)
+                    .into_json(),
                 requests,
                 replies,
             )

@@ -57,6 +57,33 @@ enum Query {
     CheckManifests(DocumentArg),
 }
 
+/// Returns whether the query or operation called `name` changes nothing. An unknown name counts as a change.
+#[must_use]
+pub fn only_reads(name: &str) -> bool {
+    const VERBS: [&str; 9] = [
+        "check",
+        "describe",
+        "get",
+        "list",
+        "observe",
+        "preflight",
+        "preview",
+        "read",
+        "status",
+    ];
+    const OTHERS: [&str; 4] = [
+        "gateway_question",
+        "kubeconfig",
+        "machine_holders",
+        "vendor_installers",
+    ];
+    OTHERS.contains(&name)
+        || name
+            .split('_')
+            .next()
+            .is_some_and(|verb| VERBS.contains(&verb))
+}
+
 pub(super) async fn run_query(
     driver: &AnyDriver,
     name: &str,

@@ -12,6 +12,7 @@ use http::{HeaderMap, HeaderName, HeaderValue};
 use jiff::Timestamp;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use sdk_transport::input::Quoting;
+use sdk_transport::unstable::PerProcess;
 use sdk_transport::{ClientIdentity, Error, ErrorKind, Redactor, Secret, environment, file, input};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -41,7 +42,7 @@ pub(super) struct User {
 pub(super) struct Authenticator {
     pub(super) user: User,
     redactor: Redactor,
-    latest: Mutex<Option<IssuedCredentials>>,
+    latest: PerProcess<Mutex<Option<IssuedCredentials>>>,
     is_rejected: AtomicBool,
 }
 
@@ -50,7 +51,7 @@ impl Authenticator {
         Self {
             user,
             redactor,
-            latest: Mutex::default(),
+            latest: PerProcess::default(),
             is_rejected: AtomicBool::default(),
         }
     }
@@ -58,7 +59,7 @@ impl Authenticator {
     /// Returns the credentials for the next request, or `None` if the TLS options suffice.
     pub(super) async fn current_credentials(&self) -> Result<Option<IssuedCredentials>, Error> {
         // Concurrent requests wait here, so that the plugin runs once for all of them.
-        let mut latest = self.latest.lock().await;
+        let mut latest = self.latest.get().lock().await;
         let issued = match &self.user.credentials {
             Credentials::Certificate => return Ok(None),
             Credentials::Token(token) => IssuedCredentials::from(token.clone()),

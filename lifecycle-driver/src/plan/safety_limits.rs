@@ -127,6 +127,8 @@ pub(crate) struct OperationLimits {
     /// What the document was going to do when its run began.
     pub(crate) opening_plan: Option<Arc<Effect>>,
     pub(crate) versions: PinnedVersions,
+    /// The timeout that was passed to this call. Unlike the driver's timeout, it also ends a continuous reconciliation.
+    pub(crate) call_timeout: Option<std::time::Duration>,
 }
 
 impl OperationLimits {

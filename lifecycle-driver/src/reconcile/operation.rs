@@ -285,6 +285,25 @@ impl<T: 'static> Operation<T> {
         }
     }
 
+    /// Stops after `timeout` even during a request, so this suits only an operation that makes no writes.
+    pub(crate) fn cut_off_after(mut self, timeout: Option<Duration>) -> Self {
+        if let Some(timeout) = timeout {
+            let error = Error::new(
+                ErrorKind::Timeout,
+                format!("the call did not finish within {timeout:?}"),
+            )
+            .with_hint("raise the timeout");
+            self.work = self.work.map(|work| -> Work<T> {
+                Box::pin(async move {
+                    tokio::time::timeout(timeout, work)
+                        .await
+                        .map_err(|_| error)?
+                })
+            });
+        }
+        self
+    }
+
     pub(crate) fn into_json(self) -> Operation<String>
     where
         T: serde::Serialize,

@@ -7,6 +7,7 @@ use std::{
 
 use futures_util::future::try_join_all;
 use jiff::Timestamp;
+use sdk_transport::unstable::PerProcess;
 use sdk_transport::{Error, Suggestion, definition::Options};
 use serde::Deserialize;
 use serde_json::Value;
@@ -23,7 +24,9 @@ const MAX_LISTED_NAMES: usize = 3;
 
 /// The latest explanation, with its constraints.
 #[derive(Debug, Default)]
-pub(crate) struct NoMatchCache(Mutex<Option<(Value, Timestamp, Option<String>)>>);
+pub(crate) struct NoMatchCache(PerProcess<Mutex<Option<CachedExplanation>>>);
+
+type CachedExplanation = (Value, Timestamp, Option<String>);
 
 #[derive(Deserialize)]
 struct Seen {
@@ -136,7 +139,7 @@ impl Machines {
     pub(super) async fn explain_no_match(&self, constraints: Option<Value>) -> Option<String> {
         let constraints = constraints?;
         let now = self.client.clock().now();
-        let mut no_match_cache = self.client.no_match_cache().0.lock().await;
+        let mut no_match_cache = self.client.no_match_cache().0.get().lock().await;
         if let Some((about, at, reason)) = &*no_match_cache
             && *about == constraints
             && self.client.clock().since(*at) < CACHE_TTL

@@ -47,6 +47,13 @@ const ELIGIBILITY_METHODS: &str = r#"
         return self.allowed
 "#;
 
+/// Returns the `__bool__` method of a result that is a verdict.
+fn truth_method(summary: &str, expression: &str) -> String {
+    format!(
+        "\n    def __bool__(self) -> bool:\n        \"\"\"Returns {summary}.\"\"\"\n        return {expression}\n"
+    )
+}
+
 const PREVIEW_METHODS: &str = r#"
     @property
     def has_changes(self) -> bool:
@@ -327,6 +334,13 @@ fn render_result_class(
         "DeletionPreview" | "ServicePreview" | "SetPreview" => SAVE_METHOD.to_owned(),
         "Plan" => PLAN_METHODS.to_owned(),
         "Eligibility" => ELIGIBILITY_METHODS.to_owned(),
+        "Preflight" | "SetCheck" => truth_method("whether all checks have passed", "self.ok"),
+        "DocumentCheck" => truth_method("whether all checks have passed", "self.preflight.ok"),
+        "Check" => truth_method(
+            "`False` if the check has failed",
+            "self.outcome != \"failed\"",
+        ),
+        "CapacityReport" => truth_method("`enough`", "self.enough"),
         _ => String::new(),
     };
 

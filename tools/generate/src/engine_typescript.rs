@@ -27,7 +27,7 @@ const SAVE_METHOD: &str = "
    * @throws `InvalidInputError` if the plan is blocked, if the file exists and is not a saved plan, or if it cannot
    * be written. An earlier plan in the file is removed even then.
    */
-  save(path: string | URL): Promise<void>;";
+  save(path: string | URL, options?: { signal?: AbortSignal | undefined; timeoutMs?: number | undefined }): Promise<void>;";
 
 const SAVABLE_TYPES: [&str; 6] = [
     "ClusterPreview",

@@ -103,15 +103,18 @@ def _scope(
 ) -> Generator[list[maas.Machine], None, None]:
     loan = {"loan_id": os.urandom(16).hex()}
     cleanup = client.for_cleanup()
+    borrower = os.getpid()  # A forked child that leaves the block must not release the machines.
     try:
         yield client.invoke("Machines.begin_loan", arguments | loan, on_progress=on_progress)
     except BaseException as error:
         try:
-            cleanup.invoke("Machines.end_loan", loan)
+            if os.getpid() == borrower:
+                cleanup.invoke("Machines.end_loan", loan)
         except errors.Error as failure:
             explain(error, str(failure), unseen=True)
         raise
-    cleanup.invoke("Machines.end_loan", loan)
+    if os.getpid() == borrower:
+        cleanup.invoke("Machines.end_loan", loan)
 
 
 @asynccontextmanager
@@ -120,15 +123,18 @@ async def _async_scope(
 ) -> AsyncGenerator[list[maas.Machine], None]:
     loan = {"loan_id": os.urandom(16).hex()}
     cleanup = client.for_cleanup()
+    borrower = os.getpid()  # A forked child that leaves the block must not release the machines.
     try:
         yield await client.invoke("Machines.begin_loan", arguments | loan, on_progress=on_progress)
     except BaseException as error:
         try:
-            await _release_despite_cancellation(cleanup, loan)
+            if os.getpid() == borrower:
+                await _release_despite_cancellation(cleanup, loan)
         except errors.Error as failure:
             explain(error, str(failure), unseen=True)
         raise
-    await _release_despite_cancellation(cleanup, loan)
+    if os.getpid() == borrower:
+        await _release_despite_cancellation(cleanup, loan)
 
 
 async def _release_despite_cancellation(client: Client, loan: dict[str, str]) -> None:

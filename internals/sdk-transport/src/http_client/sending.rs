@@ -7,7 +7,7 @@ use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
 use http::{Method, Request, Response, StatusCode, header};
 use tokio::{
-    sync::SemaphorePermit,
+    sync::{Semaphore, SemaphorePermit},
     time::{Instant, timeout},
 };
 use tracing::{Instrument, field::Empty};
@@ -180,6 +180,7 @@ impl HttpClient {
         receiver: &'a mut dyn BodyReceiver,
     ) -> Pin<Box<dyn Future<Output = Result<Response<()>, Error>> + Send + 'a>> {
         Box::pin(async move {
+            crate::read_only::check_may_send(call)?;
             if timeouts.idle.is_zero() {
                 return Err(Error::invalid_input("the timeout must be greater than 0")
                     .with_operation(call.operation.clone()));
@@ -347,7 +348,10 @@ impl HttpClient {
         idle_timeout: Duration,
     ) -> Result<SemaphorePermit<'_>, FailedAttempt> {
         let shared = &*self.shared;
-        let mut permit = std::pin::pin!(shared.permits.acquire());
+        let permits = shared.permits.get_or_init(|| {
+            Semaphore::new(shared.options.max_in_flight.min(Semaphore::MAX_PERMITS))
+        });
+        let mut permit = std::pin::pin!(permits.acquire());
         loop {
             let permits_granted = shared.permits_granted.load(Ordering::Relaxed);
             match timeout(idle_timeout, &mut permit).await {

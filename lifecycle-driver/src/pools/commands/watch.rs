@@ -118,7 +118,10 @@ pub(crate) async fn run_continuously(
         last: None,
     };
 
-    let options = without_timeout(&ctx.watch);
+    let options = match ctx.limits.call_timeout {
+        Some(timeout) => ctx.watch.clone().timeout(timeout),
+        None => without_timeout(&ctx.watch),
+    };
     Box::pin(reconcile(&mut reconciler, &ctx.clock, &options, report)).await
 }
 
