@@ -49,7 +49,8 @@ test('every exported function and method that returns a promise declares both op
   const entries = JSON.stringify(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).exports).match(/dist[^"*]+\.d\.ts/g);
   const program = ts.createProgram(entries.map((entry) => join(root, entry)), { strict: true, target: ts.ScriptTarget.ESNext, module: ts.ModuleKind.NodeNext });
   const checker = program.getTypeChecker();
-  const protocols = /^(_|then$|catch$|finally$|next$|return$)/;
+  // The language's own methods, and those that continue a call which has its options already.
+  const protocols = /^(_|then$|catch$|finally$|next$|return$|fromAsync$|showProgress$)/;
   const hasLimits = (parameter) => {
     const type = checker.getTypeOfSymbol(parameter);
     return (type.isUnion() ? type.types : [type]).some((option) => option.getProperty('signal') && option.getProperty('timeoutMs'));

@@ -45,9 +45,10 @@ export function listMethods(backEnd, driver) {
 
 /** Returns each method that reaches a server, with a function that calls it with further options. */
 export function listCalls(backEnd, driver) {
+  const others = { ...table.other_calls, ...table[`${backEnd}_calls`] };
   const withDocument = listMethods(backEnd, driver).filter(([method, kinds]) => kinds.length > 0 && method !== 'vendorInstallers');
   return [
     ...withDocument.map(([method, kinds]) => [method, [table.documents[kinds.includes(backEnd) ? backEnd : kinds[0]] ?? 'lab', secondArguments[method]]]),
-    ...methodsOf(driver).map((method) => [method, table.other_calls[toSnakeCase(method)]]).filter(([, required]) => required),
+    ...methodsOf(driver).map((method) => [method, others[toSnakeCase(method)]]).filter(([, required]) => required),
   ].map(([method, required]) => [method, (options) => driver[method](...required.filter(Boolean), options)]);
 }

@@ -35,3 +35,8 @@ test('steps, warnings and decisions are logged at their levels', async (context)
     assert.deepEqual(new Set(found.map((record) => `${record.logger} ${record.level}`)), new Set([`driver ${level}`]), text);
   }
 });
+
+test('a progress writer that rejects stops the operation', async () => {
+  const cause = new Error('the socket is closed');
+  await assert.rejects(PoolDriver.fromEnv().reconcile(table.documents.pools).showProgress(() => Promise.reject(cause)), { cause });
+});

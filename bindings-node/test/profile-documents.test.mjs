@@ -27,7 +27,7 @@ test('a profile document is applied, described and deleted', async (t) => {
   assert.ok((await driver.apply(profile, { agreed: preview })).is_new);
   assert.deepEqual((await driver.describeProfile('base')).packs[2].patch, profile.packs[2].patch);
   assert.deepEqual((await driver.preview({ ...(await driver.describe(profile)) })).changes, []);
-  await assert.rejects(driver.status(profile), /not a profile document/);
+  await assert.rejects(driver.status(profile), /describes a cluster profile, not a cluster/);
   const deleted = await driver.delete(profile, { agreed: await driver.previewDelete(profile) });
   assert.equal(String(deleted), 'cluster profile base 1.0.0 was deleted');
 });

@@ -21,8 +21,8 @@ export class OperationStopped extends Error {
   readonly created: Resource[];
 
   /** Creates the error, for example for a stub. */
-  constructor(message: string, created: Resource[] = [], cause?: unknown) {
-    super(message, { cause });
+  constructor(message?: string, options?: { cause?: unknown }, created: Resource[] = []) {
+    super(message, options);
     this.created = created;
   }
 }
@@ -129,8 +129,8 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   /**
    * Returns the progress events as a plain async iterator.
    *
-   * Use it with RxJS, NestJS or React, which would otherwise treat the operation as a promise. Each event is delivered
-   * once, either here or by the operation's own iterator. Ending the iteration early stops the operation.
+   * Use it with RxJS, NestJS or React, which would otherwise treat the operation as a promise. Every iterator gets all
+   * events. Ending the first one early stops the operation.
    *
    * ```ts
    * from(driver.apply(document).events()).subscribe(console.log);
@@ -236,7 +236,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
           this.#dropped += 1;
         }
         try {
-          if (line !== null) this.#write?.(line);
+          if (line !== null) Promise.resolve(this.#write?.(line)).catch((error: unknown) => this.#stopper.abort(error));
         } catch (error) {
           this.#stopper.abort(error);
         }
@@ -250,7 +250,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
       if (error instanceof PaletteMaasError || !signals.some((signal) => signal.aborted)) throw error;
       this.#events.length = 0;
       const { created, words } = this.#left();
-      throw new OperationStopped(this.#stoppedMessage(words), created, error);
+      throw new OperationStopped(this.#stoppedMessage(words), { cause: error }, created);
     } finally {
       this.#ended = true;
       running.delete(this as Operation<unknown>);

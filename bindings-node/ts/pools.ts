@@ -412,7 +412,8 @@ export class PoolDriver {
    * change; a running {@link PoolDriver.reconcile} picks it up within a minute. You can omit `pool` if only one pool is
    * scalable.
    */
-  async scale(pools: string | PoolsFields, size: number, pool?: string | null, options?: OperationOptions): Promise<string> {
+  async scale(pools: string | PoolsFields, size: number, pool?: string | null | OperationOptions, options?: OperationOptions): Promise<string> {
+    if (typeof pool === 'object' && pool !== null) return this.scale(pools, size, null, pool);
     return this.#ask('scale', 'string', [targetOf(pools), pool ?? null, size], options);
   }
 

@@ -18,10 +18,15 @@ queue = Celery(broker="filesystem://", backend=f"file://{os.getcwd()}")
 queue.conf.broker_transport_options = {"data_folder_in": "queue", "data_folder_out": "queue", "polling_interval": 0.1}
 
 
-@queue.task
 def deploy(name):
     driver.apply({"name": name, "pools": [{"name": "web", "size": 1, "image": "ubuntu/jammy"}]}).result()
-    return {"is_forked": os.getpid() != IMPORTED_BY, "gateways": [gateway.name for gateway in palette_client.gateways.list()]}
+    return {
+        "is_forked": os.getpid() != IMPORTED_BY,
+        "gateways": [gateway.name for gateway in palette_client.gateways.list()],
+    }
+
+
+deploy_task = queue.task(deploy)
 
 
 def serve(environment, start_response):

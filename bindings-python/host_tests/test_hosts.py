@@ -58,14 +58,18 @@ def list_deployed():
 def test_gunicorn_with_preload(threads):
     with socket.create_server(("127.0.0.1", 0)) as listener, ThreadPoolExecutor() as users:
         url = f"http://127.0.0.1:{listener.getsockname()[1]}"
-        command = f"gunicorn --preload --workers 2 --threads {threads} --timeout 120 --bind fd://{listener.fileno()} application:serve"
+        workers = f"--workers 2 --threads {threads} --timeout 120"
+        command = f"gunicorn --preload {workers} --bind fd://{listener.fileno()} application:serve"
         with run_host(command, pass_fds=[listener.fileno()]):
-            assert list(users.map(lambda name: httpx.get(f"{url}/{name}", timeout=120, trust_env=False).json(), NAMES)) == RESULTS
+            assert (
+                list(users.map(lambda name: httpx.get(f"{url}/{name}", timeout=120, trust_env=False).json(), NAMES))
+                == RESULTS
+            )
     assert list_deployed() == NAMES
 
 
 def test_celery_prefork_worker():
-    jobs = f"[application.deploy.delay(name) for name in {NAMES}]"
+    jobs = f"[application.deploy_task.delay(name) for name in {NAMES}]"
     program = f"import json, application; print(json.dumps([job.get(timeout=120) for job in {jobs}]))"
     with run_host("celery --app application:queue worker --pool prefork --concurrency 2 --max-tasks-per-child 1"):
         assert json.loads(subprocess.check_output([sys.executable, "-c", program])) == RESULTS

@@ -23,12 +23,16 @@ FURTHER_ARGUMENTS = {
 
 
 def clear_history(bed):
-    build_opener(ProxyHandler({})).open(Request(f"{bed.palette_url.rstrip('/')}/_testbed/history", method="DELETE")).close()
+    build_opener(ProxyHandler({})).open(
+        Request(f"{bed.palette_url.rstrip('/')}/_testbed/history", method="DELETE")
+    ).close()
 
 
 def create_driver(back_end, bed, is_async=False):
     """Reads the environment. For Cluster API, writes a kubeconfig into the current directory."""
-    clusters, pools, client = (AsyncDriver, AsyncPoolDriver, maas.AsyncClient) if is_async else (Driver, PoolDriver, maas.Client)
+    clusters, pools, client = (
+        (AsyncDriver, AsyncPoolDriver, maas.AsyncClient) if is_async else (Driver, PoolDriver, maas.Client)
+    )
     if back_end != "cluster_api":
         return (clusters if back_end == "palette" else pools).from_env(timeout=60)
     kubeconfig = {
@@ -44,7 +48,11 @@ def create_driver(back_end, bed, is_async=False):
 def list_methods(back_end, driver):
     """Returns the kinds of argument that each method accepts. Fails for a method that the table lacks."""
     kinds = {method: kinds.split() for methods, kinds in TABLE[back_end].items() for method in methods.split()}
-    return {name: kinds[name] for name in dir(type(driver)) if not name.startswith("_") and name not in TABLE["other_arguments"].split()}
+    return {
+        name: kinds[name]
+        for name in dir(type(driver))
+        if not name.startswith("_") and name not in TABLE["other_arguments"].split()
+    }
 
 
 def list_calls(back_end, driver):
@@ -53,8 +61,10 @@ def list_calls(back_end, driver):
     for method, kinds in list_methods(back_end, driver).items():
         if kinds and method != "vendor_installers":
             kind = back_end if back_end in kinds and back_end != "palette" else kinds[0]
-            calls[method] = partial(getattr(driver, method), DOCUMENTS.get(kind, "lab"), **FURTHER_ARGUMENTS.get(method, {}))
-    for method, arguments in TABLE["other_calls"].items():
+            calls[method] = partial(
+                getattr(driver, method), DOCUMENTS.get(kind, "lab"), **FURTHER_ARGUMENTS.get(method, {})
+            )
+    for method, arguments in (TABLE["other_calls"] | TABLE.get(f"{back_end}_calls", {})).items():
         if hasattr(driver, method):
             calls[method] = partial(getattr(driver, method), *arguments)
     return calls

@@ -29,8 +29,17 @@ def test_no_example_or_guide_uses_a_deprecated_method():
     assert replacements["update"] == "apply"
 
     call = re.compile(rf"driver\s*\.({'|'.join(replacements)})\(")
-    patterns = ["README.md", "*/README.md", "docs/**/*.md", "examples/python/*.py", "examples/node/*.m?s", "examples/rust/*.rs"]
-    assert [path for pattern in patterns for path in ROOT.glob(pattern) if call.search(to_snake_case(path.read_text()))] == []
+    patterns = [
+        "README.md",
+        "*/README.md",
+        "docs/**/*.md",
+        "examples/python/*.py",
+        "examples/node/*.m?s",
+        "examples/rust/*.rs",
+    ]
+    assert [
+        path for pattern in patterns for path in ROOT.glob(pattern) if call.search(to_snake_case(path.read_text()))
+    ] == []
 
 
 def test_deprecated_method_gives_no_warning(bed):

@@ -28,7 +28,9 @@ async def test_every_query_times_out_on_a_silent_server(back_end, is_async, tmp_
     assert codes == dict.fromkeys(codes, "TIMEOUT")
 
     methods = inspect.getmembers(type(driver), inspect.isfunction)
-    assert [name for name, method in methods if name[0] != "_" and "timeout" not in inspect.signature(method).parameters] == []
+    assert [
+        name for name, method in methods if name[0] != "_" and "timeout" not in inspect.signature(method).parameters
+    ] == []
 
 
 @pytest.mark.parametrize("method", ["apply", "reconcile"])

@@ -38,7 +38,7 @@ async def read(operation):
 async def test_readers_beside_a_task_get_every_event(expected):
     operation = AsyncPoolDriver.from_env().apply(POOLS)
     _, first, second = await asyncio.gather(asyncio.create_task(operation), read(operation), read(operation))
-    assert first == second == expected != []
+    assert first == second == await read(operation) == expected != []
 
 
 def test_reader_beside_a_thread_gets_every_event(expected):
@@ -70,6 +70,14 @@ async def test_reader_and_task_both_get_the_failure(bed):
     assert [isinstance(outcome, Error) for outcome in outcomes] == [True, True]
 
 
+@pytest.mark.asyncio
+async def test_progress_writer_that_needs_awaiting_is_refused():
+    operation = AsyncPoolDriver.from_env().apply(POOLS)
+    with pytest.raises(Error, match="put_nowait"):
+        operation.show_progress(asyncio.Queue().put)
+    await operation
+
+
 def test_with_block_that_starts_nothing_warns(bed):
     with pytest.warns(RuntimeWarning, match="never started") as warned, PoolDriver.from_env().apply(POOLS):
         pass
@@ -81,12 +89,19 @@ def test_steps_warnings_and_decisions_are_logged_at_their_levels(caplog):
     with caplog.at_level(logging.DEBUG, "palette_maas.driver"):
         PoolDriver.from_env().apply(SUSPICIOUS).result()
 
-    for text, level in [("cloud-init", "WARNING"), ("reading machines", "INFO"), ("operation ended", "INFO"), ("tick", "DEBUG")]:
+    for text, level in [
+        ("cloud-init", "WARNING"),
+        ("reading machines", "INFO"),
+        ("operation ended", "INFO"),
+        ("tick", "DEBUG"),
+    ]:
         assert {record.levelname for record in caplog.records if text in record.getMessage()} == {level}, text
 
 
 def test_program_without_logging_prints_no_warning():
     events = f"pools.PoolDriver.from_env().apply({SUSPICIOUS})"
     program = f"import logging; from palette_maas import pools; assert 'warning' in [event.kind for event in {events}]"
-    process = subprocess.run([sys.executable, "-Wignore::UserWarning", "-c", program], capture_output=True, text=True, check=False)
+    process = subprocess.run(
+        [sys.executable, "-Wignore::UserWarning", "-c", program], capture_output=True, text=True, check=False
+    )
     assert (process.returncode, process.stdout, process.stderr) == (0, "", "")

@@ -17,7 +17,9 @@ VERDICT_FIELDS = {"ok", "allowed", "enough", "deployable"}
 
 
 def list_classes(base, *modules):
-    return [kind for module in modules for _, kind in inspect.getmembers(module, inspect.isclass) if issubclass(kind, base)]
+    return [
+        kind for module in modules for _, kind in inspect.getmembers(module, inspect.isclass) if issubclass(kind, base)
+    ]
 
 
 def build(kind):
@@ -45,6 +47,11 @@ def test_accessors_are_not_keys():
     cluster = palette.Cluster.from_dict({"metadata": {"name": "lab"}})
     assert cluster.get("name") == "lab"
     assert "name" not in [*cluster, *cluster.to_dict()]
+
+
+def test_fake_with_an_accessor_for_a_field_warns():
+    with pytest.warns(UserWarning, match=r"Cluster\.name is computed"):
+        palette.Cluster.from_dict({"name": "lab"})
 
 
 def test_omitted_fields_and_verdicts_of_every_result_class():

@@ -2,7 +2,10 @@
 
 import os
 import re
+import subprocess
+import sys
 from contextlib import contextmanager
+from pathlib import Path
 
 import pytest
 from driver_methods import BACK_ENDS, DOCUMENTS, TABLE, clear_history, create_driver, finish, list_calls
@@ -13,7 +16,7 @@ from palette_maas.pools import PoolDriver
 
 @pytest.fixture
 def production(tmp_path, monkeypatch):
-    """The servers of the developer's shell. Under the name `localhost`, the package does not recognize its simulator."""
+    """The developer's real servers. Under the name `localhost`, the package does not recognize its simulator."""
     monkeypatch.chdir(tmp_path)
     with testbed.start(healthy=True, speed=5000) as bed:
         monkeypatch.setenv("MAAS_URL", bed.maas_url.replace("127.0.0.1", "localhost"))
@@ -40,7 +43,7 @@ async def test_clients_read_but_do_not_write(production, kind, create):
         region.machines.allocate,
         lambda: region.call("POST", "zones/"),
         lambda: tenant.projects.create(name="new"),
-        lambda: tenant.call("DELETE", "projects/new"),
+        lambda: tenant.call("DELETE", "/v1/projects/new"),
     ]
     with simulator():
         for write in writes:
@@ -87,3 +90,31 @@ def test_running_operations_explicit_urls_and_other_simulators_are_unaffected():
         with simulator():
             operation.result()
             assert [client.machines.allocate().status for client in (explicit, outer)] == ["Allocated"] * 2
+
+
+def test_setup_and_cleanup_of_other_fixtures_reach_the_simulator(production):
+    Path("test_user.py").write_text("""
+import os, pytest
+from palette_maas import maas
+
+@pytest.fixture(autouse=True)
+def cleanup():
+    maas.Client.from_env().machines.allocate()
+    yield
+    maas.Client.from_env().machine("static-deployed").release()
+
+def test_user(testbed):
+    assert len(testbed.leftovers()) == 1
+""")
+    Path("test_unrelated.py").write_text("""
+import os, pytest
+
+@pytest.fixture
+def testbed():
+    return os.environ["MAAS_URL"]
+
+def test_unrelated(testbed):
+    assert "localhost" in testbed
+""")
+    subprocess.run([sys.executable, "-m", "pytest", "--rootdir", "."], check=True)
+    assert production.history() == []

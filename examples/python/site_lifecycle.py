@@ -35,7 +35,9 @@ MACHINES = MachineRequirements(resource_pool="default", min_cpu=4, min_memory_mi
 
 def build_profile(version: str, kubernetes: str) -> ProfileDocument:
     packs = {"ubuntu-maas": "22.04", "kubernetes": kubernetes, "cni-calico": "3.30.2", "csi-rook-ceph-helm": "1.17.5"}
-    return ProfileDocument(name="base", version=version, packs=[ProfilePack(name=name, version=tag) for name, tag in packs.items()])
+    return ProfileDocument(
+        name="base", version=version, packs=[ProfilePack(name=name, version=tag) for name, tag in packs.items()]
+    )
 
 
 def build_cluster(name: str, profile_version: str, web_nodes: int) -> ClusterDocument:
@@ -83,7 +85,9 @@ def abort_creation(driver: Driver) -> None:
 
 def force_stuck_deletion(driver: Driver, servers: testbed.Testbed) -> None:
     driver.apply(build_cluster("stuck", "1.1.0", web_nodes=1)).result()
-    servers.inject_fault(method="DELETE", path="/v1/spectroclusters/*", kind="trouble", trouble="stuck_deletion", count=1)
+    servers.inject_fault(
+        method="DELETE", path="/v1/spectroclusters/*", kind="trouble", trouble="stuck_deletion", count=1
+    )
 
     deletion = driver.delete("stuck")
     for event in deletion:

@@ -61,7 +61,8 @@ class Error(Exception):
 
     def __init__(self, *args: object) -> None:
         super().__init__(*args)
-        self.message = str(args[0]) if args else ""
+        if args:
+            vars(self)["message"] = str(args[0])
 
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown attributes.
 

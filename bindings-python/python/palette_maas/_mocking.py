@@ -36,7 +36,7 @@ class MarksOnInspection:
 
 
 class Collection(property):
-    """A client's property for a collection, such as `machines`. Each client keeps one, so that a patch stays in effect."""
+    """A client's property for a collection, such as `machines`. Each client keeps one, so that a patch lasts."""
 
     def __init__(self, create: Callable[[Any], Any]) -> None:
         super().__init__(create)
@@ -60,7 +60,7 @@ class Collection(property):
 
 
 class Patchable:
-    """Base class of the drivers. Their methods can be replaced, and any other assignment fails instead of doing nothing."""
+    """Base class of the drivers. Their methods can be replaced, and any other assignment fails."""
 
     _apply_marks = MarksOnInspection()
 
@@ -75,7 +75,9 @@ class Patchable:
 
         def __setattr__(self, name: str, value: object) -> None:
             if is_sdk_class(self) and not name.startswith("_") and not hasattr(type(self), name):
-                raise AttributeError(f"cannot set {name!r}: create a new {type(self).__name__} with the new setting or client")
+                raise AttributeError(
+                    f"cannot set {name!r}: create a new {type(self).__name__} with the new setting or client"
+                )
             apply_marks()
             super().__setattr__(name, value)
 

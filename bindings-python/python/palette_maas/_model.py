@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import typing
+import warnings
 from abc import ABCMeta
 from collections.abc import Iterator, Mapping
 from typing import Any
@@ -63,6 +64,16 @@ class Model(_native.Model):
         return shown
 
     if not typing.TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
+
+        @classmethod
+        def from_dict(cls, fields: Mapping[str, Any]) -> Any:
+            """Creates a model from a dict, such as the result of `to_dict()`."""
+            model = super().from_dict(fields)
+            for name, value in model.extra.items():
+                if name not in model._names() and model._is_accessor(name) and getattr(model, name) != value:
+                    message = f"{cls.__name__}.{name} is computed, so the given value is ignored; set the fields that `to_dict()` shows"
+                    warnings.warn(message, stacklevel=2)
+            return model
 
         def __getattr__(self, name: str) -> Any:
             raise missing(self, name, lambda: self._elsewhere(name))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import os
 import sys
 import warnings
@@ -105,6 +106,8 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         """
         if write is not None and not callable(write):
             raise errors.InvalidInputError("`write`: expected a function, such as `print`")
+        if inspect.iscoroutinefunction(write):
+            raise errors.InvalidInputError("`write` is not awaited: pass a plain function, such as `queue.put_nowait`, or use `async for`")
         self._write = write or _print_progress
         return self
 
@@ -186,8 +189,9 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         return (await self._read_async(self._position))[0]
 
     def _open_reader(self) -> EventReader:
-        """A loop continues after those that have ended, and starts where a loop that still runs has started."""
-        reader = EventReader(self, min((other.start for other in list(self._readers)), default=self._position))
+        """A loop gets all events, unless it continues an operation that an earlier loop has left paused."""
+        start = 0 if self._waiters or self._outcome is not None else self._position
+        reader = EventReader(self, min((other.start for other in list(self._readers)), default=start))
         self._readers.add(reader)
         return reader
 
