@@ -19,9 +19,11 @@ const NO_OPS_IN_CLUSTER_API: [&str; 2] = [
     "/workers/*/rolling_update custom",
 ];
 
-/// Edits that `describe` does not reflect. Palette does not store the first two, profiles are described by name,
-/// equal bounds are described as a size, and a namespace without a limit has no key for it.
-const NOT_IN_DESCRIBE: [&str; 6] = [
+/// Edits that `describe` does not reflect. Palette does not store `max_lost`, `update_order` and `remove_first`,
+/// profiles are described by name, equal bounds are described as a size,
+/// and a namespace without a limit has no key for it.
+const NOT_IN_DESCRIBE: [&str; 7] = [
+    "/max_lost",
     "/namespaces/*/cpu_cores unlimited",
     "/namespaces/*/gpu_limit unlimited",
     "/update_order",
