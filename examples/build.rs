@@ -1,4 +1,4 @@
-//! Turns the Rust examples of each page of the manual into a test, for `tests/it/guide.rs`.
+//! Turns the Rust examples of each page of the manual, and of each front page of the reference, into tests, for `tests/it/guide.rs`.
 
 use std::collections::HashSet;
 use std::error::Error;
@@ -27,6 +27,7 @@ const REPLACEMENTS: &[(&str, &str)] = &[
         r#""consumer:token:secret""#,
         "variable(\"MAAS_API_KEY\").as_str()",
     ),
+    (r#""my-api-key""#, "variable(\"PALETTE_API_KEY\")"),
     (r#""golden.tgz""#, r#"file("golden.tgz")"#),
     (r#""plan.json""#, r#"file("plan.json")"#),
     (r#""kubeconfig""#, r#"file("kubeconfig")"#),
@@ -59,9 +60,39 @@ fn main() -> Result<(), Box<dyn Error>> {
         tests += &format!("page!({name}, {{\n{program}}});\n");
         names.push(name);
     }
+    tests += &front_page_tests()?;
     tests += &format!("const PAGES: &[&str] = &{names:?};\n");
     fs::write(Path::new(&env::var("OUT_DIR")?).join("guide.rs"), tests)?;
     Ok(())
+}
+
+/// Returns a test for each example on a front page that needs a server. Rustdoc only compiles those.
+fn front_page_tests() -> io::Result<String> {
+    let crates = ["maas-client", "palette-client", "lifecycle-driver"];
+    let mut files = crates
+        .map(|name| PathBuf::from(format!("../{name}/src/lib.rs")))
+        .to_vec();
+    for entry in fs::read_dir("../palette-maas/src")? {
+        files.push(entry?.path());
+    }
+
+    let mut tests = String::new();
+    for file in files {
+        println!("cargo::rerun-if-changed={}", file.display());
+        let name = file
+            .to_string_lossy()
+            .replace(|letter: char| !letter.is_alphanumeric(), "_");
+        let name = name.trim_start_matches('_');
+
+        let source = fs::read_to_string(&file)?;
+        let lines = source.lines().filter_map(|line| line.strip_prefix("//! "));
+        let visible: Vec<_> = lines.filter(|line| !line.starts_with("# ")).collect();
+        for (index, example) in visible.join("\n").split("```no_run").enumerate().skip(1) {
+            let program = join_page_examples(&format!("```rust{example}"));
+            tests += &format!("page!({name}_{index}, {{\n{program}}});\n");
+        }
+    }
+    Ok(tests)
 }
 
 fn find_pages(folder: &Path, pages: &mut Vec<PathBuf>) -> io::Result<()> {

@@ -44,7 +44,7 @@ describe('logging', () => {
     await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 503, retry_after: 1, count: 1 });
     await bed.orderFault({ method: 'GET', path: '*/zones/', kind: 'status', status: 404, count: 1 });
     await assert.rejects(client.zones.list(), { code: 'NOT_FOUND', attempts: 2 });
-    assert.deepEqual(seen.map(([message, code]) => [message, code]), [['retrying', 'UNAVAILABLE'], ['call failed', 'NOT_FOUND']]);
+    assert.deepEqual(seen.map(([message, code]) => [message, code]), [['retrying', 'UNAVAILABLE'], ['call ended', 'NOT_FOUND']]);
     assert.ok(seen[1][2] - seen[0][2] > 500, 'the first was told before the second attempt');
   });
 

@@ -17,6 +17,7 @@ import type {
 import { documentText, lifecycle, readDocument, writeDocument } from './native.js';
 import type { OperationOptions } from './operation-options.js';
 import { plain } from './plain-data.js';
+import { redactWhenPrinted } from './redaction.js';
 import { withTimeLimit } from './time-limit.js';
 import { inWordsToo, resultTypes } from './words.js';
 
@@ -38,6 +39,8 @@ export abstract class Written<Fields extends object> {
     return open(writeDocument(kind, stringify(this))) as string;
   }
 }
+
+redactWhenPrinted(Written.prototype);
 
 /** @internal Parses a document, and keeps its source text so that later errors can report line numbers. */
 export function parsed<Document extends object>(

@@ -60,7 +60,7 @@ fn select_subscriber(logger: &Bound<'_, PyAny>) -> PyResult<Option<Dispatch>> {
     Ok(None)
 }
 
-/// A span that closes after its call has ended has no listener.
+/// Work that is dropped after its call has ended has no listener.
 fn notify_listener(record: Record) {
     LISTENER.try_with(|listener| listener(record)).ok();
 }

@@ -8,14 +8,21 @@ use crate::model::{
     Strategy, ValueError,
 };
 use crate::prelude::*;
-use crate::spec::{Arch, IncludeClusterResources, ProfileScope, ProfileType, RepairStep};
+use crate::spec::{
+    Arch, BindingSubjectKind, BoundRoleKind, IncludeClusterResources, ProfileScope, ProfileType,
+    RepairStep,
+};
+use crate::{Code, DeleteAction, State};
 
 /// Ignores case and separators, so that `expand-first` and `Expand First` both mean `expand_first`.
-fn is_same_name(text: &str, name: &str) -> bool {
+#[must_use]
+pub fn is_same_name(text: &str, name: &str) -> bool {
     let letters = |spelling: &str| spelling.replace(['_', '-', ' '], "").to_ascii_lowercase();
     letters(text) == letters(name)
 }
 
+#[doc(hidden)]
+#[macro_export]
 macro_rules! from_str {
     ($($enum:ident { $first:ident = $first_name:literal $(, $variant:ident = $name:literal)* })*) => {$(
         impl FromStr for $enum {
@@ -23,7 +30,7 @@ macro_rules! from_str {
 
             fn from_str(text: &str) -> Result<Self, ValueError> {
                 let mut values = [($first_name, Self::$first) $(, ($name, Self::$variant))*].into_iter();
-                let found = values.find(|(name, _)| is_same_name(text, name));
+                let found = values.find(|(name, _)| $crate::is_same_name(text, name));
                 found.map(|(_, value)| value).ok_or_else(|| ValueError {
                     text: text.to_owned(),
                     expected: concat!("one of ", $first_name $(, ", ", $name)*),
@@ -33,10 +40,12 @@ macro_rules! from_str {
     )*};
 }
 
+#[doc(hidden)]
+#[macro_export]
 macro_rules! from_str_and_display {
     ($($enum:ident { $($variant:ident = $name:literal),+ })*) => {
         $(
-            from_str! { $enum { $($variant = $name),+ } }
+            $crate::from_str! { $enum { $($variant = $name),+ } }
 
             impl fmt::Display for $enum {
                 fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -69,11 +78,33 @@ from_str_and_display! {
     Repave { Approved = "approved", Pending = "pending", Reverted = "reverted" }
     Role { TenantAdmin = "tenant_admin", ProjectAdmin = "project_admin", Other = "other" }
     Severity { Error = "error", Warning = "warning" }
+    DeleteAction { Delete = "delete", Abort = "abort" }
+    BoundRoleKind { ClusterRole = "ClusterRole", Role = "Role" }
+    BindingSubjectKind { User = "User", Group = "Group", ServiceAccount = "ServiceAccount" }
 }
 
 from_str! {
     ProfileScope { Project = "project", Tenant = "tenant", System = "system" }
     ProfileType { Cluster = "cluster", Infra = "infra", AddOn = "add_on" }
+    State {
+        Pending = "pending", Provisioning = "provisioning", Running = "running", Updating = "updating",
+        Aborting = "aborting", Deleting = "deleting", Deleted = "deleted", Installing = "installing",
+        Upgrading = "upgrading", Resizing = "resizing"
+    }
+}
+
+impl FromStr for Code {
+    type Err = ValueError;
+
+    fn from_str(text: &str) -> Result<Self, ValueError> {
+        let found = Self::ALL
+            .iter()
+            .find(|code| is_same_name(text, code.as_str()));
+        found.copied().ok_or_else(|| ValueError {
+            text: text.to_owned(),
+            expected: "a code of the engine, such as E_CAPACITY",
+        })
+    }
 }
 
 /// Formats the strategy as `expand_first`, `contract_first` or `max_surge=2,max_unavailable=10%`.

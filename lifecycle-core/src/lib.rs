@@ -110,3 +110,6 @@ pub use validate::validate;
 pub mod engine {
     pub use crate::planner::{decide, decide_by, guard_holds};
 }
+
+#[doc(hidden)]
+pub use enum_names::is_same_name;

@@ -2,12 +2,12 @@
 //! progress.
 //!
 //! ```no_run
-//! # mod palette_maas { pub(crate) use {lifecycle_driver as driver, maas_client as maas, palette_client as palette}; }
+//! # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }
 //! # async fn example() -> Result<(), Box<dyn std::error::Error>> {
 //! use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
-//! use palette_maas::{maas, palette};
 //!
-//! let driver = Driver::new(maas::Client::from_env()?, palette::Client::from_env()?);
+//! // Palette stores this key in the cluster's cloud account.
+//! let driver = Driver::from_env()?.maas_api_key("consumer:token:secret");
 //! let cluster = ClusterDocument::read("cluster.yaml")?;
 //! println!("{}", driver.preview(&cluster).await?);
 //! println!("{}", driver.apply(&cluster, &ApplyOptions::new()).show_progress().await?);
@@ -27,6 +27,7 @@ mod deletion;
 pub mod doctor;
 pub mod document;
 mod driver_methods;
+mod enum_names;
 #[doc(hidden)]
 pub mod ffi;
 mod former_names;
@@ -86,12 +87,13 @@ pub use plan::saved_plan::{AffectedResource, PLAN_CHANGED, Purpose, SavedPlan};
 pub use plan::steps::timed_steps;
 pub use pools::{PoolDriver, PoolsDocument, PoolsFile};
 pub use preflight::{Check, CheckName, CheckOutcome, Preflight};
-pub use problem::{Evidence, Problem};
+pub use problem::{Evidence, Problem, refusal_to_error};
 #[doc(hidden)]
 pub use reconcile::event::NodeEventState;
 pub use reconcile::event::{Difference, Event, EventKind, Figure};
 pub use reconcile::operation::{Operation, Remainder};
 pub use reconcile::options::WatchOptions;
+pub use reconcile::updates::OperationUpdate;
 pub use region::OTHER_REGION;
 #[doc(hidden)]
 pub use set::stepwise;

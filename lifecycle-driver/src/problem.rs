@@ -296,6 +296,18 @@ pub(crate) fn locate_findings(findings: Vec<Finding>, positions: &Positions) -> 
         .collect()
 }
 
+/// Converts an error of the engine to the error type of the clients and drivers: `.map_err(refusal_to_error)?`.
+///
+/// An invalid argument becomes [`InvalidInput`](ErrorKind::InvalidInput). Any other refusal keeps its code.
+#[must_use]
+pub fn refusal_to_error(refusal: Refusal) -> Error {
+    if refusal.args.read(arg::ARGUMENT).is_some() {
+        bad_argument_to_error(refusal)
+    } else {
+        plan_rejection_to_error(refusal)
+    }
+}
+
 pub(crate) fn plan_rejection_to_error(refusal: Refusal) -> Error {
     let details = json!({ "args": refusal.args, "retry_after_ms": refusal.retry_after_ms });
     let mut error = Error::refused(refusal.code.as_str(), refusal.message)

@@ -6,6 +6,7 @@ use sdk_transport::{
     Error, ErrorKind, Secret,
     definition::{calls, model},
 };
+use serde::{Deserialize, Deserializer, de};
 
 use crate::{Client, Fields};
 
@@ -79,6 +80,15 @@ impl FromStr for ApiKey {
                 if parts.len() == 1 { "" } else { "s" }
             ))),
         }
+    }
+}
+
+impl<'de> Deserialize<'de> for ApiKey {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Secret::deserialize(deserializer)?
+            .expose()
+            .parse()
+            .map_err(de::Error::custom)
     }
 }
 

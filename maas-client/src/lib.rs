@@ -9,14 +9,14 @@
 //!
 //! use palette_maas::maas::{AllocateOptions, Client, DeployOptions, MachineFilter, NodeStatus, WaitOptions};
 //!
-//! # async fn example(cloud_init: &str) -> Result<(), maas_client::Error> {
-//! let maas = Client::builder("http://10.11.12.13:5240/MAAS").api_key("consumer:key:secret".parse()?).build()?;
-//! let ready = maas.machines().list(&MachineFilter::new().pool("prod").status(NodeStatus::Ready)).await?;
+//! # async fn example() -> Result<(), maas_client::Error> {
+//! let maas = Client::builder("http://maas.example:5240/MAAS").api_key("consumer:token:secret".parse()?).build()?;
+//! let ready = maas.machines().list(&MachineFilter::new().pool("default").status(NodeStatus::Ready)).await?;
 //! println!("{} machines are Ready", ready.len());
 //!
-//! let wanted = AllocateOptions::new().min_cpu(8).min_memory_mib(32_768).zone("az1");
+//! let wanted = AllocateOptions::new().min_cpu(4).min_memory_mib(8192).zone("zone-a");
 //! let machine = maas.machines().allocate(&wanted).await?;
-//! let jammy = DeployOptions::new().distro_series("jammy").user_data(cloud_init);
+//! let jammy = DeployOptions::new().distro_series("jammy").user_data("#cloud-config\npackages: [nginx]\n");
 //! maas.machine(&machine.system_id).deploy(&jammy).await?;
 //! let minutes = |minutes: u64| Duration::from_secs(60 * minutes);
 //! let node = maas.machine(&machine.system_id).wait_deployed(&WaitOptions::new().timeout(minutes(40))).await?;
@@ -30,9 +30,10 @@
 //!
 //! ```no_run
 //! # mod palette_maas { pub use maas_client as maas; }
-//! # async fn example(maas: maas_client::Client) -> Result<(), maas_client::Error> {
-//! use palette_maas::maas::{CreateVlanOptions, MachineFilter, PowerOffOptions};
+//! # async fn example() -> Result<(), maas_client::Error> {
+//! use palette_maas::maas::{Client, CreateVlanOptions, MachineFilter, PowerOffOptions};
 //!
+//! let maas = Client::from_env()?;
 //! for machine in maas.machines().list(&MachineFilter::new()).await? {
 //!     println!("{} is {}", machine.hostname, machine.status);
 //! }
@@ -40,10 +41,31 @@
 //! machine.power_off(&PowerOffOptions::new()).await?;
 //! println!("{} interfaces", machine.interfaces().await?.len());
 //! println!("{:?}", machine.interfaces().get("eth0").await?.mac_address);
-//! maas.fabric("fabric-0").vlans().create(220, &CreateVlanOptions::new()).await?;
+//! let fabrics = maas.fabrics().list().await?;
+//! maas.fabric(fabrics[0].id).vlans().create(220, &CreateVlanOptions::new()).await?;
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! # Find a call
+//!
+//! Each name is a method of [`Client`], and links to its calls. A plural returns a *collection*, which lists and creates
+//! objects. The singular of that name returns a *handle*, which acts on one object.
+//!
+//! | To | Use |
+//! |---|---|
+//! | List, allocate, deploy, power and release machines | [`machines`](Machines), [`machine`](MachineHandle) |
+//! | Group machines | [`zones`](Zones), [`resource_pools`](ResourcePools), [`tags`](Tags) |
+//! | Configure a machine's network | [`interfaces`](Interfaces) |
+//! | Configure a machine's storage | [`block_devices`](BlockDevices), [`partitions`](Partitions), [`raids`](Raids), [`volume_groups`](VolumeGroups), [`bcaches`](Bcaches), [`cache_sets`](CacheSets), [`vmfs_datastores`](VmfsDatastores) |
+//! | Test and diagnose hardware | [`events`](Events), [`scripts`](Scripts), [`script_results`](ScriptResults), [`node_results`](NodeResults), [`node_devices`](NodeDevices), [`commissioning_scripts`](CommissioningScripts) |
+//! | Manage networks | [`subnets`](Subnets), [`fabrics`](Fabrics), [`vlans`](Vlans), [`spaces`](Spaces), [`static_routes`](StaticRoutes), [`networks`](Networks), [`discoveries`](Discoveries) |
+//! | Manage addresses and DHCP | [`ip_addresses`](IpAddresses), [`ip_ranges`](IpRanges), [`reserved_ips`](ReservedIps), [`dhcp_snippets`](DhcpSnippets), [`devices`](Devices) |
+//! | Manage DNS | [`domains`](Domains), [`dns_resources`](DnsResources), [`dns_records`](DnsRecords) |
+//! | Manage images and packages | [`boot_resources`](BootResources), [`boot_sources`](BootSources), [`boot_source_selections`](BootSourceSelections), [`package_repositories`](PackageRepositories), [`license_keys`](LicenseKeys) |
+//! | Compose virtual machines | [`vm_hosts`](VmHosts), [`vm_clusters`](VmClusters) |
+//! | Manage access | [`users`](Users), [`groups`](Groups), [`api_keys`](ApiKeys), [`ssh_keys`](SshKeys), [`ssl_keys`](SslKeys), [`oidc_providers`](OidcProviders) |
+//! | Administer the region | [`configuration`](Configuration), [`rack_controllers`](RackControllers), [`region_controllers`](RegionControllers), [`nodes`](Nodes), [`notifications`](Notifications), [`files`](Files) |
 //!
 //! # Behaviour common to all calls
 //!

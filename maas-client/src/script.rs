@@ -171,6 +171,7 @@ pub struct CreateScript {
 #[options]
 pub struct UpdateScript {
     /// The new content. The previous content stays in the revision history.
+    #[sensitive]
     pub script: Option<String>,
     /// The display title of the script.
     pub title: Option<String>,

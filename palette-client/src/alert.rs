@@ -38,15 +38,18 @@ pub struct AlertChannelOptions {
     pub identifiers: Vec<String>,
     /// The URL of the webhook that receives the alerts.
     #[wire("http/url")]
+    #[sensitive]
     pub url: Option<String>,
     /// The HTTP method of the webhook request, such as `POST`.
     #[wire("http/method")]
     pub method: Option<String>,
     /// The HTTP headers of the webhook request.
     #[wire("http/headers")]
+    #[sensitive]
     pub headers: BTreeMap<String, String>,
     /// The body of the webhook request.
     #[wire("http/body")]
+    #[sensitive]
     pub body: Option<String>,
 }
 

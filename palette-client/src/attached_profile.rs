@@ -72,6 +72,7 @@ pub struct PackUpdateOptions {
     #[wire("uid")]
     pub pack_uid: Option<String>,
     /// The pack's values, as YAML.
+    #[sensitive]
     pub values: Option<String>,
 }
 

@@ -675,6 +675,7 @@ impl fmt::Debug for Client {
 /// # Ok(())
 /// # }
 /// ```
+#[derive(Clone)]
 pub struct ClientBuilder {
     url: String,
     api_key: Option<Secret>,

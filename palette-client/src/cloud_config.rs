@@ -51,6 +51,7 @@ pub struct MaasConfig {
     pub enable_lxd_vm: bool,
     /// YAML that overrides Cluster API settings.
     #[wire("overrideClusterAPIConfig")]
+    #[sensitive]
     pub cluster_api_configuration: Option<String>,
 }
 
@@ -73,6 +74,7 @@ pub struct MaasConfigOptions {
     pub static_ip: Option<bool>,
     /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("overrideClusterAPIConfig")]
+    #[sensitive]
     pub cluster_api_configuration: Option<String>,
 }
 

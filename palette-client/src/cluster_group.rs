@@ -116,6 +116,7 @@ pub struct ClusterGroupConfig {
     #[wire("limitConfig")]
     pub limits: Option<ClusterGroupLimits>,
     /// The values for the vCluster Helm chart, as YAML.
+    #[sensitive]
     pub values: String,
 }
 
@@ -189,6 +190,7 @@ pub struct ClusterGroupOptions {
     pub over_subscription: Option<u32>,
     /// The values for the vCluster Helm chart, as YAML.
     #[wire("spec/clustersConfig/values")]
+    #[sensitive]
     pub values: Option<String>,
 }
 
@@ -218,6 +220,7 @@ pub struct UpdateClusterGroup {
     pub over_subscription: Option<u32>,
     /// The values for the vCluster Helm chart, as YAML.
     #[wire("clustersConfig/values")]
+    #[sensitive]
     pub values: Option<String>,
 }
 

@@ -41,9 +41,11 @@ pub struct ImportOptions {
     pub ca_host_path: Option<String>,
     /// The URL of the HTTP proxy.
     #[wire("spec/clusterConfig/proxy/httpProxy")]
+    #[sensitive]
     pub http_proxy: Option<String>,
     /// The URL of the HTTPS proxy.
     #[wire("spec/clusterConfig/proxy/httpsProxy")]
+    #[sensitive]
     pub https_proxy: Option<String>,
     /// The hosts that bypass the proxy, separated by commas.
     #[wire("spec/clusterConfig/proxy/noProxy")]

@@ -28,7 +28,7 @@ use crate::{
 ///     .profiles([ProfileOptions::new(profile_uid)])
 ///     .node_pools([
 ///         NodePoolOptions::control_plane_pool("control-plane", 3, "default").min_cpu(4),
-///         NodePoolOptions::worker_pool("workers", 2, "default"),
+///         NodePoolOptions::worker_pool("workers", 2, "default").min_cpu(4),
 ///     ]);
 /// ```
 #[options(new = false)]

@@ -192,6 +192,7 @@ pub struct Variable {
     /// The name of the profile variable.
     pub name: String,
     /// The value of the variable on this cluster.
+    #[sensitive]
     pub value: Option<String>,
 }
 
@@ -308,6 +309,7 @@ pub struct ProfilePackOptions {
     #[wire("uid")]
     pub pack_uid: Option<String>,
     /// The pack's values, as YAML. Default: the values from the registry.
+    #[sensitive]
     pub values: Option<String>,
 }
 
@@ -318,8 +320,10 @@ pub struct UpdatePackOptions {
     pub tag: Option<String>,
     /// The complete values of the pack, as YAML. Default: the version's values from the registry, with the profile's
     /// changes to them.
+    #[sensitive]
     pub values: Option<String>,
     /// An object to merge into the values: maps merge, lists replace, and null removes a key.
+    #[sensitive]
     pub patch: Option<Value>,
 }
 
@@ -339,6 +343,7 @@ pub struct PackRequest {
     #[wire("type")]
     pub kind: Option<PackType>,
     /// The pack's values, as YAML.
+    #[sensitive]
     pub values: Option<String>,
 }
 
@@ -346,6 +351,7 @@ pub struct PackRequest {
 #[options]
 pub struct NewManifestOptions {
     /// The manifest content, as YAML.
+    #[sensitive]
     pub content: String,
     /// The name of the manifest.
     pub name: String,
@@ -463,6 +469,7 @@ pub struct ManifestSpec {
 #[model]
 pub struct ManifestContent {
     /// The manifest content, as YAML.
+    #[sensitive]
     pub content: String,
     /// The digest of the manifest content.
     pub digest: String,

@@ -118,6 +118,7 @@ pub struct TemplateVariable {
     /// The name of the variable.
     pub name: String,
     /// The value of the variable.
+    #[sensitive]
     pub value: String,
 }
 
@@ -127,6 +128,7 @@ pub struct TemplateClusterValue {
     /// The UID of the cluster that the variable's value applies to.
     pub uid: String,
     /// The variable's value for this cluster.
+    #[sensitive]
     pub value: String,
 }
 
@@ -274,6 +276,7 @@ pub struct TemplateVariableOptions {
     /// The name of the variable.
     pub name: String,
     /// The value of the variable.
+    #[sensitive]
     pub value: Option<String>,
 }
 
@@ -284,6 +287,7 @@ pub struct TemplateValueOptions {
     #[of(Cluster)]
     pub uid: String,
     /// The variable's value for this cluster.
+    #[sensitive]
     pub value: String,
 }
 

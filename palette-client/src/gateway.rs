@@ -171,6 +171,7 @@ pub struct GatewayConfigOptions {
     pub static_ip: Option<bool>,
     /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("clusterConfig/overrideClusterAPIConfig")]
+    #[sensitive]
     pub cluster_api_configuration: Option<String>,
     /// The gateway's profile (see [`GatewayHandle::cluster_profile`]) with your own values, such as proxies and the pod
     /// and service CIDRs.

@@ -15,34 +15,51 @@
 //!     .api_key("my-api-key")
 //!     .project("Default")
 //!     .build()?;
-//! let gateway = palette.gateways().find("lab-gateway").await?;
+//! let gateway = palette.gateways().find("maas-gateway").await?;
 //!
-//! let maas = MaasCredentials::new("http://10.11.12.13:5240/MAAS", "consumer:key:secret");
+//! let maas = MaasCredentials::new("http://maas.example:5240/MAAS", "consumer:token:secret");
 //! palette.gateway(&gateway.metadata.uid).validate_account(&maas).await?;
 //! let account = palette
 //!     .cloud_accounts()
 //!     .create(&CloudAccountOptions::new("lab", &gateway.metadata.uid, maas))
 //!     .await?;
 //!
+//! let profile = palette.cluster_profiles().get("maas-infra@1.0.0").await?;
 //! let uid = palette
 //!     .clusters()
 //!     .create(
-//!         &ClusterOptions::new("c1", account, "maas.example.com")
+//!         &ClusterOptions::new("c1", account, "lab.test")
 //!             .tags(["env:test"])
-//!             .profiles([ProfileOptions::new("6650d1cb0e5a3e2f4b7f0a11")])
+//!             .profiles([ProfileOptions::new(profile.uid())])
 //!             .node_pools([
-//!                 NodePoolOptions::control_plane_pool("control-plane", 3, "default").min_cpu(4),
-//!                 NodePoolOptions::worker_pool("workers", 2, "default").zones(["az1"]),
+//!                 NodePoolOptions::control_plane_pool("control-plane", 1, "default").min_cpu(4),
+//!                 NodePoolOptions::worker_pool("workers", 2, "default").min_cpu(4),
 //!             ]),
 //!     )
 //!     .await?;
 //! let options = WaitOptions::new()
-//!     .timeout(Duration::from_secs(3600))
+//!     .timeout(Duration::from_secs(7200))
 //!     .on_progress(|progress| println!("{}", progress.state));
 //! palette.cluster(&uid).wait_running_and_healthy(&options).await?;
 //! # Ok(())
 //! # }
 //! ```
+//!
+//! # Find a call
+//!
+//! Each name is a method of [`Client`], and links to its calls. A plural returns a *collection*, which lists and creates
+//! objects. The singular of that name returns a *handle*, which acts on one object.
+//!
+//! | To | Use |
+//! |---|---|
+//! | List, create, update, back up and delete clusters | [`clusters`](Clusters), [`cluster`](ClusterHandle) |
+//! | Scale node pools and list their nodes | [`cloud_config`](CloudConfigHandle), [`node_pool`](NodePoolHandle) |
+//! | Connect Palette to MAAS | [`gateways`](Gateways), [`gateway`](GatewayHandle), [`cloud_accounts`](CloudAccounts), [`cloud_account`](CloudAccountHandle), [`ip_pools`](IpPools) |
+//! | Choose what a cluster installs | [`cluster_profiles`](ClusterProfiles), [`cluster_profile`](ClusterProfileHandle), [`packs`](Packs), [`project_macros`](ProjectMacros), [`tenant_macros`](TenantMacros) |
+//! | Manage registries | [`registries`](Registries), [`pack_registries`](PackRegistries), [`helm_registries`](HelmRegistries), [`oci_registries`](OciRegistries), [`basic_oci_registries`](BasicOciRegistries), [`ecr_registries`](EcrRegistries) |
+//! | Manage many clusters together | [`cluster_templates`](ClusterTemplates), [`maintenance_policies`](MaintenancePolicies), [`cluster_groups`](ClusterGroups), [`workspaces`](Workspaces) |
+//! | Manage access | [`projects`](Projects), [`users`](Users), [`teams`](Teams), [`roles`](Roles), [`tag_filters`](TagFilters), [`api_keys`](ApiKeys), [`ssh_keys`](SshKeys) |
+//! | Administer the tenant | [`tenant_settings`](TenantSettings), [`backup_locations`](BackupLocations), [`notifications`](Notifications), [`data_sinks`](DataSinks), [`splunk_sinks`](SplunkSinks) |
 //!
 //! # Behaviour common to all calls
 //!

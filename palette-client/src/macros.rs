@@ -13,6 +13,7 @@ pub struct Macro {
     /// The name of the macro.
     pub name: String,
     /// The value of the macro.
+    #[sensitive]
     pub value: String,
 }
 
@@ -22,6 +23,7 @@ pub struct MacroOptions {
     /// The name of the macro.
     pub name: String,
     /// The value of the macro.
+    #[sensitive]
     pub value: Option<String>,
 }
 

@@ -101,9 +101,11 @@ pub struct NodePool {
     /// The properties of the pool's machines, such as the CPU architecture.
     pub machine_pool_properties: Option<NodePoolProperties>,
     /// YAML that overrides the kubeadm settings of the Kubernetes pack.
+    #[sensitive]
     pub override_kubeadm_configuration: Option<String>,
     /// YAML that overrides Cluster API settings.
     #[wire("overrideClusterAPIConfig")]
+    #[sensitive]
     pub cluster_api_configuration: Option<String>,
     /// YAML that overrides the machine health check settings.
     #[wire("overrideHealthCheckConfiguration")]
@@ -281,9 +283,11 @@ pub struct NodePoolOptions {
     /// YAML that overrides the kubeadm settings of the Kubernetes pack. Worker pools only. Support on MAAS depends on
     /// the Palette version.
     #[wire("poolConfig/overrideKubeadmConfiguration")]
+    #[sensitive]
     pub kubeadm_configuration: Option<String>,
     /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("poolConfig/overrideClusterAPIConfig")]
+    #[sensitive]
     pub cluster_api_configuration: Option<String>,
     /// YAML that overrides the machine health check settings. Requires a recent Palette version.
     #[wire("poolConfig/overrideHealthCheckConfiguration")]
@@ -359,7 +363,7 @@ impl NodePoolOptions {
         Self::worker_pool(name, size, resource_pool).control_plane(true)
     }
 
-    /// Creates options for a worker pool.
+    /// Creates options for a worker pool. Palette also requires [`min_cpu`](Self::min_cpu).
     pub fn worker_pool(
         name: impl Into<String>,
         size: u32,

@@ -62,6 +62,7 @@ pub struct Pack {
     /// The content digest of the pack.
     pub digest: String,
     /// The pack's values, as YAML.
+    #[sensitive]
     pub values: String,
     /// Whether the pack is invalid and can no longer be used.
     pub is_invalid: bool,
@@ -161,6 +162,7 @@ pub struct PackOptions {
     #[wire("type")]
     pub kind: Option<PackType>,
     /// The complete values of the pack, as YAML.
+    #[sensitive]
     pub values: Option<String>,
     /// Manifests that override those in the profile.
     pub manifests: Vec<ManifestOptions>,
@@ -181,6 +183,7 @@ pub struct ManifestOptions {
     /// The UID of the manifest.
     pub uid: Option<String>,
     /// The manifest content, as YAML.
+    #[sensitive]
     pub content: Option<String>,
 }
 
@@ -229,6 +232,7 @@ pub struct PackTemplate {
     /// The input and output parameters of the template.
     pub parameters: Option<PackParameters>,
     /// The pack's values, as YAML.
+    #[sensitive]
     pub values: String,
 }
 
@@ -424,6 +428,7 @@ pub struct PackValues {
     /// The pack's template, with its input and output parameters.
     pub template: Option<PackTemplate>,
     /// The pack's values, as YAML.
+    #[sensitive]
     pub values: String,
 }
 

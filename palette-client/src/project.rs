@@ -97,12 +97,15 @@ pub struct AlertChannel {
 #[model]
 pub struct AlertRequest {
     /// The body of the webhook request.
+    #[sensitive]
     pub body: String,
     /// The HTTP headers of the webhook request.
+    #[sensitive]
     pub headers: BTreeMap<String, String>,
     /// The HTTP method used to call the alert webhook.
     pub method: String,
     /// The URL of the webhook that receives the alerts.
+    #[sensitive]
     pub url: String,
 }
 

@@ -37,6 +37,7 @@ pub struct ClusterRateOptions {
     pub static_ip: Option<bool>,
     /// YAML that overrides Cluster API settings. Requires a recent Palette version.
     #[wire("cloudConfig/overrideClusterAPIConfig")]
+    #[sensitive]
     pub cluster_api_configuration: Option<String>,
     /// The node pools of the cluster.
     #[wire("machinepoolconfig")]

@@ -105,6 +105,7 @@ pub struct RegistryTls {
     /// Whether to skip verification of the server's TLS certificate.
     pub insecure_skip_verify: bool,
     /// The private key of the client certificate.
+    #[sensitive]
     pub key: String,
 }
 

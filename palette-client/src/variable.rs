@@ -43,6 +43,7 @@ pub enum VariableInput {
 #[model(key = "name")]
 pub struct ProfileVariable {
     /// The default value of the variable.
+    #[sensitive]
     pub default_value: String,
     /// A description of the variable.
     pub description: String,
@@ -79,6 +80,7 @@ pub struct VariableChoice {
     /// The display name of the choice.
     pub label: String,
     /// The value that the variable takes if this choice is selected.
+    #[sensitive]
     pub value: String,
 }
 
@@ -87,6 +89,7 @@ pub struct VariableChoice {
 pub struct VariableOptions {
     /// The default value of the variable.
     #[wire("defaultValue")]
+    #[sensitive]
     pub default_value: Option<String>,
     /// A description of the variable.
     pub description: Option<String>,
@@ -126,6 +129,7 @@ pub struct VariableChoiceOptions {
     /// The display name of the choice.
     pub label: Option<String>,
     /// The value that the variable takes if this choice is selected.
+    #[sensitive]
     pub value: String,
 }
 
@@ -149,6 +153,7 @@ pub struct ClusterVariables {
 #[model(key = "name")]
 pub struct ClusterVariable {
     /// The default value of the variable.
+    #[sensitive]
     pub default_value: String,
     /// A description of the variable.
     pub description: String,
@@ -173,6 +178,7 @@ pub struct ClusterVariable {
     /// Whether the variable requires a value.
     pub required: bool,
     /// The value on this cluster. Masked if the variable is sensitive.
+    #[sensitive]
     pub value: String,
 }
 

@@ -3,11 +3,15 @@
 //! A *document* describes what you want: a [`ClusterDocument`], a [`GatewayDocument`], a [`ProfileDocument`], or a
 //! [`DocumentSet`] of several. [`Driver`] applies documents through Palette, and [`ClusterApiDriver`] through Cluster API.
 //!
+//! To build a document in code, use [`lifecycle::spec`](crate::lifecycle::spec), whose types `describe` also returns. Each
+//! converts with `into` to the type of the same name here, and to an [`AnyDocument`] for a set of several kinds.
+//!
 //! ```no_run
 //! # async fn example() -> Result<(), palette_maas::Error> {
 //! use palette_maas::driver::{ApplyOptions, ClusterDocument, Driver};
 //!
-//! let driver = Driver::from_env()?;
+//! // Palette stores this key in the cluster's cloud account.
+//! let driver = Driver::from_env()?.maas_api_key("consumer:token:secret");
 //! let cluster = ClusterDocument::read("cluster.yaml")?;
 //! println!("{}", driver.preview(&cluster).await?);
 //! println!("{}", driver.apply(&cluster, &ApplyOptions::new()).show_progress().await?);
@@ -27,8 +31,11 @@ pub use lifecycle_driver::{
     DocumentPreview, DocumentSet, Driver, Endpoints, Event, EventKind, Evidence, GatewayDocument,
     HeldMachine, HolderKind, IN_MAINTENANCE, Leftover, MachineHolders, ManagementCluster,
     NOT_STARTED, OTHER_REGION, ObservedCondition, ObservedMachine, ObservedNode, Operation,
-    PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange, ProfileDocument,
-    ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, ReadOptions, RepairStatus,
-    Resource, ResourceKind, SavedPlan, SetCheck, SetOptions, SetOutcome, SetPlan, SetPreview,
-    Status, TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE, gateway,
+    OperationUpdate, PLAN_CHANGED, Preflight, Problem, ProfileAction, ProfileChange,
+    ProfileDocument, ProfilePreview, ProfileSelector, Purpose, RESERVED_MACHINE, ReadOptions,
+    Remainder, RepairStatus, Resource, ResourceKind, SavedPlan, SetCheck, SetOptions, SetOutcome,
+    SetPlan, SetPreview, Status, TOO_MANY_LOST, Unfinished, UnreadyPack, VM_HOST_IN_USE,
+    WatchOptions,
+    any::{AnyDocument, DocumentKind},
+    document, gateway, progress,
 };

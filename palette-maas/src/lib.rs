@@ -16,10 +16,26 @@
 //! | [`pools`] | `driver` | Does the same for machine pools, which need only MAAS |
 //! | [`lifecycle`] | `lifecycle` | Validates changes and plans rollouts, without any I/O |
 //! | [`cluster_api`] | `cluster-api` | Converts cluster documents to and from Cluster API manifests |
+//! | [`transport`] | Either client | Replaces or wraps a client's HTTP transport |
 //! | [`testbed`] | `testbed` | Simulates MAAS and Palette on the loopback interface, for tests |
 //!
 //! Every feature in the table except `testbed` is enabled by default. The features `maas-api`, `palette-api` and `driver-api`
 //! provide the same modules without `reqwest` and without a TLS provider. Both clients and the driver return [`Error`].
+//!
+//! # Traits
+//!
+//! Every type in these families is `Clone`, `Debug`, `Send` and `Sync`. `Debug` hides credentials, user data, pack values
+//! and variables, whereas `Serialize` writes a document in full.
+//!
+//! | Family | Examples | Further traits |
+//! |---|---|---|
+//! | Models | `maas::Machine`, `palette::Cluster` | `Default`, `PartialEq`, `Serialize`, `Deserialize` |
+//! | Lists | [`List`] | Those of models, and `IntoIterator`, `From<Vec>`, `Into<Vec>`, and `DerefMut` to a slice |
+//! | Enums of names | `maas::NodeStatus`, `lifecycle::State` | `Eq`, `Hash`, `Display`, `FromStr`, `Serialize`, `Deserialize` |
+//! | Options | `maas::DeployOptions`, `driver::ApplyOptions` | `Default`; those of API calls also `PartialEq` and `Deserialize` |
+//! | Documents | `driver::ClusterDocument` | `PartialEq`, `FromStr`, `Serialize`, `Deserialize`, and `From` to and from the type of the same name in `lifecycle::spec` |
+//! | Results | `driver::ClusterPreview`, `lifecycle::Plan` | `PartialEq`, `Serialize`, `Deserialize` |
+//! | Errors | [`Error`], `lifecycle::Refusal` | `std::error::Error`. `lifecycle::refusal_to_error` converts the second to the first. |
 //!
 //! # Example
 //!
@@ -55,6 +71,8 @@ pub mod driver;
 pub mod lifecycle;
 #[cfg(all(feature = "driver-api", not(api_record)))]
 pub mod pools;
+#[cfg(any(feature = "maas-api", feature = "palette-api"))]
+pub mod transport;
 #[cfg(api_record)]
 pub use {lifecycle_core as lifecycle, lifecycle_driver as driver, lifecycle_driver::pools};
 

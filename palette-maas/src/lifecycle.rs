@@ -11,16 +11,20 @@
 //!
 //! Each function answers one question, and [`spec`] has the types for building documents in code.
 //!
-//! To run the engine from your own controller, see the `lifecycle-core` crate. This module also exports its `World`,
-//! `admit`, `decide` and `preview`, and their types.
+//! To run the engine from your own controller, pass a [`World`] to [`admit()`], [`decide`] and [`preview()`].
 
 #[doc(hidden)]
 pub use lifecycle_core::*;
 #[doc(inline)]
 pub use lifecycle_core::{
-    Alternative, Code, DeleteAction, Eligibility, Erase, Finding, ForceDeleteQuery, MachineSet,
-    ManagedBy, OnDrainDeadline, OnNoSpare, Pct, Plan, PoolFigures, PoolRole, Refusal, Role,
-    RolloutOptions, Severity, State, Step, Strategy, Taint, Version, can_delete,
-    can_delete_gateway, can_force_delete, can_resize_gateway, check_pool, plan_change, plan_resize,
-    plan_rollout, spec,
+    Admission, Alternative, ClusterSpec, Code, Decision, DeleteAction, Desired, Eligibility, Erase,
+    Finding, ForceDeleteQuery, Machine, MachineSet, ManagedBy, Observed, OnDrainDeadline,
+    OnNoSpare, Pct, Plan, Policy, PoolFigures, PoolRole, PoolSpec, PreviewOptions, Refusal,
+    Request, Role, RolloutOptions, Severity, State, Step, Strategy, Taint, ValueError, Version,
+    World, WorldSource, admit, can_delete, can_delete_gateway, can_force_delete,
+    can_resize_gateway, check_pool, decide, plan_change, plan_resize, plan_rollout, preview,
+    running_world, spec,
 };
+#[doc(inline)]
+#[cfg(feature = "driver-api")]
+pub use lifecycle_driver::refusal_to_error;

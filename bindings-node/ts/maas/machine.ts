@@ -1997,7 +1997,8 @@ export class Machines extends BorrowCalls {
    * @throws Fails if fewer than `count` machines are deployed: with `NO_MATCHING_MACHINE` if no more machines are
    * available, `FAILED_STATE` if too many failed, or `TIMEOUT` if they took too long. The error details list the
    * `machines` that remain Deployed, the number `missing`, the machines that `failed` (each with a diagnosis) and
-   * those that were `skipped`.
+   * those that were `skipped`. `allocated` lists every machine that the call still holds, including those that are
+   * deploying.
    */
   deploy(
     count: number | (AnyCase<{ count: number }> & AnyCase<DeployAny> & CallOptions),
@@ -2020,7 +2021,8 @@ export class Machines extends BorrowCalls {
    * Use `Machines.deploy` to deploy several machines.
    *
    * @throws `NO_MATCHING_MACHINE` if no machine is available. `FAILED_STATE` if every attempt failed, or `TIMEOUT`
-   * if the attempts took too long. The error details contain a diagnosis of each attempt.
+   * if the attempts took too long. The error details contain a diagnosis of each attempt, whose `allocated` says
+   * whether the call still holds that machine.
    */
   async deployAny(options: AnyCase<DeployAny>, wait?: WaitOptions): Promise<Deployment> {
     return this._wait('Machines.deploy_any', {}, definiteWithin(options, 'machines'), wait);

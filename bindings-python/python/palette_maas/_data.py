@@ -7,6 +7,7 @@ import difflib
 import enum
 import functools
 import html
+import json
 import types
 import typing
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, TypeVar, Union, cast, get_args, get_origin
@@ -131,7 +132,7 @@ class Data(dict[str, Any]):
         return [*super().__dir__(), *_hints(type(self))]
 
     def __repr__(self) -> str:
-        return f"{type(self).__name__}({', '.join(f'{key}={value!r}' for key, value in self.items())})"
+        return f"{type(self).__name__}({', '.join(f'{key}={value!r}' for key, value in _redact(dict(self)).items())})"
 
     def __str__(self) -> str:
         return _native.in_words(self._of, self) or repr(self)
@@ -185,6 +186,22 @@ def plain(value: Any) -> Any:
     if isinstance(value, enum.Enum):
         return value.value
     return [plain(element) for element in value] if isinstance(value, list) else value
+
+
+@functools.cache
+def _sensitive_fields() -> frozenset[str]:
+    return frozenset(json.loads(_native.call_engine("sensitive_fields", {})))
+
+
+def _redact(value: Any, key: object = None) -> Any:
+    """Returns a copy for `repr`, without user data and other values that may be secret."""
+    if isinstance(value, list):
+        return [_redact(element) for element in value]
+    if key in _sensitive_fields() and value:
+        return "***"
+    if isinstance(value, dict) and not isinstance(value, Data):
+        return {name: _redact(element, name) for name, element in value.items()}
+    return value
 
 
 def _has_plain_dict(value: Any) -> bool:

@@ -5,6 +5,7 @@
 mod cluster_lifecycle;
 mod gateway_setup;
 mod guide;
+mod library;
 mod maas_live;
 mod palette_live;
 

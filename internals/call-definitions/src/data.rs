@@ -4,7 +4,7 @@ use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
 use syn::{Attribute, Data, DeriveInput, Field, Fields, parse_quote};
 
-use crate::{document::take_attribute, fields::type_argument_of};
+use crate::{document::take_attribute, fields::type_argument_of, redacted_debug::is_sensitive};
 
 pub(crate) fn expand_data(derives: &TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let mut item: DeriveInput = syn::parse2(item)?;
@@ -28,8 +28,22 @@ pub(crate) fn expand_data(derives: &TokenStream, item: TokenStream) -> syn::Resu
         }
         _ => (quote! { ::serde::Deserialize, }, quote! {}),
     };
+    let by_shape = match &item.data {
+        Data::Struct(data) if data.fields.iter().any(is_sensitive) => {
+            quote! { ::call_definitions::RedactedDebug }
+        }
+        Data::Enum(data)
+            if data
+                .variants
+                .iter()
+                .all(|variant| variant.fields.is_empty()) =>
+        {
+            quote! { Debug, Hash }
+        }
+        _ => quote! { Debug },
+    };
     Ok(quote! {
-        #[derive(Clone, Debug, PartialEq, ::serde::Serialize, #derived #derives)]
+        #[derive(Clone, #by_shape, PartialEq, ::serde::Serialize, #derived #derives)]
         #[cfg_attr(feature = "schema", derive(::schemars::JsonSchema))]
         #item
         #implemented

@@ -264,7 +264,7 @@ pub(crate) fn expand_model(arguments: TokenStream, item: TokenStream) -> syn::Re
 
     Ok(quote! {
         #(#attributes)*
-        #[derive(Clone, Debug, Default, PartialEq)]
+        #[derive(Clone, ::sdk_transport::definition::RedactedDebug, Default, PartialEq)]
         #[non_exhaustive]
         #visibility struct #ident {
             #(#declared,)*
@@ -495,7 +495,7 @@ pub(crate) fn expand_options(
 
     Ok(quote! {
         #(#attributes)*
-        #[derive(Clone, Debug, Default, PartialEq)]
+        #[derive(Clone, ::sdk_transport::definition::RedactedDebug, Default, PartialEq)]
         #[non_exhaustive]
         #visibility struct #ident {
             #(#declared,)*
@@ -503,6 +503,7 @@ pub(crate) fn expand_options(
             ///
             /// Each key is a location in the request: a field name, a path in a JSON body (`a/b`), or a query parameter
             /// (`?name`).
+            #[sensitive]
             pub extra: ::std::collections::BTreeMap<String, ::sdk_transport::definition::Value>,
         }
 

@@ -16,6 +16,7 @@ mod example;
 mod fields;
 mod open_enum;
 mod read;
+mod redacted_debug;
 
 use proc_macro::TokenStream;
 
@@ -167,6 +168,17 @@ pub fn new(item: TokenStream) -> TokenStream {
 #[proc_macro_derive(Setters)]
 pub fn setters(item: TokenStream) -> TokenStream {
     fields::derive_setters(item.into())
+        .unwrap_or_else(syn::Error::into_compile_error)
+        .into()
+}
+
+/// Derives `Debug` for a struct, and prints `"***"` for each field that is marked `#[sensitive]` and is not empty.
+///
+/// Mark every field that can hold user data, pack values or a credential. `#[data]`, `#[model]` and `#[options]` accept the
+/// mark too.
+#[proc_macro_derive(RedactedDebug, attributes(sensitive))]
+pub fn redacted_debug(item: TokenStream) -> TokenStream {
+    redacted_debug::derive_redacted_debug(item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }

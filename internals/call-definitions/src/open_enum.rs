@@ -204,6 +204,19 @@ pub(crate) fn expand_open_enum(
                 }
             }
 
+            /// Parses a name, a label or a number.
+            impl ::std::str::FromStr for #ident {
+                type Err = ::sdk_transport::Error;
+
+                fn from_str(text: &str) -> Result<Self, Self::Err> {
+                    let found = Self::from_name(text).or_else(|| text.parse().ok().map(Self::from_number));
+                    found.ok_or_else(|| {
+                        ::sdk_transport::Error::invalid_input(format!("unknown {} \"{text}\"", #name))
+                            .with_hint(format!("use one of: {}", [#(#names),*].join(", ")))
+                    })
+                }
+            }
+
             /// Writes the display label, such as `Failed testing`.
             impl ::std::fmt::Display for #ident {
                 fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
@@ -253,11 +266,15 @@ pub(crate) fn expand_open_enum(
                 }
             }
 
+            /// Ignores case and the kind of separator. An unknown name becomes `Other`.
             impl ::std::str::FromStr for #ident {
                 type Err = ::std::convert::Infallible;
 
                 fn from_str(name: &str) -> Result<Self, Self::Err> {
-                    Ok(Self::from(name))
+                    Ok(match Self::from(name) {
+                        Self::Other(_) => Self::from(Self::choices().find(name).map_or(name, |choice| choice.name)),
+                        known => known,
+                    })
                 }
             }
 

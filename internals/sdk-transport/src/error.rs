@@ -1,5 +1,6 @@
 //! The SDK's error type, with stable codes that are the same in Rust, Python and Node.
 
+use std::sync::Arc;
 use std::{borrow::Cow, collections::BTreeMap, error::Error as StdError, fmt, time::Duration};
 
 use serde_json::Value;
@@ -99,8 +100,10 @@ impl fmt::Display for ErrorKind {
 /// assert_eq!(error.code(), "UNAVAILABLE");
 /// assert_eq!(describe(&error), "try again later");
 /// ```
+#[derive(Clone)]
 pub struct Error(Box<Inner>);
 
+#[derive(Clone)]
 struct Inner {
     kind: ErrorKind,
     code: Option<Cow<'static, str>>,
@@ -120,7 +123,7 @@ struct Inner {
     detail_messages: Vec<Message>,
     retry_after: Option<Duration>,
     retryable: bool,
-    source: Option<Box<dyn StdError + Send + Sync>>,
+    source: Option<Arc<dyn StdError + Send + Sync>>,
 }
 
 impl Error {
@@ -339,7 +342,7 @@ impl Error {
     /// Sets the underlying error.
     #[must_use]
     pub fn with_source(mut self, source: impl Into<Box<dyn StdError + Send + Sync>>) -> Self {
-        self.0.source = Some(source.into());
+        self.0.source = Some(Arc::from(source.into()));
         self
     }
 

@@ -117,6 +117,11 @@ impl HttpClient {
                 )
             }
         };
+        let transport = options
+            .transport_wrappers
+            .iter()
+            .fold(transport, |inner, wrap| wrap(inner));
+
         Ok(Self {
             redactor,
             shared: Arc::new(SharedState {

@@ -28,9 +28,6 @@ const SDK_TARGETS: [&str; 5] = [
     "lifecycle_driver",
 ];
 
-/// The message that `HttpClient` logs for a failed call, before its span ends.
-const CALL_FAILED_MESSAGE: &str = "call failed";
-
 /// A log record from an API call. Secrets known to the client are redacted.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[non_exhaustive]
@@ -68,7 +65,7 @@ impl fmt::Display for Record {
     }
 }
 
-/// Returns a `tracing` subscriber that calls `listener` for each event and each finished call.
+/// Returns a `tracing` subscriber that calls `listener` for each event.
 ///
 /// Attach it only to a call's future, with [`WithSubscriber`](tracing::instrument::WithSubscriber). The listener runs
 /// during the call, on the call's thread, so it must not block.
@@ -94,7 +91,6 @@ struct RecordLayer<F> {
 /// The fields recorded for a call so far.
 struct SpanState {
     fields: Map<String, Value>,
-    is_reported: bool,
 }
 
 impl<S, F> Layer<S> for RecordLayer<F>
@@ -112,11 +108,7 @@ where
         let mut fields = FieldCollector::default();
         attributes.record(&mut fields);
         if let Some(span) = context.span(id) {
-            span.extensions_mut().insert(SpanState {
-                fields: fields.0,
-                // An operation logs its own end.
-                is_reported: span.name() == "operation",
-            });
+            span.extensions_mut().insert(SpanState { fields: fields.0 });
         }
     }
 
@@ -140,7 +132,6 @@ where
         let mut fields = Map::new();
         for span in context.event_scope(event).into_iter().flatten() {
             if let Some(state) = span.extensions_mut().get_mut::<SpanState>() {
-                state.is_reported |= message == CALL_FAILED_MESSAGE;
                 fields.extend(state.fields.clone());
             }
         }
@@ -150,24 +141,6 @@ where
             message,
             fields,
         });
-    }
-
-    fn on_close(&self, id: Id, context: Context<'_, S>) {
-        let Some(span) = context.span(&id) else {
-            return;
-        };
-        let state = span.extensions_mut().remove::<SpanState>();
-        if let Some(SpanState {
-            fields,
-            is_reported: false,
-        }) = state
-        {
-            (self.listener)(Record {
-                level: level_name(span.metadata()),
-                message: format!("{} ended", span.name()),
-                fields,
-            });
-        }
     }
 }
 

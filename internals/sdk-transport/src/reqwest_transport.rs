@@ -159,11 +159,7 @@ impl Transport for ReqwestTransport {
         &self,
         request: http::Request<Bytes>,
     ) -> Result<http::Response<BodyStream>, TransportError> {
-        let mut request = reqwest::Request::try_from(request).map_err(|error| {
-            TransportError::new(TransportErrorKind::Refused, "the request is malformed")
-                .with_source(error.without_url())
-        })?;
-
+        let mut request = to_reqwest(request)?;
         if let Some(name) = &self.server_name {
             let authority = request.url().authority().to_owned();
             if let Ok(host) = http::HeaderValue::from_str(&authority) {
@@ -177,18 +173,38 @@ impl Transport for ReqwestTransport {
             }
         }
 
-        let response = self
-            .pool
-            .client()?
-            .execute(request)
-            .await
-            .map_err(to_transport_error)?;
-        let response: http::Response<reqwest::Body> = response.into();
-        Ok(response.map(|body| -> BodyStream {
-            use http_body_util::BodyExt;
-            Box::pin(body.into_data_stream().map_err(to_transport_error).boxed())
-        }))
+        execute(self.pool.client()?, request).await
     }
+}
+
+/// Your own client decides about redirects, proxies, TLS and the connection timeout.
+#[async_trait]
+impl Transport for reqwest::Client {
+    async fn send(
+        &self,
+        request: http::Request<Bytes>,
+    ) -> Result<http::Response<BodyStream>, TransportError> {
+        execute(self, to_reqwest(request)?).await
+    }
+}
+
+fn to_reqwest(request: http::Request<Bytes>) -> Result<reqwest::Request, TransportError> {
+    reqwest::Request::try_from(request).map_err(|error| {
+        TransportError::new(TransportErrorKind::Refused, "the request is malformed")
+            .with_source(error.without_url())
+    })
+}
+
+async fn execute(
+    client: &reqwest::Client,
+    request: reqwest::Request,
+) -> Result<http::Response<BodyStream>, TransportError> {
+    let response = client.execute(request).await.map_err(to_transport_error)?;
+    let response: http::Response<reqwest::Body> = response.into();
+    Ok(response.map(|body| -> BodyStream {
+        use http_body_util::BodyExt;
+        Box::pin(body.into_data_stream().map_err(to_transport_error).boxed())
+    }))
 }
 
 fn to_transport_error(error: reqwest::Error) -> TransportError {

@@ -270,11 +270,28 @@ macro_rules! shared_settings {
             Ok(self)
         }
 
-        /// Sends requests through a custom transport instead of the network, such as a
+        /// Sends requests through a custom transport instead of the default one, such as your own `reqwest::Client` or a
         /// [`RecordedTransport`](crate::RecordedTransport).
+        ///
+        /// Redirects, proxies, TLS and the connection timeout are then yours to configure, and this builder's settings for them
+        /// have no effect. **Turn redirects off**, so that the API key cannot reach another host. The client still signs,
+        /// retries, limits and times out its requests.
         #[must_use]
         pub fn transport(self, transport: impl $crate::Transport) -> Self {
             self.shared_transport(::std::sync::Arc::new(transport))
+        }
+
+        /// Wraps the transport, for example to count requests. `wrap` receives the transport that the client would otherwise
+        /// use, so all settings still apply. The wrapper sees each attempt, with its credentials.
+        #[must_use]
+        pub fn wrap_transport<T: $crate::Transport>(
+            mut self,
+            wrap: impl Fn(::std::sync::Arc<dyn $crate::Transport>) -> T + Send + Sync + 'static,
+        ) -> Self {
+            use ::std::sync::Arc;
+            let wrappers = &mut self.options.transport_wrappers;
+            wrappers.push(Arc::new(move |inner| Arc::new(wrap(inner))));
+            self
         }
 
         /// Like `transport`, but takes a shared transport, so that you can inspect it afterward.

@@ -2,9 +2,10 @@
 
 use std::{error::Error as StdError, fmt, pin::Pin};
 
-use async_trait::async_trait;
-use bytes::Bytes;
+pub use async_trait::async_trait;
+pub use bytes::Bytes;
 use futures_util::Stream;
+pub use http::{Request, Response};
 
 /// A streamed response body.
 pub type BodyStream = Pin<Box<dyn Stream<Item = Result<Bytes, TransportError>> + Send>>;

@@ -17,9 +17,15 @@ tokio::task_local! {
 /// Emits a warning to the caller of the current call.
 pub fn warn(message: &str) {
     let message = &*crate::text::one_line(message);
-    tracing::warn!("{message}");
+    log(message);
     // Rust callers have no listener other than `tracing`.
     let _ = LISTENER.try_with(|listener| listener(message));
+}
+
+/// Sends a warning only to `tracing`, because Python and Node.js report its subject in an error.
+#[doc(hidden)]
+pub fn log(message: &str) {
+    tracing::warn!("{}", crate::text::one_line(message));
 }
 
 /// Runs a call and passes each of its warnings to `listener` once.

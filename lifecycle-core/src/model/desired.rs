@@ -690,7 +690,7 @@ impl PoolSpec {
 pub(crate) type FailureDomain<'m> = (&'m str, Option<&'m str>);
 
 /// Rolling update strategy for replacing outdated nodes.
-#[data(Copy, Default, Eq)]
+#[data(Copy, Default, Eq, Hash)]
 #[serde(rename_all = "snake_case", deny_unknown_fields)]
 pub enum Strategy {
     /// Expand First: create a new node on a spare machine, then remove an old node.

@@ -18,7 +18,7 @@ pub struct ValueError {
 }
 
 /// An absolute number (`5`) or a percentage of a pool's size (`"20%"`).
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Pct {
     /// An absolute number of nodes.
     Count(u32),

@@ -84,9 +84,11 @@ pub struct ImageRegistry {
 pub struct Proxy {
     /// Proxy URL for `http://` requests. Put the proxy's credentials in `user` and `password`, not in the URL.
     #[read(with = read_http_url)]
+    #[sensitive]
     pub http_proxy: String,
     /// Proxy URL for `https://` requests. Put the proxy's credentials in `user` and `password`, not in the URL.
     #[read(with = read_http_url)]
+    #[sensitive]
     pub https_proxy: String,
     /// Hosts, domains (`.example.com`) and CIDRs that bypass the proxy. The list must include the MAAS host, the
     /// machines' domain and subnet, and the pod and service CIDRs.

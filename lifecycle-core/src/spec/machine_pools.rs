@@ -85,6 +85,7 @@ pub struct MachinePool {
     pub image: String,
     /// The machines' cloud-init user data: either a file path relative to the document, or inline multi-line text.
     /// Changing the user data's content replaces the pool's machines.
+    #[sensitive]
     pub user_data: Option<String>,
     /// Deploy the image to memory (ephemeral deployment) without writing to the disks. In-memory deployment requires at
     /// least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release series.

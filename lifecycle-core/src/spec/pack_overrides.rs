@@ -18,6 +18,7 @@ pub struct PackOverride {
     /// Version tag of the pack. Default: the version in the cluster profile.
     pub tag: Option<String>,
     /// YAML text that replaces the pack's `values.yaml`. Empty if the pack has only a patch.
+    #[sensitive]
     pub values: String,
 }
 

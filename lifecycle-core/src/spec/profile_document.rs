@@ -74,6 +74,7 @@ pub struct ProfilePack {
     /// YAML text that replaces the pack's whole `values.yaml`. A single line without a colon is the path of a file,
     /// relative to the document. Default: the values in the registry.
     #[read(with = read_pack_values)]
+    #[sensitive]
     pub values: Option<String>,
     /// Names of the pack's presets to select, as in the Palette console. They apply before `patch`. Default: none.
     #[or_default]
@@ -81,10 +82,12 @@ pub struct ProfilePack {
     /// Values to merge into the pack's values, as in Helm: maps merge, lists replace, and `null` removes a key.
     #[read(with = read_patch)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
+    #[sensitive]
     pub patch: Option<Patch>,
     /// List entries to add after `patch`, in the same shape. An entry that the list already has is not added again.
     #[read(with = read_append)]
     #[cfg_attr(feature = "schema", schemars(with = "Option<BTreeMap<String, Patch>>"))]
+    #[sensitive]
     pub append: Option<Patch>,
     /// Kubernetes manifests that Palette applies with the pack. Default: none.
     #[or_default]
@@ -99,6 +102,7 @@ pub struct PackManifest {
     /// Name of the manifest, which is unique in its pack.
     pub name: String,
     /// YAML text of the manifest. A single line without a colon is the path of a file, relative to the document.
+    #[sensitive]
     pub content: String,
 }
 
@@ -118,6 +122,7 @@ pub struct VariableDefinition {
     #[read(with = read_variable_format)]
     pub format: Option<String>,
     /// Value for clusters that set none. With `options`, it is the label or the value of one option.
+    #[sensitive]
     pub default_value: Option<String>,
     /// Regular expression that the value must match.
     pub regex: Option<String>,

@@ -1,5 +1,6 @@
 //! References to Palette profiles in a cluster document, with their pack values and variables.
 
+use call_definitions::RedactedDebug;
 use core::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -11,7 +12,7 @@ use crate::Code;
 use crate::prelude::*;
 
 /// Reference to a Palette cluster profile by name or UID, with optional overrides.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, New)]
+#[derive(Clone, RedactedDebug, Default, PartialEq, Eq, Serialize, Deserialize, New)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!from, !into))]
 #[serde(
     deny_unknown_fields,
@@ -36,10 +37,12 @@ pub struct ClusterProfile {
     /// The `patch` of each pack, keyed by pack name. In YAML and JSON, a patch is part of the pack's entry in `packs`.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(skip))]
+    #[sensitive]
     pub patches: BTreeMap<String, Patch>,
     /// The `append` of each pack, keyed by pack name. In YAML and JSON, it is part of the pack's entry in `packs`.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(skip))]
+    #[sensitive]
     pub appends: BTreeMap<String, Patch>,
     /// The `presets` of each pack, keyed by pack name. In YAML and JSON, they are part of the pack's entry in `packs`.
     #[serde(default)]
@@ -47,6 +50,7 @@ pub struct ClusterProfile {
     pub presets: BTreeMap<String, Vec<String>>,
     /// Values for the profile's variables, keyed by variable name. Default: none.
     #[serde(default)]
+    #[sensitive]
     pub variables: BTreeMap<String, String>,
     /// Profile variables whose values come from the environment, keyed by variable name. Each entry has the form
     /// `{env: REGISTRY_TOKEN, version: 2}`. Default: none.
@@ -55,7 +59,7 @@ pub struct ClusterProfile {
 }
 
 /// Palette add-on profile of a cluster, such as a load balancer or monitoring.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, New)]
+#[derive(Clone, RedactedDebug, PartialEq, Eq, Serialize, Deserialize, New)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!from, !into))]
 #[serde(
     deny_unknown_fields,
@@ -77,10 +81,12 @@ pub struct AddonProfile {
     /// The `patch` of each pack, keyed by pack name. In YAML and JSON, a patch is part of the pack's entry in `packs`.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(skip))]
+    #[sensitive]
     pub patches: BTreeMap<String, Patch>,
     /// The `append` of each pack, keyed by pack name. In YAML and JSON, it is part of the pack's entry in `packs`.
     #[serde(default)]
     #[cfg_attr(feature = "schema", schemars(skip))]
+    #[sensitive]
     pub appends: BTreeMap<String, Patch>,
     /// The `presets` of each pack, keyed by pack name. In YAML and JSON, they are part of the pack's entry in `packs`.
     #[serde(default)]
@@ -89,6 +95,7 @@ pub struct AddonProfile {
     /// Values for the add-on profile's variables, keyed by variable name. Each value is a string, or a secret such as
     /// `{env: GRAFANA_PASSWORD, version: 2}`. Default: none.
     #[serde(default)]
+    #[sensitive]
     pub variables: BTreeMap<String, VariableValue>,
 }
 

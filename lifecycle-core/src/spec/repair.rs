@@ -83,7 +83,7 @@ impl Default for Repair {
 }
 
 /// A step to recover an unreachable machine. Steps are tried in the order listed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum RepairStep {
     /// Shut the machine down and start it again.

@@ -19,7 +19,7 @@ use crate::{ClusterFile, PoolsFile, Problem, ProfileFile};
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident = $document:ident, $description:literal, $checked:ident, $of_values:ident;)*) => {
         /// The kind of a document: cluster, gateway, machine pools or cluster profile.
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
         #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
         #[serde(rename_all = "snake_case")]
         #[non_exhaustive]
@@ -284,6 +284,10 @@ pub(crate) fn format_heading(file: &str, kind: DocumentKind, name: &str) -> Stri
 /// The name in errors of a document that does not record its file.
 const UNNAMED_FILE: &str = "document";
 
+fn file_or_unnamed(file: &str) -> String {
+    if file.is_empty() { UNNAMED_FILE } else { file }.to_owned()
+}
+
 impl From<ClusterFile> for AnyDocument {
     fn from(cluster: ClusterFile) -> Self {
         Self {
@@ -309,7 +313,7 @@ impl From<GatewayFile> for AnyDocument {
 impl From<PoolsFile> for AnyDocument {
     fn from(pools: PoolsFile) -> Self {
         Self {
-            file: pools.file_name().to_owned(),
+            file: file_or_unnamed(pools.file_name()),
             described: Described::Pools(Box::new(pools.document)),
             positions: pools.positions,
             warnings: pools.warnings,
@@ -323,7 +327,7 @@ impl From<ProfileFile> for AnyDocument {
             described: Described::Profile(Box::new(profile.document)),
             positions: profile.positions,
             warnings: Vec::new(),
-            file: profile.file,
+            file: file_or_unnamed(&profile.file),
         }
     }
 }

@@ -16,7 +16,9 @@ use crate::Problem;
 /// The positions of a document that was built in code.
 pub(crate) static UNKNOWN_POSITIONS: LazyLock<Positions> = LazyLock::new(Positions::default);
 
-/// A cluster document that was read from a file. Errors refer to the lines of the file, even after you edit the fields.
+/// A cluster document. If it was read from a file, errors refer to the file's lines, even after you edit the fields.
+///
+/// To build one in code, create a [`spec::ClusterDocument`](ClusterDocument) and convert it with `into`.
 ///
 /// ```no_run
 /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver}; }

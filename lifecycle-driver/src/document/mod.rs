@@ -9,6 +9,7 @@
 //! assert!(error.to_string().contains("cluster.yaml:2:1 /size: E_UNKNOWN_FIELD: unknown field `size`"));
 //! ```
 
+mod conversions;
 mod empty_values;
 mod error_hints;
 mod file;

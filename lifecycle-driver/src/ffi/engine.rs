@@ -24,6 +24,22 @@ use crate::set::preview_change;
 use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
 use std::path::PathBuf;
 
+/// The JSON names of the `#[sensitive]` fields of documents and options, for Python's `repr` and Node's `inspect`.
+const SENSITIVE_FIELDS: [&str; 12] = [
+    "append",
+    "appends",
+    "content",
+    "default_value",
+    "http_proxy",
+    "https_proxy",
+    "parameters",
+    "patch",
+    "patches",
+    "user_data",
+    "values",
+    "variables",
+];
+
 /// Calls `plan_rollout`, `can_delete` or another of the engine's short calls, and returns its result as JSON.
 ///
 /// # Errors
@@ -74,6 +90,7 @@ pub fn call_engine(
                 exclude: args.optional("exclude")?.unwrap_or_default(),
             },
         ),
+        "sensitive_fields" => to_json(&SENSITIVE_FIELDS),
         "only_reads" => to_json(&only_reads(&args.required::<String>("name")?)),
         "kind_of" => to_json(&args.required::<DocumentArg>("document")?.detect_kind()),
         "order_documents" => order_documents(&args.required::<Vec<_>>("documents")?),

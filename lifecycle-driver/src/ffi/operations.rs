@@ -86,7 +86,7 @@ fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
         .get("agreement")
         .filter(|agreement| !agreement.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
-        let hint = "resolve the preview's `blockers`, and preview again";
+        let hint = "resolve the preview's `blockers`, and preview again; to run without a saved plan, omit the argument";
         return Err(
             Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint),
         );

@@ -242,79 +242,12 @@ impl Driver {
         document.apply_with(self, options)
     }
 
-    /// Checks a cluster that must not exist yet. Prefer [`Driver::check`], which also accepts an existing cluster.
-    ///
-    /// This method never fails: a read error is reported as a finding. `positions` gives findings their line numbers.
-    /// Pass the default value if the document was not parsed from text.
-    pub fn preflight<'a>(
-        &'a self,
-        document: &'a ClusterDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(preflight_cluster(
-            &self.context,
-            (document, positions).into(),
-        ))
-    }
-
-    /// Creates a cluster that must not exist yet, and waits for it. Prefer [`Driver::apply`], which can also resume.
-    ///
-    /// Nothing is sent unless [`Driver::preflight`] and the engine accept the document. The named cloud account is
-    /// reused if it has the same MAAS URL and gateway, and created if it is missing. If a response is lost, the driver
-    /// searches for the resource by name and does not repeat the request.
-    ///
-    /// # Errors
-    /// [`Operation::created`] lists the resources that exist after an error.
-    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with all findings in its details.
-    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
-    /// - [`OutcomeUnknown`](sdk_transport::ErrorKind::OutcomeUnknown) if a resource may exist but was not found.
-    /// - Any client error.
-    pub fn create(
-        &self,
-        document: &ClusterDocument,
-        positions: &Positions,
-    ) -> Operation<CreatedCluster> {
-        start_cluster_creation(&self.context, (document, positions).into())
-    }
-
     /// Starts to create a cluster like [`Driver::create`], but returns the cluster's UID without waiting.
     ///
     /// # Errors
     /// The errors of [`Driver::create`].
     pub fn submit(&self, document: &ClusterDocument, positions: &Positions) -> Operation<String> {
         start_submission(&self.context, (document, positions).into())
-    }
-
-    /// Returns the plan for [`Driver::update`]. Prefer [`Driver::preview`], which also accepts a new cluster.
-    ///
-    /// The plan follows Palette's rules (`cluster_api`), and includes the alternative strategy for comparison.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the code of the rule, such as `E_NOT_FOUND` or
-    /// `E_UPDATE_WHILE_PROVISIONING`, or any client error. `E_UNSUPPORTED` lists each unsupported [`Edit`](crate::Edit)
-    /// under `problems` in the details, with its location and a manual alternative.
-    pub async fn preview_update<'a>(
-        &self,
-        document: impl Into<DocumentRef<'a>>,
-    ) -> Result<UpdatePreview, Error> {
-        preview_cluster_update(&self.context, document.into()).await
-    }
-
-    /// Updates an existing cluster, and waits for it. Prefer [`Driver::apply`], which replaces no node without approval.
-    ///
-    /// If nothing differs, this still waits for an unfinished creation or update. Profiles and pools are sent whole.
-    /// Palette runs the rolling update itself; the engine's actions are only a prediction.
-    ///
-    /// # Errors
-    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, before any change.
-    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
-    /// - The errors of [`Driver::preview_update`].
-    pub fn update<'a>(
-        &self,
-        document: impl Into<DocumentRef<'a>>,
-        options: &UpdateOptions,
-    ) -> Operation<UpdatedCluster> {
-        start_update(&self.context, document.into(), options.clone())
     }
 
     /// Returns the plan for [`Driver::scale`], without changing anything.
@@ -564,86 +497,6 @@ impl Driver {
         run_wizard(&self.context, ask).await
     }
 
-    /// Checks a gateway document with separate positions. Prefer [`Driver::check`], which does the same.
-    ///
-    /// For an existing gateway, checks what [`Driver::install_gateway`] would add. This method never fails: a read
-    /// error is reported as a finding. `positions` gives findings their line numbers.
-    pub fn preflight_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Preflight> {
-        Box::pin(preflight_gateway(&self.context, gateway, positions))
-    }
-
-    /// Plans a gateway document with separate positions. Prefer [`Driver::preview`], which does the same.
-    ///
-    /// # Errors
-    /// Any error from the MAAS or Palette client.
-    pub fn preview_gateway<'a>(
-        &'a self,
-        gateway: &'a GatewayDocument,
-        positions: &'a Positions,
-    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        Box::pin(async { Ok(self.assess_gateway(gateway, positions).await?.preview) })
-    }
-
-    /// Installs a gateway, which takes about 40 minutes. Prefer [`Driver::apply`], which replaces no node without approval.
-    ///
-    /// You provide a bootstrap cluster that reaches Palette and MAAS, for example with `kind create cluster`. The
-    /// driver writes the file `manifest`, readable only by its owner, and emits
-    /// [`ApplyManifest`](crate::EventKind::ApplyManifest). Apply the file to the bootstrap cluster. Palette then moves
-    /// the gateway to MAAS machines.
-    ///
-    /// Repeat the call to resume an interrupted installation or to update a gateway. An update can grow the gateway
-    /// from one node to three, and change its machines, SSH keys, NTP servers and OS patching.
-    ///
-    /// This call replaces the nodes of a running gateway **without approval**.
-    ///
-    /// # Errors
-    /// - The findings of [`Driver::preflight_gateway`], before any change.
-    /// - `E_PCG_SHRINK` for a smaller size, and `E_UNSUPPORTED` for a change to a fixed field such as the domain.
-    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout) with the last observed state, or any client error.
-    pub fn install_gateway(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: impl Into<PathBuf>,
-    ) -> Operation<InstalledGateway> {
-        let options = UpdateOptions::default();
-        start_gateway_install(
-            "install_gateway",
-            &self.context,
-            gateway,
-            positions,
-            manifest.into(),
-            options,
-        )
-    }
-
-    /// Applies a gateway document with separate positions. Prefer [`Driver::apply`], which does the same.
-    ///
-    /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED` and the affected nodes, before any change,
-    /// and the errors of [`Driver::install_gateway`].
-    pub fn apply_gateway(
-        &self,
-        gateway: &GatewayDocument,
-        positions: &Positions,
-        manifest: impl Into<PathBuf>,
-        options: &ApplyOptions,
-    ) -> Operation<InstalledGateway> {
-        let options = options.into();
-        start_gateway_install(
-            "apply",
-            &self.context,
-            gateway,
-            positions,
-            manifest.into(),
-            options,
-        )
-    }
-
     /// Returns the plan for [`Driver::resize_gateway`], without changing anything.
     #[doc(hidden)]
     pub fn preview_resize_gateway<'a>(
@@ -791,5 +644,157 @@ impl Driver {
     pub fn has_nodes_in_region<'a>(&'a self, uid: &'a str) -> BoxFuture<'a, Result<bool, Error>> {
         let nodes = list_local_nodes(&self.context, &self.context.palette, uid);
         Box::pin(async { Ok(!nodes.await?.is_empty()) })
+    }
+}
+
+/// # Superseded methods
+///
+/// These keep working. In new code, use [`check`](Self::check), [`preview`](Self::preview) and [`apply`](Self::apply).
+impl Driver {
+    /// Checks a cluster that must not exist yet. Prefer [`Driver::check`], which also accepts an existing cluster.
+    ///
+    /// This method never fails: a read error is reported as a finding. `positions` gives findings their line numbers.
+    /// Pass the default value if the document was not parsed from text.
+    pub fn preflight<'a>(
+        &'a self,
+        document: &'a ClusterDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Preflight> {
+        Box::pin(preflight_cluster(
+            &self.context,
+            (document, positions).into(),
+        ))
+    }
+
+    /// Creates a cluster that must not exist yet, and waits for it. Prefer [`Driver::apply`], which can also resume.
+    ///
+    /// Nothing is sent unless [`Driver::preflight`] and the engine accept the document. The named cloud account is
+    /// reused if it has the same MAAS URL and gateway, and created if it is missing. If a response is lost, the driver
+    /// searches for the resource by name and does not repeat the request.
+    ///
+    /// # Errors
+    /// [`Operation::created`] lists the resources that exist after an error.
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with all findings in its details.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
+    /// - [`OutcomeUnknown`](sdk_transport::ErrorKind::OutcomeUnknown) if a resource may exist but was not found.
+    /// - Any client error.
+    pub fn create(
+        &self,
+        document: &ClusterDocument,
+        positions: &Positions,
+    ) -> Operation<CreatedCluster> {
+        start_cluster_creation(&self.context, (document, positions).into())
+    }
+
+    /// Returns the plan for [`Driver::update`]. Prefer [`Driver::preview`], which also accepts a new cluster.
+    ///
+    /// The plan follows Palette's rules (`cluster_api`), and includes the alternative strategy for comparison.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with the code of the rule, such as `E_NOT_FOUND` or
+    /// `E_UPDATE_WHILE_PROVISIONING`, or any client error. `E_UNSUPPORTED` lists each unsupported [`Edit`](crate::Edit)
+    /// under `problems` in the details, with its location and a manual alternative.
+    pub async fn preview_update<'a>(
+        &self,
+        document: impl Into<DocumentRef<'a>>,
+    ) -> Result<UpdatePreview, Error> {
+        preview_cluster_update(&self.context, document.into()).await
+    }
+
+    /// Updates an existing cluster, and waits for it. Prefer [`Driver::apply`], which replaces no node without approval.
+    ///
+    /// If nothing differs, this still waits for an unfinished creation or update. Profiles and pools are sent whole.
+    /// Palette runs the rolling update itself; the engine's actions are only a prediction.
+    ///
+    /// # Errors
+    /// - [`Refused`](sdk_transport::ErrorKind::Refused) with the plan's blockers, before any change.
+    /// - [`FailedState`](sdk_transport::ErrorKind::FailedState) or [`Timeout`](sdk_transport::ErrorKind::Timeout).
+    /// - The errors of [`Driver::preview_update`].
+    pub fn update<'a>(
+        &self,
+        document: impl Into<DocumentRef<'a>>,
+        options: &UpdateOptions,
+    ) -> Operation<UpdatedCluster> {
+        start_update(&self.context, document.into(), options.clone())
+    }
+
+    /// Checks a gateway document with separate positions. Prefer [`Driver::check`], which does the same.
+    ///
+    /// For an existing gateway, checks what [`Driver::install_gateway`] would add. This method never fails: a read
+    /// error is reported as a finding. `positions` gives findings their line numbers.
+    pub fn preflight_gateway<'a>(
+        &'a self,
+        gateway: &'a GatewayDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Preflight> {
+        Box::pin(preflight_gateway(&self.context, gateway, positions))
+    }
+
+    /// Plans a gateway document with separate positions. Prefer [`Driver::preview`], which does the same.
+    ///
+    /// # Errors
+    /// Any error from the MAAS or Palette client.
+    pub fn preview_gateway<'a>(
+        &'a self,
+        gateway: &'a GatewayDocument,
+        positions: &'a Positions,
+    ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
+        Box::pin(async { Ok(self.assess_gateway(gateway, positions).await?.preview) })
+    }
+
+    /// Installs a gateway, which takes about 40 minutes. Prefer [`Driver::apply`], which replaces no node without approval.
+    ///
+    /// You provide a bootstrap cluster that reaches Palette and MAAS, for example with `kind create cluster`. The
+    /// driver writes the file `manifest`, readable only by its owner, and emits
+    /// [`ApplyManifest`](crate::EventKind::ApplyManifest). Apply the file to the bootstrap cluster. Palette then moves
+    /// the gateway to MAAS machines.
+    ///
+    /// Repeat the call to resume an interrupted installation or to update a gateway. An update can grow the gateway
+    /// from one node to three, and change its machines, SSH keys, NTP servers and OS patching.
+    ///
+    /// This call replaces the nodes of a running gateway **without approval**.
+    ///
+    /// # Errors
+    /// - The findings of [`Driver::preflight_gateway`], before any change.
+    /// - `E_PCG_SHRINK` for a smaller size, and `E_UNSUPPORTED` for a change to a fixed field such as the domain.
+    /// - [`Timeout`](sdk_transport::ErrorKind::Timeout) with the last observed state, or any client error.
+    pub fn install_gateway(
+        &self,
+        gateway: &GatewayDocument,
+        positions: &Positions,
+        manifest: impl Into<PathBuf>,
+    ) -> Operation<InstalledGateway> {
+        let options = UpdateOptions::default();
+        start_gateway_install(
+            "install_gateway",
+            &self.context,
+            gateway,
+            positions,
+            manifest.into(),
+            options,
+        )
+    }
+
+    /// Applies a gateway document with separate positions. Prefer [`Driver::apply`], which does the same.
+    ///
+    /// # Errors
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with `APPROVAL_NEEDED` and the affected nodes, before any change,
+    /// and the errors of [`Driver::install_gateway`].
+    pub fn apply_gateway(
+        &self,
+        gateway: &GatewayDocument,
+        positions: &Positions,
+        manifest: impl Into<PathBuf>,
+        options: &ApplyOptions,
+    ) -> Operation<InstalledGateway> {
+        let options = options.into();
+        start_gateway_install(
+            "apply",
+            &self.context,
+            gateway,
+            positions,
+            manifest.into(),
+            options,
+        )
     }
 }

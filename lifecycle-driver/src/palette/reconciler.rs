@@ -62,9 +62,9 @@ pub(crate) struct UpdateReconciler<'a> {
     pub(crate) recorder: FiguresRecorder,
     goal: UpdateGoal,
     /// The fingerprints of the requests that were sent.
-    sent: BTreeSet<String>,
+    sent: Vec<UpdateRequest>,
     /// The fingerprints of the requests whose response was lost. Each is sent again if the next diff still needs it.
-    unconfirmed: BTreeSet<String>,
+    unconfirmed: Vec<UpdateRequest>,
     permit: Permit,
     /// Whether changes have passed the checks and been sent, so that they may be repeated.
     has_sent_changes: bool,
@@ -200,8 +200,8 @@ impl<'a> UpdateReconciler<'a> {
             approval: Approval::default(),
             watch,
             goal,
-            sent: BTreeSet::new(),
-            unconfirmed: BTreeSet::new(),
+            sent: Vec::new(),
+            unconfirmed: Vec::new(),
             permit,
             has_sent_changes: false,
             read_back: ReadBack::default(),
@@ -267,7 +267,7 @@ impl<'a> UpdateReconciler<'a> {
 
     /// Returns whether an identical request was sent. The size of an autoscaled pool is ignored.
     fn is_request_already_sent(&self, request: &UpdateRequest, diff: &ClusterDiff) -> bool {
-        self.is_created || self.sent.contains(&request_fingerprint(request, diff))
+        self.is_created || self.sent.contains(&request_identity(request, diff))
     }
 
     /// Returns whether there are unsent changes, and the changes that were sent but still differ.
@@ -453,13 +453,17 @@ impl<'a> UpdateReconciler<'a> {
                 continue;
             }
 
-            let fingerprint = request_fingerprint(&step.request, current);
+            let identity = request_identity(&step.request, current);
             if let Err(error) = send_update_request(&sender, &step.request).await {
                 let is_first_loss = error.kind() == ErrorKind::OutcomeUnknown
-                    && self.unconfirmed.insert(fingerprint);
-                return if is_first_loss { Ok(()) } else { Err(error) };
+                    && !self.unconfirmed.contains(&identity);
+                if is_first_loss {
+                    self.unconfirmed.push(identity);
+                    return Ok(());
+                }
+                return Err(error);
             }
-            self.sent.insert(fingerprint);
+            self.sent.push(identity);
             if let Change::NewPool { pool, .. } = &step.change {
                 self.read_back.record_new_pool(pool);
             }
@@ -485,16 +489,14 @@ impl<'a> UpdateReconciler<'a> {
     }
 }
 
-fn request_fingerprint(request: &UpdateRequest, diff: &ClusterDiff) -> String {
-    match request {
-        UpdateRequest::Pool(pool) if diff.autoscaled.contains_key(&pool.name) => {
-            let mut pool = pool.clone();
-            pool.size = 0;
-            format!("{pool:?}")
-        }
-        UpdateRequest::Pool(pool) => format!("{pool:?}"),
-        request => format!("{request:?}"),
+fn request_identity(request: &UpdateRequest, diff: &ClusterDiff) -> UpdateRequest {
+    let mut identity = request.clone();
+    if let UpdateRequest::Pool(pool) = &mut identity
+        && diff.autoscaled.contains_key(&pool.name)
+    {
+        pool.size = 0;
     }
+    identity
 }
 
 impl Reconciler for UpdateReconciler<'_> {

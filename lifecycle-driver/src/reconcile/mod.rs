@@ -9,6 +9,7 @@ pub(crate) mod operation;
 pub(crate) mod options;
 pub(crate) mod poll;
 pub(crate) mod stall;
+pub(crate) mod updates;
 
 pub(crate) use self::operation::Reporter;
 pub(crate) use self::options::{is_transient, without_timeout};

@@ -23,7 +23,7 @@ use super::stall::{Awaited, StallTimer};
 use crate::progress::{Detail, ProgressLog};
 use crate::{Created, Event, EventKind, Problem, Resource, WatchOptions};
 
-/// The `tracing` target of operations. The loggers of Python and Node.js, which report requests, do not receive it.
+/// The `tracing` target of operations.
 pub(super) const TRACE_TARGET: &str = "palette_maas::operation";
 
 type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
@@ -31,7 +31,8 @@ type Work<T> = Pin<Box<dyn Future<Output = Result<T, Error>> + Send>>;
 /// A long-running driver operation, such as an apply or a delete.
 ///
 /// Read its progress events with [`Operation::next`] or as a [`Stream`], then get its result with
-/// [`Operation::finish`]. If you do not need the events, `.await` it.
+/// [`Operation::finish`]. If you do not need the events, `.await` it. The stream of events also ends if the operation
+/// fails, so give [`Operation::updates`] to code that cannot call `finish`.
 ///
 /// The operation only makes progress while it is polled, so you can still prevent a step that an event announces.
 /// Dropping it stops it immediately. [`Operation::remainder`] lists the resources that would be left behind.
@@ -76,7 +77,7 @@ pub struct Operation<T> {
 }
 
 /// The resources and work that an operation leaves behind if it is stopped now.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 #[non_exhaustive]
 pub struct Remainder {
     /// Resources that the operation created, or may have created by a request with an unknown outcome.

@@ -5,6 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::json;
+
 use crate::{Filesystem, Interface, LinkMode, Machine};
 
 /// A mutable part of a machine. IDs stay the same when names change.
@@ -50,7 +52,7 @@ pub(super) fn filesystem_fingerprint(filesystem: Option<&Filesystem>) -> String 
             &filesystem.mount_options,
         ]
         .map(text);
-        format!("{} {parts:?}", filesystem.fstype)
+        json!([filesystem.fstype, parts]).to_string()
     })
 }
 
@@ -62,7 +64,7 @@ pub(super) fn interface_fingerprint(interface: &Interface) -> String {
     let links: BTreeSet<i64> = chosen.map(|link| link.id).collect();
     let vlan = interface.vlan.as_ref().map(|vlan| vlan.id);
     let mtu = interface.params.get("mtu");
-    format!("{vlan:?} {links:?} {mtu:?} {:?}", interface.parents)
+    json!([vlan, links, mtu, interface.parents]).to_string()
 }
 
 /// Returns the settings that a description covers, and the status, which reveals an allocation by another process.

@@ -20,6 +20,7 @@ use super::{
     AfterFailure, DeployAny, DeployCheck, DeployOptions, DeployProblem, Diagnosis, Machine,
     MachineFilter, Machines, NodeStatus, ReleaseOptions,
     deployable::{DeployFacts as Facts, check_deployable},
+    held::HeldMachines,
     hidden_disks::{DiskRecords, region_may_erase},
     no_match::format_names,
     owner_mark::{OPERATION_ANNOTATION, OwnerMark},
@@ -73,6 +74,23 @@ enum AttemptOutcome {
     Fatal(Error),
 }
 
+/// No server sees this option, so a typing error would silently release a machine that was meant to be kept.
+fn check_after_failure(options: &DeployAny) -> Result<AfterFailure, Error> {
+    let Ok(action) = options
+        .after_failure
+        .clone()
+        .unwrap_or_default()
+        .as_str()
+        .parse::<AfterFailure>();
+    match action {
+        AfterFailure::Other(name) => Err(Error::invalid_input(format!(
+            "`after_failure` has the unknown value \"{name}\""
+        ))
+        .with_hint("use `release`, `mark_broken` or `keep`")),
+        known => Ok(known),
+    }
+}
+
 /// The state of all deployments that one call runs.
 pub(super) struct Batch<'a> {
     machines: &'a Machines,
@@ -82,6 +100,8 @@ pub(super) struct Batch<'a> {
     /// The deploy options for every machine.
     deployment: DeployOptions,
     pub(super) mark: OwnerMark,
+    pub(super) held: HeldMachines,
+    pub(super) after_failure: AfterFailure,
     /// The system IDs of all machines that the batch has tried to allocate.
     pub(super) requested: BTreeSet<String>,
     /// Ends the batch between two rounds, when no request is in flight.
@@ -126,6 +146,7 @@ impl<'a> Batch<'a> {
             )));
         }
 
+        let after_failure = check_after_failure(options)?;
         let client = &machines.client;
         let mut ready = options.machines.clone();
         ready.status = Some(vec![NodeStatus::Ready]);
@@ -155,6 +176,8 @@ impl<'a> Batch<'a> {
             count: count as usize,
             deployment,
             mark,
+            held: HeldMachines::new(client),
+            after_failure,
             requested: BTreeSet::new(),
             stop: None,
             ready,
@@ -526,12 +549,14 @@ impl<'a> Batch<'a> {
     async fn allocate_and_deploy(&self, candidate: Machine) -> AttemptOutcome {
         let client = &self.machines.client;
         // From here on the machine may be allocated, even if the call is interrupted.
-        client.track_pending_cleanup(&candidate);
+        self.held.add(&candidate);
         // Never touch the machine until the allocation has succeeded.
         let machine = match self.allocate(&candidate.system_id).await {
             Ok(Some(machine)) => machine,
             nothing => {
-                client.clear_pending_cleanup(&candidate);
+                if !matches!(&nothing, Err(error) if error.kind() == ErrorKind::OutcomeUnknown) {
+                    self.held.remove(&candidate);
+                }
                 return match nothing {
                     Err(error) if is_transient_error(&error) => {
                         AttemptOutcome::RetryLater(candidate, error)
@@ -545,7 +570,7 @@ impl<'a> Batch<'a> {
         if let Some(tag) = self.options.machines.reserving_tag(&machine) {
             return match self.machines.release_reserved(&machine, tag).await {
                 Ok(()) => {
-                    client.clear_pending_cleanup(&machine);
+                    self.held.remove(&machine);
                     AttemptOutcome::AllocatedElsewhere(machine.system_id)
                 }
                 Err(error) => AttemptOutcome::Fatal(error),
@@ -657,7 +682,7 @@ impl<'a> Batch<'a> {
             let hint = format!("release {}, which is still allocated", machine.hostname);
             return AttemptOutcome::Fatal(error.with_hint(hint));
         }
-        client.clear_pending_cleanup(&machine);
+        self.held.remove(&machine);
         AttemptOutcome::Fatal(error)
     }
 
@@ -821,7 +846,9 @@ impl<'a> Batch<'a> {
 
         let comment = format!("deployment failed: {diagnosis}");
         let is_broken = machine.status == NodeStatus::FailedDeployment;
-        let after_failure = self.options.after_failure.clone().unwrap_or_default();
+        let after_failure = self.after_failure.clone();
+        let is_kept =
+            after_failure == AfterFailure::Keep && !matches!(cause, FailureCause::OwnershipLost);
         after = match (after, &cause, after_failure) {
             (Err(error), ..) => Err(error),
             (_, FailureCause::OwnershipLost, _) | (_, _, AfterFailure::Keep) => Ok(()),
@@ -836,7 +863,8 @@ impl<'a> Batch<'a> {
             }
         };
         match after {
-            Ok(()) => client.clear_pending_cleanup(&machine),
+            Ok(()) if is_kept => {}
+            Ok(()) => self.held.remove(&machine),
             Err(error) => {
                 diagnosis.reason = format!("{}; cleanup also failed: {error}", diagnosis.reason);
             }

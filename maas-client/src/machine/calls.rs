@@ -12,6 +12,7 @@ use sdk_transport::{
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
 
+use super::held::HeldMachines;
 use super::{
     AddChassisOptions, AllocateOptions, CloneOptions, CommissionOptions, CreateMachine,
     DeployOptions, Machine, MachineFilter, MachineUpdate, NodeStatus, PowerOffOptions,
@@ -601,7 +602,11 @@ impl MachineHandle {
             };
             let begun = Box::pin(self.deploy(&begin)).await?;
             return match options.wait {
-                Some(true) => Box::pin(self.wait_deployed(&WaitOptions::new())).await,
+                Some(true) => {
+                    let held = HeldMachines::new(&self.client);
+                    held.add(&begun);
+                    held.finish(Box::pin(self.wait_deployed(&WaitOptions::new())).await)
+                }
                 _ => Ok(begun),
             };
         }

@@ -88,7 +88,7 @@ impl Machines {
     /// no more machines are available, [`FailedState`](ErrorKind::FailedState) if too many failed, or
     /// [`Timeout`](ErrorKind::Timeout) if they took too long. The error details list the `machines` that remain
     /// Deployed, the number `missing`, the machines that `failed` (each with a diagnosis) and those that were
-    /// `skipped`.
+    /// `skipped`. `allocated` lists every machine that the call still holds, including those that are deploying.
     pub async fn deploy(
         &self,
         count: u32,
@@ -103,7 +103,7 @@ impl Machines {
         let failed = batch.diagnoses();
         let skipped = batch.skipped;
         let machines = batch.deployed;
-        match ended {
+        batch.held.finish(match ended {
             Ok(()) => Ok(Deployments {
                 machines,
                 failed,
@@ -120,7 +120,7 @@ impl Machines {
                     "skipped": skipped,
                 })))
             }
-        }
+        })
     }
 
     /// Deploys one matching machine and waits for it. If the deployment fails, records the reason and tries the next
@@ -131,7 +131,8 @@ impl Machines {
     /// # Errors
     /// [`NoMatchingMachine`](ErrorKind::NoMatchingMachine) if no machine is available.
     /// [`FailedState`](ErrorKind::FailedState) if every attempt failed, or [`Timeout`](ErrorKind::Timeout) if the
-    /// attempts took too long. The error details contain a diagnosis of each attempt.
+    /// attempts took too long. The error details contain a diagnosis of each attempt, whose `allocated` says whether the
+    /// call still holds that machine.
     pub async fn deploy_any(
         &self,
         options: &DeployAny,
@@ -142,16 +143,13 @@ impl Machines {
         let ended = ended.map_err(|error| error.with_operation("machine.deploy_any"));
         let failed = batch.diagnoses();
         match (ended, batch.deployed.pop()) {
-            (Ok(()), Some(machine)) => Ok(Deployment {
+            (Ok(()), Some(machine)) => batch.held.finish(Ok(Deployment {
                 machine,
                 failed,
                 skipped: batch.skipped,
                 ..Deployment::default()
-            }),
-            (Err(error), _) if !failed.is_empty() => {
-                Err(error.with_details(serde_json::to_value(&failed).unwrap_or_default()))
-            }
-            (Err(error), _) => Err(error),
+            })),
+            (Err(error), _) => Err(batch.held.finish_attempts(failed, error)),
             (Ok(()), None) => Err(Error::new(
                 ErrorKind::Internal,
                 "the deployment finished without returning a machine",

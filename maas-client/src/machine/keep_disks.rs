@@ -5,6 +5,7 @@
 
 use sdk_transport::{Error, ErrorKind, Suggestion, WaitOptions, message};
 
+use super::held::HeldMachines;
 use super::{DeployOptions, Machine, MachineHandle, NodeStatus, ReleaseOptions};
 use crate::{BlockDevice, CreateBlockDevice, Filesystem};
 
@@ -36,9 +37,11 @@ impl MachineHandle {
             return Err(self.list_disks_again(&kept, error).await);
         }
 
+        let held = HeldMachines::new(&self.client);
+        held.add(&machine);
         let error = match self.begin_deployment(&options).await {
             Err(error) if had_no_effect(&error) => error,
-            begun => return begun,
+            begun => return held.finish(begun),
         };
 
         // Disks can be added back only after the machine is released.
@@ -47,10 +50,13 @@ impl MachineHandle {
             Err(error) => Err(error),
         };
         let error = match released {
-            Ok(()) => error,
+            Ok(()) => {
+                held.remove(&machine);
+                error
+            }
             Err(_) => error.with_hint("release the machine, which is still allocated"),
         };
-        Err(self.list_disks_again(&kept, error).await)
+        held.finish(Err(self.list_disks_again(&kept, error).await))
     }
 
     /// Removes disks from the machine's record in MAAS so that deployment does not wipe them.

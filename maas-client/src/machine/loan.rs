@@ -105,8 +105,9 @@ async fn run_batch(
     }
 
     let (mut batch, ended) = batch.stop_on(stop).run().await;
+    batch.held.hand_over();
     let failed = batch.diagnoses();
-    if options.after_failure == Some(AfterFailure::Keep) {
+    if batch.after_failure == AfterFailure::Keep {
         batch
             .requested
             .retain(|id| failed.iter().all(|machine| machine.system_id != *id));

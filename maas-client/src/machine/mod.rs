@@ -8,6 +8,7 @@ mod deployable;
 mod diagnosis;
 mod disk_layout;
 mod ensure;
+mod held;
 pub(crate) mod hidden_disks;
 mod keep_disks;
 mod loan;

@@ -519,6 +519,7 @@ pub struct CommissionOptions {
     /// Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter of the
     /// `smartctl-validate` script.
     #[wire("*")]
+    #[sensitive]
     pub parameters: BTreeMap<String, String>,
 }
 
@@ -535,6 +536,7 @@ pub struct TestOptions {
     /// Script parameters. For example, the key `smartctl-validate_storage` sets the `storage` parameter of the
     /// `smartctl-validate` script.
     #[wire("*")]
+    #[sensitive]
     pub parameters: BTreeMap<String, String>,
 }
 

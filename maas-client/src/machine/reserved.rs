@@ -10,6 +10,7 @@ use std::{
 
 use sdk_transport::{Error, ErrorKind};
 
+use super::held::HeldMachines;
 use super::hidden_disks::HiddenDisks;
 use super::{
     AllocateOptions, DeployCheck, DeployProblem, Machine, MachineFilter, Machines, ReleaseOptions,
@@ -147,7 +148,10 @@ impl Machines {
                 return Ok(machine);
             };
             if options.dry_run != Some(true) {
-                self.release_reserved(&machine, tag).await?;
+                let held = HeldMachines::new(&self.client);
+                held.add(&machine);
+                held.finish(self.release_reserved(&machine, tag).await)?;
+                held.remove(&machine);
             }
             if known.contains(tag) {
                 return Err(Error::new(

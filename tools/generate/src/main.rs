@@ -18,6 +18,7 @@ mod prose;
 mod schemas;
 mod shape;
 mod situations;
+mod type_families;
 
 use std::{
     error::Error,
@@ -75,6 +76,7 @@ fn generate_all_files(root: &Path) -> Result<Vec<GeneratedFile>, Box<dyn Error>>
     all.extend(golden::generate_files(root)?);
     all.push(situations::generate_file(root)?);
 
+    all.push(type_families::generate_file());
     all.sort_by(|a, b| a.path.cmp(&b.path));
     Ok(all)
 }

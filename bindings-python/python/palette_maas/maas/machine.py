@@ -5033,7 +5033,8 @@ class Machines(_borrow.Machines):
             Fails if fewer than `count` machines are deployed: with `NoMatchingMachineError` if no more machines are
                 available, `FailedStateError` if too many failed, or `TimeoutError` if they took too long. The error
                 details list the `machines` that remain Deployed, the number `missing`, the machines that `failed` (each
-                with a diagnosis) and those that were `skipped`.
+                with a diagnosis) and those that were `skipped`. `allocated` lists every machine that the call still
+                holds, including those that are deploying.
         """
         return self._client.invoke("Machines.deploy", {
             "count": count,
@@ -5091,7 +5092,8 @@ class Machines(_borrow.Machines):
 
         Raises:
             `NoMatchingMachineError` if no machine is available. `FailedStateError` if every attempt failed, or
-                `TimeoutError` if the attempts took too long. The error details contain a diagnosis of each attempt.
+                `TimeoutError` if the attempts took too long. The error details contain a diagnosis of each attempt,
+                whose `allocated` says whether the call still holds that machine.
         """
         return self._client.invoke("Machines.deploy_any", {
             "machines": machines,
@@ -6597,7 +6599,8 @@ class AsyncMachines(_borrow.AsyncMachines):
             Fails if fewer than `count` machines are deployed: with `NoMatchingMachineError` if no more machines are
                 available, `FailedStateError` if too many failed, or `TimeoutError` if they took too long. The error
                 details list the `machines` that remain Deployed, the number `missing`, the machines that `failed` (each
-                with a diagnosis) and those that were `skipped`.
+                with a diagnosis) and those that were `skipped`. `allocated` lists every machine that the call still
+                holds, including those that are deploying.
         """
         return await self._client.invoke("Machines.deploy", {
             "count": count,
@@ -6656,7 +6659,8 @@ class AsyncMachines(_borrow.AsyncMachines):
 
         Raises:
             `NoMatchingMachineError` if no machine is available. `FailedStateError` if every attempt failed, or
-                `TimeoutError` if the attempts took too long. The error details contain a diagnosis of each attempt.
+                `TimeoutError` if the attempts took too long. The error details contain a diagnosis of each attempt,
+                whose `allocated` says whether the call still holds that machine.
         """
         return await self._client.invoke("Machines.deploy_any", {
             "machines": machines,

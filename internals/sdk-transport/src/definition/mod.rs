@@ -19,6 +19,8 @@ mod resolve;
 mod schema;
 mod slot;
 
+#[doc(hidden)]
+pub use call_definitions::RedactedDebug;
 pub use call_definitions::{calls, model, open_enum, options};
 
 pub use answer::{Answer, Answered};

@@ -583,6 +583,14 @@ fn apply_spelling(spell: fn(&str) -> String, value: Value) -> Value {
     }
 }
 
+/// Returns whether the value is a serialized secret, which would overwrite the real one.
+fn is_masked(value: &Value) -> bool {
+    match value {
+        Value::Object(values) => values.values().any(is_masked),
+        value => value == crate::redact::MASK,
+    }
+}
+
 fn encode_as_type(
     kind: &Type,
     value: Value,
@@ -615,6 +623,13 @@ fn encode_as_type(
                 Err(_) => Err(place
                     .invalid_argument_error("is not a timestamp such as `2026-01-31T12:00:00Z`")),
             };
+        }
+        (Type::Secret | Type::Secrets, value) if is_masked(&value) => {
+            return Err(place
+                .invalid_argument_error("has the mask `***` in place of a secret")
+                .with_hint(
+                    "a secret is masked when it is serialized or printed; pass its exposed value",
+                ));
         }
         (Type::Secret, Value::String(text)) => {
             request.secrets.push(Secret::new(text.as_str()));

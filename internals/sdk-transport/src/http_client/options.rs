@@ -74,7 +74,12 @@ pub struct ClientOptions {
     pub wall_clock: Clock,
     /// A custom transport to use instead of the network, for example in tests.
     pub transport: Option<Arc<dyn Transport>>,
+    /// Innermost first.
+    #[doc(hidden)]
+    pub transport_wrappers: Vec<TransportWrapper>,
 }
+
+type TransportWrapper = Arc<dyn Fn(Arc<dyn Transport>) -> Arc<dyn Transport> + Send + Sync>;
 
 impl Default for ClientOptions {
     fn default() -> Self {
@@ -92,6 +97,7 @@ impl Default for ClientOptions {
             clock: Clock::system(),
             wall_clock: Clock::system(),
             transport: None,
+            transport_wrappers: Vec::new(),
         }
     }
 }

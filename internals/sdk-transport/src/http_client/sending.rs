@@ -202,7 +202,15 @@ impl HttpClient {
             );
             if let Err(error) = &result {
                 span.record("attempts", error.attempts());
-                tracing::debug!(parent: &span, code = error.code(), "call failed");
+            }
+            match &result {
+                // Callers also ask for an object to learn that it does not exist.
+                Err(error) if error.kind() != ErrorKind::NotFound => {
+                    tracing::debug!(parent: &span, code = error.code(), "call failed");
+                }
+                _ => {
+                    tracing::debug!(parent: &span, code = result.as_ref().err().map(Error::code), "call ended");
+                }
             }
             result
         })

@@ -127,6 +127,9 @@ impl fmt::Debug for Hooks {
 macro_rules! hook_setters {
     ($($(#[$doc:meta])* $name:ident: $hook:ident;)*) => {$(
         $(#[$doc])*
+        ///
+        /// To capture state, write `move |node| { let state = state.clone(); async move { … } }`. To return your own error,
+        /// pass its text to [`Error::new`].
         #[must_use]
         pub fn $name<W>(mut self, hook: impl Fn($crate::ObservedNode) -> W + Send + Sync + 'static) -> Self
         where

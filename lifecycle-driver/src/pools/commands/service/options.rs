@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use call_definitions::RedactedDebug;
 use call_definitions::{Setters, data};
 use lifecycle_core::{Owner, duration_text};
 use sdk_transport::write_escaped;
@@ -17,7 +18,7 @@ use crate::pools::store::service_annotation::JobSpec;
 use crate::{Problem, SavedPlan};
 
 /// Options for a rolling restart or rolling hardware tests.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
+#[derive(Clone, RedactedDebug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields)]
 #[non_exhaustive]
@@ -25,6 +26,7 @@ pub struct ServiceOptions {
     /// Names or tags of MAAS testing scripts to run. If empty, the machines are restarted.
     pub tests: Vec<String>,
     /// Script parameters, by script name: `{"firmware-r740": {"version": "2.19"}}`.
+    #[sensitive]
     pub parameters: BTreeMap<String, BTreeMap<String, String>>,
     /// Names of the pools to service. Default: all pools.
     pub pools: Vec<String>,

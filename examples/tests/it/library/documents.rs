@@ -1,0 +1,58 @@
+//! Every kind of document converts without loss, and prints no secret.
+
+use palette_maas::driver::{self, AnyDocument, DocumentSet};
+use palette_maas::lifecycle::spec;
+use palette_maas::pools::{PoolDriver, ServiceOptions};
+use serde_json::{Value, from_value, json};
+
+use super::{maas_builder, start};
+
+const SECRET: &str = "hunter2";
+
+fn fields(kind: &str) -> Value {
+    let fixture: Value = include_str!("../../../../tests/fixtures/sensitive-documents.json")
+        .parse()
+        .unwrap();
+    fixture["documents"][kind].clone()
+}
+
+#[test]
+fn every_kind_converts_and_hides_its_secrets() {
+    macro_rules! convert {
+        ($kind:literal, $name:ident) => {{
+            let read: driver::$name = from_value(fields($kind)).unwrap();
+            let plain = spec::$name::from(read.clone());
+            let written = json!(driver::$name::from(plain.clone()));
+            assert!(written.to_string().contains(SECRET));
+            assert_eq!(*from_value::<driver::$name>(written).unwrap(), plain);
+            assert!(!format!("{read:?}").contains(SECRET), "{read:#?}");
+            AnyDocument::from(plain)
+        }};
+    }
+
+    let set = DocumentSet::new([
+        convert!("cluster", ClusterDocument),
+        convert!("gateway", GatewayDocument),
+        convert!("pools", PoolsDocument),
+        convert!("profile", ProfileDocument),
+    ])
+    .unwrap();
+    assert_eq!(set.documents().len(), 4);
+    assert!(!format!("{set:#?}").contains(SECRET));
+}
+
+#[tokio::test(start_paused = true)]
+async fn plans_and_results_hide_user_data_and_test_parameters() {
+    let (servers, _connection) = start().await;
+    let driver = PoolDriver::new(maas_builder(&servers).build().unwrap());
+    let pools: driver::PoolsDocument = from_value(fields("pools")).unwrap();
+    let options: ServiceOptions =
+        from_value(json!({"parameters": {"fio": {"url": SECRET}}})).unwrap();
+
+    let printed = format!(
+        "{:?} {:?} {options:?}",
+        driver.preview(&pools).await.unwrap(),
+        driver.apply(&pools).await.unwrap()
+    );
+    assert!(!printed.contains(SECRET), "{printed}");
+}
