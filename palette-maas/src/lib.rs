@@ -25,7 +25,9 @@
 //! # Traits
 //!
 //! Every type in these families is `Clone`, `Debug`, `Send` and `Sync`. `Debug` hides credentials, user data, pack values
-//! and variables, whereas `Serialize` writes a document in full.
+//! and variables, whereas `Serialize` writes a document in full. A preview shows the changed pack values that its plan
+//! prints. Documents are equal only if their positions are too, so compare their `document` fields for the content. Other
+//! paths, such as that of a kubeconfig, start at the current directory once a document is converted or restored.
 //!
 //! | Family | Examples | Further traits |
 //! |---|---|---|

@@ -107,7 +107,7 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         if write is not None and not callable(write):
             raise errors.InvalidInputError("`write`: expected a function, such as `print`")
         if inspect.iscoroutinefunction(write):
-            raise errors.InvalidInputError("`write` is not awaited: pass a plain function, such as `queue.put_nowait`, or use `async for`")
+            raise errors.InvalidInputError("`write` is not awaited: pass a plain function, such as `queue.put_nowait`")
         self._write = write or _print_progress
         return self
 
@@ -226,8 +226,9 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
 
     async def _advance_async(self, position: int | None) -> dict[str, Any] | None:
         if self._outcome is None:
-            with self._running(is_reader=position is not None):
-                while (event := await self._native.next(True, position, position is not None and self._waiters > 0)) is not None:
+            is_reader = position is not None
+            with self._running(is_reader):
+                while (event := await self._native.next(True, position, is_reader and self._waiters > 0)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return self._receive(event)
                     self._hooks.begin(self._native, question)

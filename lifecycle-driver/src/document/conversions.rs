@@ -1,7 +1,10 @@
 //! Conversions between the documents that drivers take, and the plain documents of [`spec`].
 
+use std::ops::Deref;
+
 use lifecycle_core::spec::{self, tree::Positions};
-use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+use sdk_transport::Error;
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 use serde_json::Value;
 
 use super::GatewayFile;
@@ -36,24 +39,24 @@ impl From<spec::PoolsDocument> for PoolsSource {
 }
 
 macro_rules! conversions {
-    ($($file:ty => $plain:ty),*) => {$(
+    ($($file:ty => $plain:ty, $inline_files:expr);*) => {$(
         impl From<$plain> for AnyDocument {
             fn from(document: $plain) -> Self {
                 <$file>::from(document).into()
             }
         }
 
-        /// Relative paths in the result start at the current directory.
+        /// Includes the content of user data, values and manifest files. If one cannot be read, the paths stay.
         impl From<$file> for $plain {
             fn from(file: $file) -> Self {
-                file.document
+                $inline_files(&file).unwrap_or(file.document)
             }
         }
 
-        /// Writes the fields, without the file's positions and folder.
+        /// Writes the fields, with the content of user data, values and manifest files in place of their paths.
         impl Serialize for $file {
             fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-                self.document.serialize(serializer)
+                $inline_files(self).map_err(ser::Error::custom)?.serialize(serializer)
             }
         }
 
@@ -67,9 +70,18 @@ macro_rules! conversions {
     )*};
 }
 
-conversions!(
-    ClusterFile => spec::ClusterDocument,
-    GatewayFile => spec::GatewayDocument,
-    PoolsFile => spec::PoolsDocument,
-    ProfileFile => spec::ProfileDocument
-);
+/// A cluster has its values inline since it was parsed, and a gateway has none.
+#[allow(
+    clippy::unnecessary_wraps,
+    reason = "it stands in for functions that read files"
+)]
+fn already_inline<T: Clone>(file: &impl Deref<Target = T>) -> Result<T, Error> {
+    Ok(T::clone(file))
+}
+
+conversions! {
+    ClusterFile => spec::ClusterDocument, already_inline;
+    GatewayFile => spec::GatewayDocument, already_inline;
+    PoolsFile => spec::PoolsDocument, PoolsFile::with_inline_user_data;
+    ProfileFile => spec::ProfileDocument, ProfileFile::with_inline_files
+}

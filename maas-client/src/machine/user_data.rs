@@ -14,7 +14,7 @@ use serde_json::{Map, Value, json};
 
 use super::user_data_problems;
 
-/// User data for cloud-init or another first-boot tool. Prints as `***` because it may contain join tokens.
+/// User data for cloud-init or another first-boot tool. Prints and serializes as `***` because it may contain join tokens.
 ///
 /// Provide plain text or bytes. The client base64-encodes the data when it sends the request.
 #[derive(Clone, PartialEq, Eq, Default)]
@@ -102,6 +102,9 @@ impl Serialize for UserData {
 impl<'de> Deserialize<'de> for UserData {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         match Value::deserialize(deserializer)? {
+            Value::String(text) if text == MASK => Err(serde::de::Error::custom(
+                "found the mask `***` in place of user data; store the result of `expose`",
+            )),
             Value::String(text) => Ok(text.into()),
             value => value["base64"]
                 .as_str()

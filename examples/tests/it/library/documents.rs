@@ -56,3 +56,24 @@ async fn plans_and_results_hide_user_data_and_test_parameters() {
     );
     assert!(!printed.contains(SECRET), "{printed}");
 }
+
+#[test]
+fn converted_document_keeps_the_content_of_its_files() {
+    let folder = tempfile::tempdir().unwrap();
+    let content = "#cloud-config\npackages: [jq]\n";
+    std::fs::write(folder.path().join("data.yaml"), content).unwrap();
+    let file = folder.path().join("document.yaml").display().to_string();
+
+    let text =
+        "{name: lab, pools: [{name: web, size: 1, image: ubuntu/jammy, user_data: data.yaml}]}";
+    let pools = driver::PoolsDocument::parse(text, &file).unwrap();
+    assert_eq!(json!(pools)["pools"][0]["user_data"], content);
+    assert_eq!(
+        json!(pools),
+        json!(spec::PoolsDocument::from(pools.clone()))
+    );
+
+    let text = "{name: lab, version: 1.0.0, type: add-on, packs: [{name: nginx, version: 1.13.1, values: data.yaml}]}";
+    let profile = driver::ProfileDocument::parse(text, &file).unwrap();
+    assert_eq!(json!(profile)["packs"][0]["values"], content);
+}

@@ -1,6 +1,6 @@
 //! Values that a program has parsed or restored never do something else than they say.
 
-use palette_maas::maas::{AfterFailure, DeployAny, MachineUpdate, PowerParameters};
+use palette_maas::maas::{AfterFailure, DeployAny, MachineUpdate, PowerParameters, UserData};
 use palette_maas::palette::{CloudAccountOptions, ClusterState, MaasCredentials};
 use palette_maas::{ErrorKind, WaitOptions};
 use serde_json::{from_value, json};
@@ -18,6 +18,8 @@ async fn masked_secret_is_not_written_back() {
         .await
         .unwrap_err();
     assert!(error.message().contains("mask"), "{error}");
+
+    assert!(from_value::<UserData>(json!(UserData::from("#cloud-config"))).is_err());
 
     let account = CloudAccountOptions::new(
         "lab",
