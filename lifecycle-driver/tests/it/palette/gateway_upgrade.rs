@@ -148,6 +148,6 @@ async fn upgrade_without_a_spare_machine_starts_only_on_request_and_says_why_it_
     let mut upgrade = lab
         .driver
         .upgrade_gateway("north", &ApplyOptions::new().ignore_blockers(true));
-    pause_at_event(&mut upgrade, "spare").await;
+    pause_at_event(&mut upgrade, "not enough machines").await;
     pause_at_event(&mut upgrade, "waiting for the upgrade").await;
 }
