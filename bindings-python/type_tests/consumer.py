@@ -179,7 +179,7 @@ def pooled(client: maas.Client, later: maas.AsyncClient) -> None:
     assert_type(preview, pools.DeletionPreview)
     keeper.delete("lab", agreed=preview, timeout=60)
     keeper.delete("lab", agreed=preview.agreement)  # type: ignore[arg-type]
-    for event in keeper.watch("pools.yaml"):
+    for event in keeper.watch("pools.yaml"):  # pyright: ignore[reportDeprecated]
         print(event.at_ms)
     pools.AsyncPoolDriver(later, before_release=drain)
     pools.PoolDriver(client, is_ready=lambda machine: machine.nam)  # type: ignore[attr-defined]
@@ -189,7 +189,7 @@ def driven(machines: maas.Client, clusters_: palette.Client) -> None:
     document = driver.ClusterDocument.read("cluster.yaml")
     document.workers[0].size += 1
     assert_type(document.workers[0].machines.resource_pool, "str | None")  # type: ignore[assert-type]
-    with driver.Driver(machines, clusters_).create(document) as creation:
+    with driver.Driver(machines, clusters_).create(document) as creation:  # pyright: ignore[reportDeprecated]
         for event in creation:
             if event.kind == "progress":
                 assert_type(event.percent, int)
@@ -198,7 +198,7 @@ def driven(machines: maas.Client, clusters_: palette.Client) -> None:
             if event.kind == "progres":  # type: ignore[comparison-overlap]
                 print(event)
         assert_type(creation.result(), driver.CreatedCluster)
-    plan = driver.Driver(machines, clusters_).preview_update(document).plan
+    plan = driver.Driver(machines, clusters_).preview_update(document).plan  # pyright: ignore[reportDeprecated]
     assert_type(driver.Driver(machines, clusters_).preview(document).replaces, list[str])
     assert_type(driver.Driver(machines, clusters_).check(document), driver.Preflight)
     assert_type(driver.Driver(machines, clusters_).describe("edge-lab"), driver.ClusterDocument)
