@@ -9,7 +9,6 @@ use serde_json::Value;
 
 use super::GatewayFile;
 use crate::any::AnyDocument;
-use crate::pools::PoolsSource;
 use crate::{ClusterFile, PoolsFile, ProfileFile};
 
 impl From<spec::ClusterDocument> for ClusterFile {
@@ -29,12 +28,6 @@ impl From<spec::GatewayDocument> for GatewayFile {
             positions: Positions::default(),
             warnings: Vec::new(),
         }
-    }
-}
-
-impl From<spec::PoolsDocument> for PoolsSource {
-    fn from(document: spec::PoolsDocument) -> Self {
-        PoolsFile::from(document).into()
     }
 }
 

@@ -72,6 +72,12 @@ impl From<PoolsFile> for PoolsSource {
     }
 }
 
+impl From<lifecycle_core::spec::PoolsDocument> for PoolsSource {
+    fn from(document: lifecycle_core::spec::PoolsDocument) -> Self {
+        PoolsFile::from(document).into()
+    }
+}
+
 impl From<&PoolsFile> for PoolsSource {
     fn from(file: &PoolsFile) -> Self {
         file.clone().into()
