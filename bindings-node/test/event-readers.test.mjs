@@ -1,4 +1,4 @@
-// An operation's events reach each reader and the logger, whoever waits for the result.
+// An operation's events reach each reader and the logger, even while another task waits for the result.
 import assert from 'node:assert/strict';
 import { after, before, beforeEach, test } from 'node:test';
 

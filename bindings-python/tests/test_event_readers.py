@@ -1,4 +1,4 @@
-"""An operation's events reach each reader and the log, whoever waits for the result."""
+"""An operation's events reach each reader and the log, even while another task waits for the result."""
 
 import asyncio
 import logging
