@@ -29,6 +29,7 @@ struct StartOptions {
     tls: Option<bool>,
     healthy: Option<bool>,
     machines: Option<u16>,
+    maas_version: Option<String>,
 }
 
 impl StartOptions {
@@ -45,6 +46,9 @@ impl StartOptions {
             let time = Timestamp::from_millisecond(milliseconds)
                 .map_err(|_| Error::invalid_input("`startTime` is out of range"))?;
             builder = builder.start_time(time);
+        }
+        if let Some(version) = self.maas_version {
+            builder = builder.maas_version(version);
         }
         if self.tls == Some(true) {
             builder = builder.tls();

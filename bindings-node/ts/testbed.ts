@@ -32,6 +32,8 @@ export interface TestbedOptions {
   tls?: boolean | undefined;
   /** Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty. */
   healthy?: boolean | undefined;
+  /** MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0. Default: `'3.7'`. */
+  maasVersion?: string | undefined;
   /** Add Ready machines until the region has this many. Default: only the recorded machines. */
   machines?: number | undefined;
   /**

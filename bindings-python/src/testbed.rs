@@ -56,6 +56,7 @@ struct Start {
     tls: bool,
     healthy: bool,
     machines: usize,
+    maas_version: Option<String>,
 }
 
 impl Default for Start {
@@ -69,6 +70,7 @@ impl Default for Start {
             tls: false,
             healthy: false,
             machines: 0,
+            maas_version: None,
         }
     }
 }
@@ -100,6 +102,9 @@ fn start(py: Python<'_>, options: Option<&Bound<'_, PyDict>>) -> PyResult<Testbe
         .machines(start.machines);
     if let Some(time) = start_time {
         builder = builder.start_time(time);
+    }
+    if let Some(version) = start.maas_version {
+        builder = builder.maas_version(version);
     }
     if start.tls {
         builder = builder.tls();

@@ -278,7 +278,7 @@ export interface AllocateOptions {
   min_cpu?: number;
   /** Minimum memory that a machine must have, in MiB. */
   min_memory_mib?: number;
-  /** Minimum CPU speed that a machine must have, in MHz. */
+  /** Minimum CPU speed that a machine must have, in MHz. Requires version 3.3 or later. */
   min_cpu_speed_mhz?: number;
   /** Only machines that have all of these tags. */
   tags?: Many<string>;

@@ -269,10 +269,10 @@ export class Subnets extends Calls {
   }
 
   /**
-   * Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it existed.
-   * Requires an administrator.
+   * Deletes a subnet. Machines that are linked to it lose the link. Returns whether it existed. Requires an
+   * administrator.
    *
-   * @throws `BAD_REQUEST` if DHCP depends on the subnet and `force` is not set.
+   * @throws `BAD_REQUEST` if DHCP depends on the subnet, or if nodes use its addresses and `force` is not set.
    */
   async delete(
     subnet: number | string | Pick<Subnet, 'id'>,

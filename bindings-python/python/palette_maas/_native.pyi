@@ -276,6 +276,7 @@ def start(
     tls: bool = ...,
     healthy: bool = ...,
     machines: int = ...,
+    maas_version: str = ...,
 ) -> Testbed:
     """Starts the simulated servers on loopback. See `palette_maas.testbed.start()` for the arguments."""
 

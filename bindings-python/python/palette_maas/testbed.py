@@ -35,6 +35,7 @@ def start(
     tls: bool = False,
     healthy: bool = False,
     machines: int = 0,
+    maas_version: str = "3.7",
 ) -> Testbed:
     """Starts the simulated MAAS and Palette servers on loopback.
 
@@ -49,6 +50,7 @@ def start(
         tls: Serve HTTPS, with a certificate signed by the testbed's own CA.
         healthy: Make every simulated machine work. By default, `node22`, `node23` and `node24` are faulty.
         machines: Total number of machines. To reach this number, the simulator copies its built-in free machines.
+        maas_version: MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0.
     """
     servers = _native.start(
         speed=speed,
@@ -60,6 +62,7 @@ def start(
         tls=tls,
         healthy=healthy,
         machines=machines,
+        maas_version=maas_version,
     )
     _started.add(servers)
     return servers

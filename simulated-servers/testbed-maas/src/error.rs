@@ -44,6 +44,9 @@ pub enum TestbedError {
         "cannot write the simulator's temporary files: {0}; check that the temporary folder is writable"
     )]
     Files(std::io::Error),
+    /// The simulator cannot act as this MAAS version.
+    #[error("cannot simulate MAAS \"{0}\": choose 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0")]
+    UnknownVersion(String),
     /// The self-signed certificate could not be generated.
     #[error("cannot generate a certificate: {0}")]
     Tls(String),

@@ -10,6 +10,7 @@ use super::mac_address;
 use super::node::{Kind, Node};
 use super::reply::{HandlerResult, Reply};
 use super::state::State;
+use super::version::Version;
 use crate::clock::timestamp_from_micros;
 
 /// The levels by name, from the least to the most important.
@@ -83,7 +84,8 @@ impl State {
         } else {
             format!("({user}) - {comment}")
         };
-        self.log_event(at, Level::Debug, kind, &description, Some(user));
+        let user = Some(user).filter(|_| self.version > Version::V2_9);
+        self.log_event(at, Level::Debug, kind, &description, user);
     }
 
     /// Consumes an event ID, as MAAS does when it rolls back the event of a failed request.
@@ -170,12 +172,15 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
             .any(|(name, rank)| *name == event.level && rank >= threshold),
     };
     let owner = last_value(query, "owner");
+    let ignores_nodes = level == "AUDIT" && state.version <= Version::V3_2;
     let is_wanted = |event: &&Event| {
         // Deleting a node also deletes its events.
         let node = state.node_index(&event.node).map(|at| &state.nodes[at]);
         owner.is_none_or(|owner| event.username == owner)
             && is_wanted_level(event)
-            && node.is_some_and(|node| node.is_visible_to(user) && is_wanted_node(node))
+            && node.is_some_and(|node| {
+                ignores_nodes || node.is_visible_to(user) && is_wanted_node(node)
+            })
     };
 
     let matching = state.events.iter().filter(is_wanted);

@@ -9,11 +9,13 @@ mod clock;
 mod clone;
 mod commissioning;
 mod copied_machines;
+mod entitlements;
 mod error;
 mod event;
 mod fields;
 mod filter_value;
 mod form;
+mod groups;
 mod hardware;
 mod hardware_filter;
 mod hostname;
@@ -53,6 +55,7 @@ mod storage;
 mod summary;
 mod timings;
 mod version;
+mod version_differences;
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
@@ -262,8 +265,12 @@ impl Region {
             Arc::clone(&inner.rescheduled),
         );
         // This cannot fail, because `new` loaded the same inventory.
-        if let Ok(fresh) = fresh {
-            *inner.state.lock().unwrap_or_else(PoisonError::into_inner) = fresh;
+        if let Ok(mut fresh) = fresh {
+            let mut state = inner.state.lock().unwrap_or_else(PoisonError::into_inner);
+            fresh.initial_version = state.initial_version;
+            fresh.set_version(state.initial_version);
+            *state = fresh;
+            drop(state);
             inner.rescheduled.give();
         }
     }

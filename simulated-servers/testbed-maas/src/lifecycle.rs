@@ -17,6 +17,7 @@ use super::script_run::{COMMISSIONING, FAILED, INSTALLATION, PASSED, TESTING};
 use super::state::{State, TimerAction};
 use super::status::Status;
 use super::storage::issues::DeploymentTarget;
+use super::version::Version;
 
 /// The options of a deployment.
 #[derive(Clone, Debug, Default)]
@@ -234,6 +235,7 @@ impl State {
             system,
             series,
             is_arm64: node.text_field("architecture").starts_with("arm64/"),
+            checks_efi: self.version >= Version::V3_8,
             in_use: node.is_in_use(),
         });
         if ephemeral || issues.is_empty() {

@@ -4,6 +4,7 @@ use serde_json::{Map, Value, json};
 
 use super::call::{Call, parse_checkbox};
 use super::commissioning::{SkippedSteps, TestSelection, Testing, unknown_commissioning_script};
+use super::entitlements::DEPLOY_MACHINES;
 use super::fields::FormValidator;
 use super::lifecycle::DeployOptions;
 use super::machine_filter::{ConstraintPurpose, Constraints};
@@ -18,6 +19,7 @@ use super::reply::{HandlerResult, Reply};
 use super::script_run::RELEASE;
 use super::state::State;
 use super::status::Status;
+use super::version::Version;
 
 fn request_comment(call: &Call) -> &str {
     call.form.get("comment").unwrap_or_default()
@@ -54,7 +56,8 @@ fn requested_bridge_params(call: &Call) -> Result<Option<Map<String, Value>>, Re
 /// Handles `op=allocate`: allocates the free machine with the lowest cost that meets the constraints.
 pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let user = call.user()?.clone();
-    let constraints = Constraints::parse(state, &call.form.fields, ConstraintPurpose::Allocate)?;
+    let fields = state.version.read_filters(&call.form.fields)?;
+    let constraints = Constraints::parse(state, &fields, ConstraintPurpose::Allocate)?;
     let dry_run = call.form_flag("dry_run")?;
     let bridge = requested_bridge_params(call)?;
 
@@ -64,7 +67,10 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     let chosen = (0..state.nodes.len())
         .filter(|at| {
             let node = &state.nodes[*at];
-            node.status() == Status::Ready && node.is_visible_to(&user) && constraints.matches(node)
+            node.status() == Status::Ready
+                && node.is_visible_to(&user)
+                && user.is_entitled(DEPLOY_MACHINES, node.pool)
+                && constraints.matches(node)
         })
         .min_by(|a, b| cost(*a).total_cmp(&cost(*b)));
     let chosen = match call.form.get("system_id") {
@@ -72,7 +78,10 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
         _ => chosen,
     };
     let Some(at) = chosen else {
-        return Err(Reply::error(409, &no_match_message(call, &constraints)));
+        return Err(Reply::error(
+            409,
+            &no_match_message(state.version, call, &constraints),
+        ));
     };
 
     let mut by_type = constraints.constraints_by_type(&state.nodes[at]);
@@ -98,8 +107,10 @@ pub(crate) fn allocate(state: &mut State, call: &Call) -> HandlerResult {
     Ok(Reply::json(&answer))
 }
 
-fn no_match_message(call: &Call, constraints: &Constraints) -> String {
-    if let Some(system_id) = call.form.get("system_id") {
+fn no_match_message(version: Version, call: &Call, constraints: &Constraints) -> String {
+    if version > Version::V3_2
+        && let Some(system_id) = call.form.get("system_id")
+    {
         return format!("No machine with system ID {system_id} available.");
     }
     if constraints.resolved.is_empty() {
@@ -193,6 +204,23 @@ fn requested_erasure(call: &Call, scripts: &[&str]) -> Erasure {
     }
 }
 
+/// A method does not imply `erase`, and a setting supplies an omitted `quick_erase` (`release_or_erase`).
+fn erasure_up_to_3_4(state: &State, call: &Call) -> Result<Erasure, Reply> {
+    if !call.form_flag("erase")? {
+        return Ok(Erasure::None);
+    }
+
+    let is_quick = match call.form.get("quick_erase") {
+        Some(_) => call.form_flag("quick_erase")?,
+        None => state.setting("disk_erase_with_quick_erase") == true,
+    };
+    Ok(if is_quick || call.form_flag("secure_erase")? {
+        Erasure::Quick
+    } else {
+        Erasure::Full
+    })
+}
+
 /// Validates and returns the requested release scripts, as names or tags.
 fn requested_release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'c str>, Reply> {
     let mut fields = FormValidator::new(&call.form)?;
@@ -217,7 +245,11 @@ fn requested_release_scripts<'c>(state: &State, call: &'c Call) -> Result<Vec<&'
 pub(crate) fn release(state: &mut State, call: &Call, at: usize) -> HandlerResult {
     let user = call.user()?.name.clone();
     let scripts = requested_release_scripts(state, call)?;
-    let erasure = requested_erasure(call, &scripts);
+    let erasure = if state.version > Version::V3_4 {
+        requested_erasure(call, &scripts)
+    } else {
+        erasure_up_to_3_4(state, call)?
+    };
     if state.nodes[at].status().is_releasable() {
         vm_host::delete_hosts_on(state, at, is_checkbox_set(call, "force"))?;
     }
@@ -269,7 +301,7 @@ pub(crate) fn release_many(state: &mut State, call: &Call) -> HandlerResult {
     chosen.sort_unstable_by(|a, b| b.cmp(a));
     chosen.dedup();
     check_permission(state, &chosen, "release", |node| {
-        !node.bool_field("locked") && node.is_visible_to(&user)
+        !node.bool_field("locked") && node.is_editable_by(&user)
     })?;
 
     let wrong: Vec<String> = chosen
@@ -456,6 +488,7 @@ pub(crate) fn test_machine(state: &mut State, call: &Call, at: usize) -> Handler
         let message = "Unable to run destructive test while deployed!";
         return Err(Reply::field_error("__all__", message));
     }
+    state.check_no_power_action(at, "cycle")?;
     state.nodes[at].skipped.power = is_checkbox_set(call, "enable_ssh");
     state.begin_testing(at, &user, &tests);
     let answer = contact_bmc_or_revert(state, at, &user);

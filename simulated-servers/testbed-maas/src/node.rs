@@ -6,6 +6,7 @@ use std::collections::HashMap;
 use serde_json::{Map, Value};
 
 use super::commissioning::SkippedSteps;
+use super::entitlements::{EDIT_MACHINES, VIEW_MACHINES};
 use super::hardware::HardwareDisk;
 use super::network::Network;
 use super::node_device::PciDevice;
@@ -220,7 +221,12 @@ impl Node {
 
     /// Non-administrators see machines that are free or their own, and all controllers.
     pub(crate) fn is_visible_to(&self, user: &User) -> bool {
-        user.admin || self.owner().is_none_or(|owner| owner == user.name)
+        self.is_editable_by(user) || user.is_entitled(VIEW_MACHINES, self.pool)
+    }
+
+    pub(crate) fn is_editable_by(&self, user: &User) -> bool {
+        user.is_entitled(EDIT_MACHINES, self.pool)
+            || self.owner().is_none_or(|owner| owner == user.name)
     }
 
     /// Whether the power state that MAAS stores is `on`.

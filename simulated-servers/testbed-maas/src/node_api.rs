@@ -287,8 +287,14 @@ impl NodeEndpoint {
         }
 
         let permits = match self.permission {
-            Viewer => true,
-            User | Formatter => !node.bool_field("locked") && (user.admin || !node.is_controller()),
+            Viewer => !matches!(self.op, "lock" | "unlock") || node.is_editable_by(user),
+            User | Formatter => {
+                !node.bool_field("locked")
+                    && node.is_editable_by(user)
+                    && (user.admin || !node.is_controller())
+            }
+            // Reading needs only `admin_read`, which a lock does not affect.
+            Administrator if self.op == "power_parameters" => user.admin || is_own_device,
             Administrator => !node.bool_field("locked") && (user.admin || is_own_device),
         };
         if !permits {

@@ -54,7 +54,8 @@ fn node_list_response(state: &State, keep: impl Fn(&Node) -> bool) -> Reply {
 
 fn list(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     let user = call.user()?;
-    let constraints = Constraints::parse(state, &call.query, ConstraintPurpose::List)?;
+    let filters = state.version.read_filters(&call.query)?;
+    let constraints = Constraints::parse(state, &filters, ConstraintPurpose::List)?;
     Ok(node_list_response(state, |node| {
         kind.is_none_or(|kind| kind == node.kind)
             && node.is_visible_to(user)

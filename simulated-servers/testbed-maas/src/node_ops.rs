@@ -94,6 +94,7 @@ pub(crate) fn power_on(state: &mut State, call: &Call, at: usize) -> HandlerResu
         let is_ephemeral = node.bool_field("ephemeral_deploy");
         state.start_deployment(at, &user, is_ephemeral, comment)?;
     } else {
+        state.check_no_power_action(at, "on")?;
         // A machine that runs from memory is powered on by the deployment workflow, after the response.
         let redeploys = runs_from_memory(state, at);
         if redeploys {
@@ -128,6 +129,7 @@ pub(crate) fn power_off(state: &mut State, call: &Call, at: usize) -> HandlerRes
         return Ok(Reply::json(&Value::Null));
     }
     state.record_cut_for_power_off(at, call.form.get("stop_mode"));
+    state.begin_power_action(at);
     state.schedule(at, std::time::Duration::ZERO, TimerAction::PowerOff);
     node_response(state, at)
 }

@@ -91,7 +91,7 @@ impl Serialize for NodeView<'_> {
             let is_hidden = match name.as_str() {
                 "status" => !node.is_machine(),
                 "owner" | "status_message" => node.is_controller(),
-                _ => false,
+                name => !state.version.has_node_field(name),
             };
             if !is_hidden {
                 map.serialize_entry(name, value)?;
@@ -125,7 +125,9 @@ impl Serialize for NodeView<'_> {
 
         if !node.is_controller() {
             map.serialize_entry("owner_data", &node.annotations)?;
-            map.serialize_entry("workload_annotations", &node.annotations)?;
+            if state.version.has_node_field("workload_annotations") {
+                map.serialize_entry("workload_annotations", &node.annotations)?;
+            }
         }
         if node.is_machine() {
             let boot_interface = node.network.boot_interface();

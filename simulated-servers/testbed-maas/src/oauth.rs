@@ -7,6 +7,7 @@ use base64::engine::general_purpose::STANDARD;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use ring::hmac;
 
+use super::entitlements::Grant;
 use super::reply::Reply;
 
 /// Maximum age of a request's timestamp, in seconds. Any future timestamp is accepted.
@@ -16,7 +17,10 @@ const MAX_TIMESTAMP_AGE_SECS: i64 = 300;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct User {
     pub(crate) name: String,
+    /// Whether the user has an administrator's rights for the current request.
     pub(crate) admin: bool,
+    /// `None` before MAAS 3.8.
+    pub(crate) grants: Option<Vec<Grant>>,
 }
 
 /// A MAAS API key: consumer key, token key and token secret. The consumer secret is always empty.

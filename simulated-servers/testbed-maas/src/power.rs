@@ -6,7 +6,9 @@
 use std::time::Duration;
 
 use super::power_type;
+use super::reply::Reply;
 use super::state::{State, TimerAction};
+use super::version::Version;
 use crate::{Region, RegionError};
 
 /// A response extension that holds the hostname of a deployed machine that the request powered off without a shutdown.
@@ -21,6 +23,9 @@ const POWER_CYCLING_TYPES: [&str; 11] = [
     "amt", "apc", "dli", "eaton", "hmc", "ipmi", "msftocs", "mscm", "openbmc", "raritan", "redfish",
 ];
 
+/// Up to MAAS 3.4, a rack controller checks the result of a power action after 4, 12, 28 and 60 seconds.
+const POWER_CHECK_MICROS: i64 = 28_000_000;
+
 /// The actual state of a machine's BMC, which can differ from the state that MAAS stores.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Bmc {
@@ -30,9 +35,29 @@ pub(crate) struct Bmc {
     queried: i64,
     /// Whether the ephemeral test system has finished and is about to power off.
     is_shutting_down: bool,
+    /// When the rack controller sees that the last power-off has ended, in simulated microseconds.
+    busy_until: Option<i64>,
 }
 
 impl State {
+    pub(crate) fn begin_power_action(&mut self, at: usize) {
+        self.nodes[at].bmc.busy_until = Some(self.now.saturating_add(POWER_CHECK_MICROS));
+    }
+
+    /// Up to MAAS 3.4, a rack controller runs one power action at a time (`maybe_change_power_state`).
+    pub(crate) fn check_no_power_action(&self, at: usize, change: &str) -> Result<(), Reply> {
+        let node = &self.nodes[at];
+        if self.version > Version::V3_4 || node.bmc.busy_until <= Some(self.now) {
+            return Ok(());
+        }
+
+        let message = format!(
+            "Unable to change power state to '{change}' for node {}: another action is already in progress for that node.",
+            node.hostname()
+        );
+        Err(Reply::post_commit_error(503, &message))
+    }
+
     /// Handles a request to power off or power-cycle a machine. A running system loses power.
     pub(crate) fn cut_power(&mut self, at: usize) {
         let node = &self.nodes[at];

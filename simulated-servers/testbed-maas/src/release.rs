@@ -11,6 +11,7 @@ use super::reply::Reply;
 use super::script_run::{COMMISSIONING, PASSED, PENDING, RELEASE, Script, combined_status};
 use super::state::{State, TimerAction};
 use super::status::Status;
+use super::version::Version;
 
 /// The script that erases the disks.
 pub(crate) const WIPE_SCRIPT: &str = "wipe-disks";
@@ -65,6 +66,7 @@ impl State {
 
         let (erasure, lists_wipe_twice) = match self.erasure_required_by_region() {
             Erasure::None => (requested, false),
+            _ if self.version <= Version::V3_4 && requested != Erasure::None => (requested, false),
             forced => (forced, requested != Erasure::None),
         };
         let is_wanted = |script: &Script| match &*script.name {
@@ -190,6 +192,10 @@ impl State {
             self.schedule(device, Duration::ZERO, TimerAction::Removed);
         }
         let machine = &mut self.nodes[at];
+        if self.version <= Version::V3_4 {
+            machine.set("ephemeral_deploy", false);
+            machine.set("current_installation_result_id", Value::Null);
+        }
         machine.agent_name.clear();
         machine.vm_hosts.clear();
         machine.token = None;
@@ -252,6 +258,9 @@ impl State {
         self.log_user_event(at, "User marking node broken", user, comment);
         let old_status = self.nodes[at].status();
         self.nodes[at].set("error_description", comment);
+        if self.version <= Version::V3_4 {
+            self.nodes[at].set("owner", Value::Null);
+        }
         if !old_status.is_releasable() {
             self.set_status(at, Status::Broken);
             return Ok(());

@@ -13,7 +13,7 @@ use super::form::{Form, FormKind};
 use super::object::credential;
 use super::reply::{HandlerResult, Reply};
 use super::state::State;
-use super::{event, node_api, oauth, object, script_result, version};
+use super::{event, groups, node_api, oauth, object, script_result, version};
 
 const API_BASE_PATH: &str = "/MAAS/api/2.0/";
 /// The request size limits of the nginx reverse proxy.
@@ -65,24 +65,31 @@ const PATH_ALIASES: [(&str, &str); 3] = [
 ];
 
 /// Endpoints that the API description omits.
-const UNLISTED_ENDPOINTS: [(&str, &str); 2] = [
-    ("PUT", "/MAAS/api/2.0/boot-resources/{id}/upload/{file_id}/"),
-    ("GET", "/MAAS/api/2.0/images-sync-progress/"),
+const UNLISTED_ENDPOINTS: [(&str, &str, Option<&str>); 2] = [
+    (
+        "PUT",
+        "/MAAS/api/2.0/boot-resources/{id}/upload/{file_id}/",
+        None,
+    ),
+    ("GET", "/MAAS/api/2.0/images-sync-progress/", None),
 ];
 
 /// All routes: described endpoints, aliases and unlisted endpoints.
 static ROUTES: LazyLock<Vec<Endpoint>> = LazyLock::new(|| {
-    let unlisted = UNLISTED_ENDPOINTS.iter().map(|(method, path)| Endpoint {
-        resource: String::new(),
-        handler: String::new(),
-        login: true,
-        path: (*path).to_owned(),
-        params: Vec::new(),
-        method: (*method).to_owned(),
-        op: None,
-        restful: true,
-        action: String::new(),
-    });
+    let unlisted = UNLISTED_ENDPOINTS
+        .iter()
+        .chain(&groups::ENDPOINTS)
+        .map(|(method, path, op)| Endpoint {
+            resource: String::new(),
+            handler: String::new(),
+            login: true,
+            path: (*path).to_owned(),
+            params: Vec::new(),
+            method: (*method).to_owned(),
+            op: op.map(str::to_owned),
+            restful: true,
+            action: String::new(),
+        });
     let aliases = PATH_ALIASES.iter().flat_map(|(alias, path)| {
         ENDPOINTS
             .iter()
@@ -168,6 +175,10 @@ fn handle_api_request(
     let (endpoint_path, path_op) = split_op(path);
     let (template, arguments) =
         find_route(&endpoint_path).ok_or_else(|| Reply::unknown_endpoint(path))?;
+    let short = template.strip_prefix(API_BASE_PATH).unwrap_or(template);
+    if !state.version.has_path(short) {
+        return Err(Reply::unknown_endpoint(path));
+    }
     let query: Vec<(String, String)> = url::form_urlencoded::parse(raw_query.as_bytes())
         .into_owned()
         .collect();
@@ -203,6 +214,7 @@ fn handle_api_request(
     )?
     .map(|key| key.user.clone());
     let user = key.and_then(|name| state.user(&name));
+    let user = user.map(|user| state.entitle(user, short, method, &arguments));
 
     let of_path = || ROUTES.iter().filter(|endpoint| endpoint.path == template);
     let has_anonymous = of_path().any(|endpoint| !endpoint.login);
@@ -232,7 +244,7 @@ fn handle_api_request(
     let op = op.filter(|op| !op.is_empty());
     let known = of_path()
         .any(|endpoint| endpoint.login == login && endpoint.method == method && endpoint.op == op);
-    if !known {
+    if !known || !state.version.has_operation(op.as_deref()) {
         let op = op.as_deref().unwrap_or("None");
         return Err(Reply::error(
             400,
@@ -254,10 +266,11 @@ fn handle_api_request(
         form,
         user,
     };
-    let short = template.strip_prefix(API_BASE_PATH).unwrap_or(template);
-    version::reject_removed_endpoints(state, &call, short)?;
-    let reply = dispatch(state, &call, short, method, op.as_deref())?;
-    apply_format_and_callback(reply, &call)
+    state.version.reject_removed_features(&call, short)?;
+    match dispatch(state, &call, short, method, op.as_deref()) {
+        Ok(reply) => apply_format_and_callback(state.version.adapt_response(short, reply), &call),
+        Err(reply) => Err(state.explain_denial(short, method, state.version.adapt_error(reply))),
+    }
 }
 
 /// Applies the `format` and `callback` query parameters, which all endpoints accept.
@@ -286,6 +299,11 @@ fn dispatch(
         ("events/", "GET", Some("query")) => event::query_events(state, call),
         ("installation-results/" | "commissioning-results/", "GET", None) => {
             script_result::list_legacy_results(state, call)
+        }
+        ("groups/" | "groups/{id}/", ..) => groups::dispatch(state, call, method, op),
+        ("subnets/{id}/", "DELETE", None) => {
+            object::subnet::check_unused(state, call)?;
+            object::dispatch(state, call, path, method, op)
         }
         _ if NODE_COLLECTIONS
             .iter()

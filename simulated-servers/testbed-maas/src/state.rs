@@ -8,6 +8,7 @@ use std::time::Duration;
 use serde_json::{Map, Value, json};
 
 use super::event::Event;
+use super::groups::Groups;
 use super::node::{HardwareFault, Kind, Node, Nodes};
 use super::node_form::default_node_fields;
 use super::oauth::{ApiKey, Nonces, User};
@@ -20,6 +21,7 @@ use super::script_run::Script;
 use super::sequence::Sequences;
 use super::status::Status;
 use super::storage::BlockDevice;
+use super::version::Version;
 use super::{Beginning, ChangePublisher, Timings, recorded};
 use crate::{Notice, TestbedError};
 
@@ -117,8 +119,10 @@ pub(crate) struct State {
     pub(crate) power_cut: Option<PowerCut>,
     /// The number of nodes in all responses so far.
     pub(crate) serialized_nodes: std::cell::Cell<u64>,
-    /// Whether the region runs MAAS 4, which has no VM hosts.
-    pub(crate) is_maas_4: bool,
+    pub(crate) version: Version,
+    /// The version after a reset.
+    pub(crate) initial_version: Version,
+    pub(crate) groups: Groups,
     /// Keyed by hostname.
     pub(crate) failing_tests: HashMap<String, Vec<FailingTest>>,
     pub(crate) rng: fastrand::Rng,
@@ -262,7 +266,9 @@ impl State {
             slow_starts: HashMap::new(),
             power_cut: None,
             serialized_nodes: 0.into(),
-            is_maas_4: false,
+            version: Version::default(),
+            initial_version: Version::default(),
+            groups: Groups::default(),
             failing_tests: HashMap::new(),
             rng: fastrand::Rng::with_seed(beginning.seed),
             initial_uris: HashSet::new(),
@@ -374,6 +380,7 @@ impl State {
             .map(|user| User {
                 name: name.to_owned(),
                 admin: user["is_superuser"] == true,
+                grants: None,
             })
     }
 

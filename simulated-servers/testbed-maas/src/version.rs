@@ -8,7 +8,51 @@ use super::call::Call;
 use super::reply::{API_HASH, HandlerResult, Reply};
 use super::route::ENDPOINTS;
 use super::state::State;
-use crate::Region;
+use crate::{Region, TestbedError};
+
+/// A MAAS version that the simulator can act as.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Version {
+    V2_9,
+    V3_2,
+    V3_4,
+    #[default]
+    V3_7,
+    V3_8,
+    V4_0,
+}
+
+impl Version {
+    /// Accepts a series such as `3.4`, or the release that stands for it.
+    fn parse(text: &str) -> Option<Self> {
+        let all = [
+            Self::V2_9,
+            Self::V3_2,
+            Self::V3_4,
+            Self::V3_7,
+            Self::V3_8,
+            Self::V4_0,
+        ];
+        all.into_iter().find(|version| {
+            let release = version.release();
+            release == text
+                || release
+                    .rsplit_once('.')
+                    .is_some_and(|(series, _)| series == text)
+        })
+    }
+
+    const fn release(self) -> &'static str {
+        match self {
+            Self::V2_9 => "2.9.3",
+            Self::V3_2 => "3.2.10",
+            Self::V3_4 => "3.4.10",
+            Self::V3_7 => "3.7.3",
+            Self::V3_8 => "3.8.0",
+            Self::V4_0 => "4.0.0",
+        }
+    }
+}
 
 static VERSION: LazyLock<Value> = LazyLock::new(|| {
     serde_json::from_str(include_str!("../inventory/version.json")).unwrap_or_default()
@@ -17,46 +61,34 @@ static VERSION: LazyLock<Value> = LazyLock::new(|| {
 /// `GET version/`
 pub(crate) fn read(state: &State, _call: &Call) -> HandlerResult {
     let mut version = VERSION.clone();
-    if state.is_maas_4 {
-        version["version"] = "4.0.0".into();
-    }
+    version["version"] = state.version.release().into();
     Ok(Reply::public_json(&version))
-}
-
-/// Rejects requests for features that MAAS removes after 3.8 (`api/gone.py` and `api/machines.py` on its main branch).
-/// `path` is relative to the API root.
-pub(crate) fn reject_removed_endpoints(
-    state: &State,
-    call: &Call,
-    path: &str,
-) -> Result<(), Reply> {
-    const REMOVED_PATHS: [&str; 3] = ["pods/", "vm-hosts/", "vm-clusters/"];
-    if !state.is_maas_4 {
-        return Ok(());
-    }
-    if REMOVED_PATHS
-        .iter()
-        .any(|removed| path.starts_with(removed))
-    {
-        return Err(Reply::error(
-            410,
-            "VM host (KVM) support has been removed from MAAS.",
-        ));
-    }
-    for flag in ["install_kvm", "register_vmhost"] {
-        if call.form_flag(flag)? {
-            let message = format!("Support for {flag} allocation parameter has been removed.");
-            return Err(Reply::error(400, &message));
-        }
-    }
-    Ok(())
 }
 
 impl Region {
     /// Makes the region behave like MAAS after 3.8 until it is reset: it reports version 4.0.0 and responds with 410 to
     /// requests for VM hosts.
     pub fn upgrade_to_maas_4(&self) {
-        self.state().is_maas_4 = true;
+        self.state().set_version(Version::V4_0);
+    }
+
+    /// Makes the region behave like this MAAS version, also after a reset. Its objects stay, as in an upgrade.
+    #[doc(hidden)]
+    pub fn set_version(&self, version: &str) -> Result<(), TestbedError> {
+        let version = Version::parse(version)
+            .ok_or_else(|| TestbedError::UnknownVersion(version.to_owned()))?;
+        let mut state = self.state();
+        state.initial_version = version;
+        state.set_version(version);
+        Ok(())
+    }
+}
+
+impl State {
+    pub(crate) fn set_version(&mut self, version: Version) {
+        self.version = version;
+        // The cached JSON of a node has the fields of one version.
+        self.store.changes += 1;
     }
 }
 

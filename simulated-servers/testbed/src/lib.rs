@@ -83,6 +83,7 @@ pub struct TestbedBuilder {
     is_in_process: bool,
     tls: bool,
     healthy: bool,
+    maas_version: Option<String>,
     machines: usize,
     timings: Timings,
     objects: serde_json::Map<String, serde_json::Value>,
@@ -159,6 +160,13 @@ impl TestbedBuilder {
         self
     }
 
+    /// Sets the MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0. Default: 3.7.
+    #[must_use]
+    pub fn maas_version(mut self, version: impl Into<String>) -> Self {
+        self.maas_version = Some(version.into());
+        self
+    }
+
     /// Sets the total number of simulated machines, by adding copies of the free machines in the built-in inventory. By
     /// default, the region has only the built-in machines.
     #[must_use]
@@ -229,6 +237,7 @@ impl TestbedBuilder {
     ///
     /// - The speed is not a positive number, or is combined with virtual time.
     /// - There are too many machines.
+    /// - The MAAS version cannot be simulated.
     /// - The port is in use.
     /// - The certificate cannot be generated.
     /// - A path passed to [`objects`](Self::objects) is not a MAAS list endpoint.
@@ -280,6 +289,9 @@ impl TestbedBuilder {
                     region: self.region,
                 },
             )?;
+            if let Some(version) = &self.maas_version {
+                region.set_version(version)?;
+            }
             region.run_timers(&tasks, &stop);
             let palette = Palette::new(PaletteContext {
                 region: region.clone(),
@@ -408,6 +420,7 @@ impl Testbed {
             is_in_process: false,
             tls: false,
             healthy: false,
+            maas_version: None,
             machines: 0,
             timings: Timings::default(),
             objects: serde_json::Map::new(),

@@ -45,6 +45,9 @@ struct Arguments {
     /// Start without the recorded faults: all machines work, the rack controller can serve DHCP, and a boot source exists
     #[arg(long)]
     healthy: bool,
+    /// MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0
+    #[arg(long, default_value = "3.7", value_name = "VERSION")]
+    maas_version: String,
     /// Start with the simulated clock paused
     #[arg(long)]
     paused: bool,
@@ -85,6 +88,7 @@ async fn main() -> ExitCode {
         .seed(arguments.seed)
         .machines(arguments.machines)
         .healthy(arguments.healthy)
+        .maas_version(arguments.maas_version)
         .paused(arguments.paused);
     if arguments.tls {
         builder = builder.tls();

@@ -4590,7 +4590,7 @@ class Machines(_borrow.Machines):
             architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
             min_cpu: Minimum number of CPU cores that a machine must have.
             min_memory_mib: Minimum memory that a machine must have, in MiB.
-            min_cpu_speed_mhz: Minimum CPU speed that a machine must have, in MHz.
+            min_cpu_speed_mhz: Minimum CPU speed that a machine must have, in MHz. Requires version 3.3 or later.
             tags: Only machines that have all of these tags.
             not_tags: Excludes machines that have any of these tags.
             zone: Only machines in one of these availability zones.
@@ -6155,7 +6155,7 @@ class AsyncMachines(_borrow.AsyncMachines):
             architecture: Only machines with one of these architectures, such as `amd64` or `amd64/generic`.
             min_cpu: Minimum number of CPU cores that a machine must have.
             min_memory_mib: Minimum memory that a machine must have, in MiB.
-            min_cpu_speed_mhz: Minimum CPU speed that a machine must have, in MHz.
+            min_cpu_speed_mhz: Minimum CPU speed that a machine must have, in MHz. Requires version 3.3 or later.
             tags: Only machines that have all of these tags.
             not_tags: Excludes machines that have any of these tags.
             zone: Only machines in one of these availability zones.

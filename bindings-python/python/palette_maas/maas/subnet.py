@@ -454,14 +454,14 @@ class Subnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it
-        existed. Requires an administrator.
+        """Deletes a subnet. Machines that are linked to it lose the link. Returns whether it existed. Requires an
+        administrator.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if DHCP depends on the subnet and `force` is not set.
+            `BadRequestError` if DHCP depends on the subnet, or if nodes use its addresses and `force` is not set.
         """
         return self._client.invoke("Subnets.delete", {"subnet": subnet, "force": force}, timeout)
 
@@ -706,14 +706,14 @@ class AsyncSubnets(Calls):
         *,
         timeout: float | timedelta | None = None,
     ) -> bool:
-        """Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it
-        existed. Requires an administrator.
+        """Deletes a subnet. Machines that are linked to it lose the link. Returns whether it existed. Requires an
+        administrator.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
         Raises:
-            `BadRequestError` if DHCP depends on the subnet and `force` is not set.
+            `BadRequestError` if DHCP depends on the subnet, or if nodes use its addresses and `force` is not set.
         """
         return await self._client.invoke("Subnets.delete", {"subnet": subnet, "force": force}, timeout)
 

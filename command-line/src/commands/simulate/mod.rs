@@ -48,6 +48,9 @@ pub(crate) struct SimulateArguments {
     /// Add machines until the region has COUNT (maximum: 25000)
     #[arg(long, default_value_t = 0, hide_default_value = true, value_name = "COUNT", help_heading = SIMULATION)]
     machines: usize,
+    /// MAAS version to simulate: 2.9, 3.2, 3.4, 3.7, 3.8 or 4.0
+    #[arg(long, default_value = "3.7", value_name = "VERSION", help_heading = SIMULATION)]
+    maas_version: String,
     /// Load a region snapshot that `twin save` wrote
     #[arg(long, value_name = "FILE", help_heading = SIMULATION)]
     like: Option<PathBuf>,
@@ -141,6 +144,7 @@ async fn start_simulator(arguments: &SimulateArguments) -> Result<(Testbed, Vari
         .virtual_time(arguments.virtual_time)
         .seed(arguments.seed)
         .machines(arguments.machines)
+        .maas_version(&arguments.maas_version)
         .healthy(true);
     if arguments.tls {
         builder = builder.tls();
@@ -216,6 +220,7 @@ async fn start_in_background(
         format!("--port={}", arguments.port),
         format!("--seed={}", arguments.seed),
         format!("--machines={}", arguments.machines),
+        format!("--maas-version={}", arguments.maas_version),
     ];
     let mut words = first.to_vec();
     words.extend(["simulate".into(), "--answer".into(), file.clone().into()]);

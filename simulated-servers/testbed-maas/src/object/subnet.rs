@@ -15,9 +15,11 @@ use super::placement::remove_subnet_links;
 use super::ranges::{self, UsageScope, subnet_network, to_ip};
 use super::{ObjectDraft, create_from_fields, render_object};
 use crate::call::{Call, last_value};
+use crate::network::LinkMode;
 use crate::reply::{HandlerResult, Reply};
 use crate::state::is_number;
 use crate::state::{State, array_items, equals_parsed_integer};
+use crate::version::Version;
 
 pub(crate) static SUBNET: Kind = Kind {
     find: Some(find_subnet_index),
@@ -500,4 +502,23 @@ pub(crate) fn ip_addresses(state: &mut State, call: &Call, place: usize) -> Hand
         with_username,
         with_summary,
     )))
+}
+
+/// From 3.7 on, MAAS deletes a subnet whose addresses nodes use only with `force` (`Subnet.delete`).
+pub(crate) fn check_unused(state: &State, call: &Call) -> Result<(), Reply> {
+    let Some(index) = find_subnet_index(state, call.path_id()) else {
+        return Ok(());
+    };
+    if state.version < Version::V3_7 || !call.user()?.admin || call.query_flag("force")? {
+        return Ok(());
+    }
+
+    let id = state.objects_of(&SUBNET)[index]["id"].as_u64();
+    let mut links = state.nodes.iter().flat_map(|node| node.network.links());
+    if links.any(|link| link.subnet == id && link.address.is_some() && link.mode != LinkMode::Dhcp)
+    {
+        let message = "Cannot delete a subnet that has IP addresses in use by nodes. (Use the 'force' parameter to override.)";
+        return Err(Reply::error(400, message));
+    }
+    Ok(())
 }

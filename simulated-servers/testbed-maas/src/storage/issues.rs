@@ -10,6 +10,8 @@ pub(crate) struct DeploymentTarget<'a> {
     pub(crate) system: &'a str,
     pub(crate) series: &'a str,
     pub(crate) is_arm64: bool,
+    /// Whether a UEFI machine needs `/boot/efi`.
+    pub(crate) checks_efi: bool,
     /// Whether the machine is in use, so that its acquired file systems apply.
     pub(crate) in_use: bool,
 }
@@ -94,6 +96,10 @@ impl Storage {
             (
                 mounted("/").next().is_none(),
                 "Mount the root '/' filesystem to be able to deploy this node.".to_owned(),
+            ),
+            (
+                what.checks_efi && self.firmware == Firmware::Uefi && mounted("/boot/efi").next().is_none(),
+                "UEFI system requires a /boot/efi filesystem. Please configure /boot/efi to proceed.".to_owned(),
             ),
             (
                 mounted("/").any(|on_bcache| on_bcache) && !has_boot,

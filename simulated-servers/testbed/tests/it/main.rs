@@ -30,6 +30,7 @@ mod subnets;
 mod users;
 #[path = "../../../../tests/support/vendor_specs.rs"]
 mod vendor_specs;
+mod versions;
 mod vm_hosts;
 
 #[global_allocator]
