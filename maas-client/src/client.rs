@@ -1,10 +1,10 @@
 //! The MAAS client and its builder.
 
 use std::{
-    collections::HashMap,
+    collections::{HashMap, HashSet},
     fmt,
     sync::{
-        Arc, Mutex, OnceLock, PoisonError,
+        Arc, Mutex, PoisonError,
         atomic::{AtomicU64, Ordering},
     },
     time::Duration,
@@ -32,15 +32,16 @@ use crate::{
     ApiKey,
     address::parse_api_base_url,
     auth::MaasService,
+    compatibility::{self, Feature, Requirement},
     failure::is_gone,
     feed::StatusChangeFeed,
     form::Fields,
-    ignored_options::by_response,
+    ignored_options::{by_lookup, by_response},
     machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
     missing_nodes,
     node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
     request::{self, Anonymous, Body, build_http_request},
-    version,
+    version::VersionCache,
 };
 
 /// The operation name for raw requests to a caller-supplied path.
@@ -72,13 +73,14 @@ pub struct Client {
     http: HttpClient,
     base: Arc<Url>,
     /// The MAAS version, fetched on first use.
-    version: Arc<OnceLock<Option<(u32, u32)>>>,
+    version: Arc<VersionCache>,
     feed: Arc<StatusChangeFeed>,
     watches: Arc<WatchStore>,
     no_match_cache: Arc<NoMatchCache>,
     reserved_tags: Arc<ReservedTagCache>,
     remembered: NameCache,
     for_people: bool,
+    warns_of_removals: bool,
 }
 
 /// The state of each watch between polls, keyed by its next-page token.
@@ -288,22 +290,28 @@ impl Client {
 
         let limits =
             definition.limits(|name| given.values().get(name).is_some_and(|v| !v.is_null()));
-        let several = version::find_multi_value_filter(definition, given.values());
+        let requirement = Requirement::of(definition, &given);
         let Some(mut request) = definition.request(operation, given)? else {
             return Ok(None);
         };
 
-        if (!limits.is_empty() || several.is_some())
-            && let Some(server) = self.known_version().await
+        let with_operation = |error: Error| error.with_operation(definition.name);
+        if let Some(requirement) = requirement {
+            requirement
+                .check(self.server_version().await?)
+                .map_err(with_operation)?;
+        }
+        if !limits.is_empty()
+            && let Some(server) = self
+                .server_version()
+                .await
+                .unwrap_or_default()
+                .major_minor()
         {
-            version::check_version_support(&limits, server)
-                .and_then(|()| {
-                    several.map_or(Ok(()), |name| {
-                        version::check_multi_value_support(name, server)
-                    })
-                })
-                .map_err(|error| error.with_operation(definition.name))?;
-            version::warn_of_upcoming_removal(definition.name, &limits, server);
+            compatibility::check_version_support(&limits, server).map_err(with_operation)?;
+            if self.warns_of_removals {
+                compatibility::warn_of_upcoming_removal(definition.name, &limits, server);
+            }
         }
 
         for secret in request.secrets.drain(..) {
@@ -344,8 +352,61 @@ impl Client {
         }
     }
 
-    /// Sends a call that returns a list.
+    /// Sends a call that returns a list. If MAAS would use only one value of a filter, sends a request for each value.
     async fn execute_list<T: Send>(
+        &self,
+        definition: &'static Definition,
+        given: CallArgs,
+        read: impl Fn(usize, &[u8]) -> Result<T, Error> + Send + Sync,
+    ) -> Result<List<T>, Error> {
+        #[derive(serde::Deserialize)]
+        struct NodeKey {
+            system_id: String,
+        }
+
+        // Single values are right for every version, including one that cannot be read now.
+        let must_split = compatibility::has_multi_value_filter(definition, &given)
+            && !self
+                .has_feature(Feature::MultiValueFilters)
+                .await
+                .unwrap_or(false);
+        let requests = if must_split {
+            // An error names the position of an invalid value among all values.
+            NameResolver::new(self, definition, given.clone()).await?;
+            compatibility::split_filters(&given)
+        } else {
+            vec![given]
+        };
+        let read_with_key = |index, text: &[u8]| {
+            let key = must_split.then(|| serde_json::from_slice::<NodeKey>(text).ok());
+            Ok((key.flatten(), read(index, text)?))
+        };
+
+        let mut items = Vec::new();
+        let mut unreadable = Vec::new();
+        // A node that changes between two requests can be in both responses.
+        let mut seen = HashSet::new();
+        for request in requests {
+            let list = self
+                .request_list(definition, request, read_with_key)
+                .await?;
+            unreadable.extend_from_slice(list.unreadable());
+
+            let new = list.into_items().into_iter().filter_map(|(key, item)| {
+                key.is_none_or(|key| seen.insert(key.system_id))
+                    .then_some(item)
+            });
+            // Collecting reuses the memory of the response, which can be large.
+            if items.is_empty() {
+                items = new.collect();
+            } else {
+                items.extend(new);
+            }
+        }
+        Ok(List::new(items, unreadable))
+    }
+
+    async fn request_list<T: Send>(
         &self,
         definition: &'static Definition,
         given: CallArgs,
@@ -395,6 +456,10 @@ impl Client {
                 "the call has no HTTP request defined",
             ));
         };
+
+        if definition.name == "subnet.delete" {
+            Box::pin(by_lookup::check_subnet_deletion(self, &given)).await?;
+        }
 
         let unverified = by_response::options_to_verify(definition.name, given.values());
         let (http, call, answer) = match self.execute(definition, given).await {
@@ -493,18 +558,18 @@ impl Client {
         serde_json::to_vec(&object).ok().map(Bytes::from)
     }
 
-    /// The cached MAAS version, or `None` if it is unavailable.
-    pub(crate) async fn known_version(&self) -> Option<(u32, u32)> {
-        if let Some(known) = self.version.get() {
-            return *known;
+    pub(crate) fn version_cache(&self) -> &VersionCache {
+        &self.version
+    }
+
+    /// Returns a client for calls that the user has not made, and whose removal from MAAS the caller handles.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_removal_warnings(&self) -> Self {
+        Self {
+            warns_of_removals: false,
+            ..self.clone()
         }
-        // Boxed because of recursion: the version request also goes through `prepare`.
-        let answer = Box::pin(self.version()).await;
-        if answer.as_ref().is_err_and(Error::is_retryable) {
-            return None;
-        }
-        let version = answer.ok().and_then(|version| version.major_minor());
-        *self.version.get_or_init(|| version)
     }
 
     /// Sends a call whose response is not JSON.
@@ -681,7 +746,9 @@ impl Api for Client {
         ];
         let subject = error.message().strip_prefix("No ");
         missing_nodes::is_unknown_nodes_error(error)
-            || error.message().starts_with("Unknown machine(s)")
+            // MAAS 2.9 does not say what is missing.
+            || error.message() == "Not Found"
+|| error.message().starts_with("Unknown machine(s)")
             || error.message().ends_with("objects match the given query.")
             || subject.is_some_and(|subject| {
                 kinds
@@ -848,6 +915,7 @@ impl ClientBuilder {
             reserved_tags: Arc::default(),
             remembered: NameCache::default(),
             for_people: false,
+            warns_of_removals: true,
         })
     }
 }

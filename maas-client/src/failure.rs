@@ -48,6 +48,13 @@ pub(crate) fn classify(call: &Call, response: &Response<Bytes>) -> Failure {
             body.to_failure(ErrorKind::RateLimited, "too many requests"),
             Retryability::NotCarriedOut,
         ),
+        503 if body.text().contains(POWER_ACTION_IN_PROGRESS) => with_hint(
+            body.to_failure(
+                ErrorKind::Unavailable,
+                "another power action is in progress",
+            ),
+            "try again in a minute, when the rack controller has seen the earlier power action end",
+        ),
         503 if has_retry_after => with_retry(
             body.to_failure(ErrorKind::Unavailable, "MAAS is temporarily unavailable"),
             Retryability::NotCarriedOut,
@@ -277,6 +284,10 @@ fn classify_forbidden(call: &Call, body: &ErrorBody) -> Failure {
             "unlock the machine if it is locked, or use the API key of its owner or an administrator",
         ),
         ErrorBody::Empty => with_hint(failure, ADMINISTRATOR_HINT),
+        ErrorBody::Text(text) if text.contains("should have permission") => with_hint(
+            failure,
+            "ask a MAAS administrator to grant this entitlement to one of your groups",
+        ),
         ErrorBody::Text(text) if text.contains("reserved for admin") => {
             with_hint(failure, ADMINISTRATOR_HINT)
         }
@@ -341,6 +352,16 @@ pub fn is_gone(error: &Error) -> bool {
         .iter()
         .any(|words| error.message().starts_with(words));
     error.kind() == ErrorKind::NotFound && !is_path
+}
+
+const POWER_ACTION_IN_PROGRESS: &str = "another action is already in progress";
+
+/// Returns whether a rack controller has not yet seen the previous power action end, so that the request had no effect.
+///
+/// Up to MAAS 3.4, that can take half a minute after the BMC reports the new state.
+#[must_use]
+pub fn is_power_action_in_progress(error: &Error) -> bool {
+    error.status() == Some(503) && error.message().contains(POWER_ACTION_IN_PROGRESS)
 }
 
 fn classify_conflict(body: &ErrorBody, has_retry_after: bool) -> Failure {

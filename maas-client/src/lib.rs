@@ -89,6 +89,8 @@ mod address;
 mod any_call;
 mod auth;
 mod client;
+#[doc(hidden)]
+pub mod compatibility;
 mod constraint;
 mod failure;
 mod feed;
@@ -99,6 +101,8 @@ mod option_names;
 #[doc(hidden)]
 pub mod properties;
 mod request;
+#[doc(hidden)]
+pub mod rights;
 mod upload;
 mod url_batches;
 
@@ -163,6 +167,8 @@ pub use any_call::AnyCall;
 pub use client::{Client, ClientBuilder};
 pub use constraint::{DiskConstraint, InterfaceConstraint};
 pub use failure::is_gone;
+#[doc(hidden)]
+pub use failure::is_power_action_in_progress;
 #[doc(hidden)]
 pub use machine::hidden_disks::{
     DiskRecords, HiddenDisks, disks_lost_on_release, region_may_erase,

@@ -350,10 +350,11 @@ impl Subnets {
         options: &UpdateSubnet,
     ) -> Result<Subnet, Error>;
 
-    /// Deletes a subnet, even if machines are linked to it. Those machines lose the subnet. Returns whether it existed.
+    /// Deletes a subnet. Machines that are linked to it lose the link. Returns whether it existed.
     ///
     /// # Errors
-    /// [`BadRequest`](crate::ErrorKind::BadRequest) if DHCP depends on the subnet and `force` is not set.
+    /// [`BadRequest`](crate::ErrorKind::BadRequest) if DHCP depends on the subnet, or if nodes use its addresses and
+    /// `force` is not set.
     #[delete("subnets/{+subnet}/", administrator)]
     pub async fn delete(
         &self,

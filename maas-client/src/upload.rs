@@ -13,6 +13,7 @@ use sdk_transport::{
     definition::{calls, options},
 };
 
+use crate::compatibility::Feature;
 use crate::{
     BootResource, BootResourceFile, BootResourceFilter, BootResources, CreateBootResource,
     MachineFilter, UserData,
@@ -302,11 +303,10 @@ impl BootResources {
     }
 
     async fn detect_progress_format(&self) -> Result<ProgressFormat, Error> {
-        if self
+        if !self
             .client
-            .known_version()
-            .await
-            .is_some_and(|version| version < (3, 5))
+            .has_feature(Feature::UploadProgressCountsCopies)
+            .await?
         {
             return Ok(ProgressFormat::Inverse);
         }

@@ -7,6 +7,7 @@ use sdk_transport::{
 use serde_json::{Map, Value};
 
 use crate::Client;
+use crate::compatibility::Feature;
 
 /// A MAAS user account.
 #[model(key = "username")]
@@ -32,19 +33,15 @@ impl User {
     }
 }
 
-/// From this version, MAAS checks the entitlements of a user's groups (`maasserver/authorization.py`). `is_superuser` only
-/// selects the first group of a new user.
-const ENTITLEMENTS_MIN_VERSION: (u32, u32) = (3, 8);
-
 impl Client {
     /// Returns whether MAAS is certain to refuse this user an administrator's action. Otherwise, MAAS must decide.
     #[doc(hidden)]
     pub async fn refuses_admin_actions(&self, user: &User) -> bool {
         user.is_no_administrator()
-            && self
-                .known_version()
+            && !self
+                .has_feature(Feature::Entitlements)
                 .await
-                .is_none_or(|version| version < ENTITLEMENTS_MIN_VERSION)
+                .unwrap_or(false)
     }
 }
 

@@ -1,16 +1,16 @@
 //! The MAAS version.
 
-use std::collections::BTreeSet;
 use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
 
+use jiff::Timestamp;
 use sdk_transport::{
-    Error, ErrorKind, Suggestion,
-    definition::{Definition, Limit, calls, model},
-    warning::warn,
+    Error,
+    definition::{calls, model},
 };
-use serde_json::{Map, Value};
 
 use crate::Client;
+use crate::compatibility::{Feature, ServerVersion};
 
 /// The version and capabilities of a MAAS server.
 #[model]
@@ -26,109 +26,50 @@ pub struct Version {
 impl Version {
     /// Returns the major and minor version, such as `(3, 7)`, or `None` if the version cannot be parsed.
     pub fn major_minor(&self) -> Option<(u32, u32)> {
-        major_minor(&self.version)
+        ServerVersion::parse(&self.version).major_minor()
     }
 }
 
-fn major_minor(text: &str) -> Option<(u32, u32)> {
-    let mut numbers = text.split(|c: char| !c.is_ascii_digit());
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
-}
+/// A client can outlive an upgrade of MAAS.
+const VERSION_TTL: Duration = Duration::from_secs(3600);
 
-/// Filters for which older MAAS versions use only the last of several values.
-const SINGLE_VALUE_FILTERS: &[&str] = &["architecture", "pool", "status", "zone"];
+/// The version of the server, and when it was read.
+pub(crate) type VersionCache = Mutex<Option<(Timestamp, ServerVersion)>>;
 
-/// The first MAAS version that accepts several values for these filters.
-const MULTI_VALUE_MIN_VERSION: &str = "3.3";
-
-/// Returns the first of the `SINGLE_VALUE_FILTERS` to which the call passes several values.
-pub(crate) fn find_multi_value_filter(
-    call: &Definition,
-    given: &Map<String, Value>,
-) -> Option<&'static str> {
-    if !matches!(call.name, "machine.list" | "machine.allocate") {
-        return None;
-    }
-    let is_several = |name: &&&str| {
-        let values = given.get(**name).and_then(Value::as_array);
-        values.is_some_and(|values| values.len() > 1)
-    };
-    // A list has always accepted several system IDs.
-    let of_allocation = (call.name == "machine.allocate").then_some(&"system_id");
-    SINGLE_VALUE_FILTERS
-        .iter()
-        .chain(of_allocation)
-        .find(is_several)
-        .copied()
-}
-
-/// Rejects several values for a filter if MAAS would use only one.
-pub(crate) fn check_multi_value_support(name: &str, server: (u32, u32)) -> Result<(), Error> {
-    if major_minor(MULTI_VALUE_MIN_VERSION) <= Some(server) {
-        return Ok(());
-    }
-    let (major, minor) = server;
-    let message = format!(
-        "passing several values for {} requires MAAS {MULTI_VALUE_MIN_VERSION} or later, but the server runs {major}.{minor}",
-        Suggestion::argument(name)
-    );
-    Err(Error::new(ErrorKind::ServerTooOld, message).with_hint("make one call for each value"))
-}
-
-/// Rejects calls and arguments that this MAAS version does not support. MAAS would fail obscurely or ignore them.
-pub(crate) fn check_version_support(limits: &[Limit], server: (u32, u32)) -> Result<(), Error> {
-    let (major, minor) = server;
-    for limit in limits {
-        let what = match limit.argument {
-            Some(argument) => Suggestion::argument(argument).to_string(),
-            None => "this call".to_owned(),
+impl Client {
+    /// Returns the cached version of the server. Fails only if a later attempt could succeed.
+    #[doc(hidden)]
+    pub async fn server_version(&self) -> Result<ServerVersion, Error> {
+        let cache = || {
+            self.version_cache()
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
         };
-        if let Some(since) = limit
-            .since
-            .filter(|since| major_minor(since) > Some(server))
+        let cached = *cache();
+        if let Some((read_at, version)) = cached
+            && self.clock().since(read_at) < VERSION_TTL
         {
-            let message = format!(
-                "{what} requires MAAS {since} or later, but the server runs {major}.{minor}"
-            );
-            return Err(Error::new(ErrorKind::ServerTooOld, message));
+            return Ok(version);
         }
-        if let Some(until) = limit
-            .until
-            .filter(|until| major_minor(until) < Some(server))
-        {
-            let message = format!(
-                "{what} was removed after MAAS {until}, and the server runs {major}.{minor}"
-            );
-            return Err(Error::new(ErrorKind::Gone, message));
-        }
+
+        // Boxed because of recursion: the version request also goes through `prepare_call`.
+        let version = match Box::pin(self.version()).await {
+            Ok(response) => ServerVersion::parse(&response.version),
+            Err(error)
+                if error.is_retryable() || error.status().is_some_and(|status| status >= 500) =>
+            {
+                return cached.map(|(_, version)| version).ok_or(error);
+            }
+            Err(_) => ServerVersion::default(),
+        };
+        *cache() = Some((self.clock().now(), version));
+        Ok(version)
     }
-    Ok(())
-}
 
-/// The warnings that have already been emitted.
-static EMITTED_WARNINGS: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
-
-/// Warns once about each call or argument that the next MAAS version removes.
-pub(crate) fn warn_of_upcoming_removal(call: &str, limits: &[Limit], server: (u32, u32)) {
-    for limit in limits {
-        let Some(until) = limit
-            .until
-            .filter(|until| major_minor(until) == Some(server))
-        else {
-            continue;
-        };
-        let what = match limit.argument {
-            Some(argument) => format!("{} of `{call}`", Suggestion::argument(argument)),
-            None => format!("`{call}`"),
-        };
-        let mut warned = EMITTED_WARNINGS
-            .lock()
-            .unwrap_or_else(PoisonError::into_inner);
-        if warned.insert(what.clone()) {
-            warn(&format!(
-                "{what} is not available after MAAS {until}, and will stop working when you upgrade MAAS"
-            ));
-        }
+    /// Returns whether the server has a feature.
+    #[doc(hidden)]
+    pub async fn has_feature(&self, feature: Feature) -> Result<bool, Error> {
+        Ok(self.server_version().await?.has(feature))
     }
 }
 

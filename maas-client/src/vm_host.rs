@@ -5,6 +5,7 @@ use sdk_transport::{
     definition::{calls, model, options},
 };
 
+use crate::compatibility::Feature;
 use crate::{
     Domain, PowerParameters, Reference, ResourcePool, Zone, form::CommaList,
     ignored_options::ignored_option_error,
@@ -218,13 +219,7 @@ impl VmHosts {
         #[of(VmHost)] vm_host: i64,
         decompose: Option<bool>,
     ) -> Result<bool, Error> {
-        if decompose == Some(false)
-            && self
-                .client
-                .known_version()
-                .await
-                .is_some_and(|version| version < (3, 0))
-        {
+        if decompose == Some(false) && !self.client.has_feature(Feature::OptionalDecompose).await? {
             let error = ignored_option_error(
                 "decompose",
                 "before version 3.0, and deletes the VMs that it composed",

@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use lifecycle_driver::doctor::{
-    Calls, Made, NEWEST_MAAS, OLDEST_MAAS, Verdict, read_maas, read_palette_and_region,
+    Calls, Made, NEWEST_MAAS, OLDEST_MAAS, Verdict, describe_maas_features, read_maas,
+    read_palette_and_region,
 };
 use lifecycle_driver::stored_file::{self, Readers};
 use sdk_transport::route::ProxyServer;
@@ -78,6 +79,20 @@ pub(crate) async fn run(
     let rows = results(&servers).map(|(server, made)| table_row(server, made));
     let written = invocation.output.print_table(COLUMNS, rows.collect());
     log_summary(&servers);
+    if let Some(maas) = &maas {
+        match describe_maas_features(maas).await {
+            Ok(lines) => {
+                for line in lines {
+                    log!("{line}");
+                }
+            }
+            Err(error) => log!(
+                "Cannot read the rights of the MAAS user: {}",
+                error.message()
+            ),
+        }
+    }
+
     if let Some(file) = &arguments.report {
         write_report(file, &servers, maas_version)?;
     }

@@ -7,6 +7,7 @@ use lifecycle_core::{
     ClusterSpec, Code, MachineStatus, ManagedBy, PoolCapacity, PoolRole, PoolSpec, Power, World,
     arg, check_capacity,
 };
+use maas_client::rights::{Right, Rights};
 
 use crate::inventory::forecast::Forecast;
 use crate::inventory::reservations::check_reservations;
@@ -46,7 +47,7 @@ pub(super) async fn check_inventory(
     let inventory = MaasInventory::fetch(client, &document, forecast).await;
     match &inventory {
         Ok(inventory) => {
-            checks.push(check_maas_key_is_admin(inventory));
+            checks.push(check_maas_key_is_admin(client, inventory).await);
             checks.extend(maas::check_referenced_resources(&document, inventory));
             let now_ms = client.clock().now().as_millisecond();
             checks.push(check_machines(&document, inventory, now_ms));
@@ -80,8 +81,14 @@ fn check_manifest_conversion(document: &ClusterDocument) -> Check {
     )
 }
 
-fn check_maas_key_is_admin(inventory: &MaasInventory) -> Check {
-    if !inventory.lacks_admin_rights {
+async fn check_maas_key_is_admin(client: &maas_client::Client, inventory: &MaasInventory) -> Check {
+    let lacks_right = async {
+        Rights::of(client, inventory.user.clone())
+            .await?
+            .lacks(Right::EditGlobalEntities, None)
+            .await
+    };
+    if !lacks_right.await.unwrap_or(false) {
         return Check::passed(CheckName::MaasKey, inventory.describe_user());
     }
     let message = format!(

@@ -2,6 +2,7 @@
 
 mod assumption;
 mod clusters;
+mod features;
 mod gateways;
 mod profiles;
 mod sample;
@@ -14,6 +15,8 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::{Map, Value, json};
 
 pub use self::assumption::{Finding, Verdict};
+#[doc(hidden)]
+pub use self::features::describe_maas_features;
 use crate::guarded_requests::read_by_name;
 use crate::problem::none_if_not_found;
 

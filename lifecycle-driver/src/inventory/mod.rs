@@ -14,6 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use ipnet::IpNet;
 use lifecycle_core::spec::{ClusterDocument, subnet_id};
 use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Power, Subnet};
+use maas_client::compatibility::{Feature, ServerVersion};
 use maas_client::{
     BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState,
     VmHost, reserved_by,
@@ -35,7 +36,6 @@ use maas_client::url_batches;
 #[derive(Debug)]
 pub(crate) struct MaasInventory {
     pub(crate) user: maas_client::User,
-    pub(crate) lacks_admin_rights: bool,
     pub(crate) version: String,
     pub(crate) zones: Result<Vec<String>, Error>,
     pub(crate) pools: Result<Vec<String>, Error>,
@@ -146,7 +146,7 @@ impl MaasInventory {
         let needs_hosts = document.vm_hosts || plan.pools().any(is_vm_pool);
         let vm_hosts = match vm_hosts {
             Ok(hosts) => hosts,
-            // Not every user may list VM hosts, and MAAS 3.8 removed them.
+            // Not every user may list VM hosts, and MAAS 4 has removed them.
             Err(error) => {
                 if needs_hosts || is_transient(&error) {
                     machines = Err(error);
@@ -164,7 +164,6 @@ impl MaasInventory {
         }
 
         Ok(Self {
-            lacks_admin_rights: maas.refuses_admin_actions(&user).await,
             user,
             version,
             zones,
@@ -433,32 +432,17 @@ pub(crate) fn is_being_released(status: MachineStatus) -> bool {
     )
 }
 
-/// The first release of each MAAS series with working in-memory deployment, according to the Cluster API provider.
-const MIN_IN_MEMORY_VERSIONS: [[u32; 3]; 3] = [[3, 5, 10], [3, 6, 3], [3, 7, 1]];
-
-/// Returns `true` also for a version that cannot be parsed.
-fn supports_in_memory_deploy(version: &str) -> bool {
-    let mut numbers = version.split(|c: char| !c.is_ascii_digit());
-    let mut number = || numbers.next()?.parse::<u32>().ok();
-    let (Some(major), Some(minor)) = (number(), number()) else {
-        return true;
-    };
-    let version = [major, minor, number().unwrap_or(0)];
-    let series_minimum = MIN_IN_MEMORY_VERSIONS
-        .iter()
-        .find(|minimum| minimum[..2] == version[..2]);
-    version >= *series_minimum.unwrap_or(&MIN_IN_MEMORY_VERSIONS[2])
-}
-
 /// Fails with `E_UNSUPPORTED` if the MAAS version is too old to deploy the pool's machines in memory.
 pub(crate) fn check_in_memory_support(version: &str, pool: &str) -> Result<(), Error> {
-    if supports_in_memory_deploy(version) {
+    if ServerVersion::parse(version).has(Feature::InMemoryDeployment) {
         return Ok(());
     }
     let message =
         format!("pool \"{pool}\" sets `in_memory`, which does not work reliably on MAAS {version}");
-    Err(Error::refused("E_UNSUPPORTED", message)
-        .with_hint("upgrade MAAS to 3.5.10, 3.6.3, 3.7.1 or later, or remove `in_memory`"))
+    Err(Error::refused("E_UNSUPPORTED", message).with_hint(format!(
+        "upgrade to {}, or remove `in_memory`",
+        Feature::InMemoryDeployment.versions()
+    )))
 }
 
 pub(crate) async fn system_ids_in_maintenance(
@@ -474,28 +458,4 @@ pub(crate) async fn system_ids_in_maintenance(
         .into_iter()
         .map(|machine| machine.system_id)
         .collect())
-}
-
-#[cfg(test)]
-mod tests {
-
-    use super::*;
-
-    #[test]
-    fn in_memory_deployment_requires_a_minimum_maas_version() {
-        for version in [
-            "3.5.10",
-            "3.6.3",
-            "3.7.1",
-            "3.7.3",
-            "3.8.0",
-            "4.0.0~beta1",
-            "unknown",
-        ] {
-            assert!(supports_in_memory_deploy(version), "{version}");
-        }
-        for version in ["2.9.2", "3.4.9", "3.5.9", "3.6.2", "3.7.0"] {
-            assert!(!supports_in_memory_deploy(version), "{version}");
-        }
-    }
 }

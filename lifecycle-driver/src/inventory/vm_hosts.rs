@@ -82,9 +82,9 @@ impl HostCapacity<'_> {
 
 /// Lists all VM hosts. Fails with `E_UNSUPPORTED` on a MAAS version that no longer has them.
 pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHost>, Error> {
-    match maas.vm_hosts().list().await {
+    match maas.without_removal_warnings().vm_hosts().list().await {
         Err(error) if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::Gone) => {
-            let message = "VM hosts are not supported in MAAS 3.8 and later";
+            let message = "VM hosts are not supported after MAAS 3.8";
             let refused = Error::refused(Code::Unsupported.as_str(), message);
             Err(refused.with_hint("remove `vm_hosts` and `on_vm_hosts` from the document"))
         }

@@ -1,4 +1,5 @@
-//! The rule for HTTP 403 from Kubernetes. A restarted API server denies every request until it has loaded its roles.
+//! The rules for HTTP 403. A denial from MAAS is final, but a restarted Kubernetes API server denies every request until
+//! it has loaded its roles.
 
 use sdk_transport::{Error, ErrorKind};
 
@@ -26,4 +27,14 @@ impl Denials {
 fn is_kubernetes_denial(error: &Error) -> bool {
     let operation = error.operation().unwrap_or_default();
     error.kind() == ErrorKind::Forbidden && operation.starts_with("kubernetes.")
+}
+
+/// Whether MAAS has denied a request of the machine pools, which use no other server but Kubernetes.
+pub(crate) fn is_maas_denial(error: &Error) -> bool {
+    error.status() == Some(403) && !is_kubernetes_denial(error)
+}
+
+/// Like [`is_maas_denial`], including the denials that the driver has predicted.
+pub(crate) fn is_missing_right(error: &Error) -> bool {
+    error.kind() == ErrorKind::Forbidden && !is_kubernetes_denial(error)
 }

@@ -1,24 +1,27 @@
-//! Checks that read the user or the machine, and only if an option requires it.
+//! Checks that read the user or the target, and only if an option requires it.
 
-use sdk_transport::Error;
+use sdk_transport::{Error, ErrorKind, Suggestion, definition::CallArgs, message};
+use serde_json::Value;
 
 use super::{by_state, ignored_option_error};
-use crate::{Client, DeployOptions, MachineHandle};
+use crate::rights::{Right, Rights};
+use crate::{
+    Client, DeployOptions, MachineHandle, UsedAddressOptions, compatibility::Feature, is_gone,
+};
 
 /// Rejects an option that MAAS reads only for admins, if the user is known not to be one.
 pub(crate) async fn require_admin(client: &Client, option: &str) -> Result<(), Error> {
-    match client.whoami().await {
-        Ok(user) if client.refuses_admin_actions(&user).await => {
-            Err(ignored_option_error(option, "unless you are an admin"))
-        }
-        Ok(user) if user.is_no_administrator() => {
-            sdk_transport::warning::warn(&format!(
-                "MAAS ignores `{option}` unless one of your groups has the entitlement `can_edit_machines`"
-            ));
-            Ok(())
-        }
-        _ => Ok(()),
+    let lacks_right = async {
+        Rights::read(client)
+            .await?
+            .lacks(Right::EditMachines, None)
+            .await
+    };
+    // If the rights cannot be read, MAAS decides.
+    if lacks_right.await.unwrap_or(false) {
+        return Err(ignored_option_error(option, "unless you are an admin"));
     }
+    Ok(())
 }
 
 /// Rejects the options that MAAS would ignore for this machine or user.
@@ -40,4 +43,46 @@ pub(crate) async fn check_deploy_options(
         require_admin(&machine.client, "vcenter_registration").await?;
     }
     Ok(())
+}
+
+/// Refuses to delete a subnet whose addresses nodes use, if MAAS would do so without `force` (`models/subnet.py`).
+pub(crate) async fn check_subnet_deletion(client: &Client, given: &CallArgs) -> Result<(), Error> {
+    /// The allocation types of DHCP leases and of discovered addresses.
+    const TEMPORARY: [i64; 2] = [5, 6];
+
+    let is_forced = given.values().get("force") == Some(&Value::Bool(true));
+    if is_forced || client.has_feature(Feature::SubnetInUseCheck).await? {
+        return Ok(());
+    }
+
+    let subnet = match given.values().get("subnet") {
+        Some(Value::String(text)) => text.clone(),
+        Some(id) => id.to_string(),
+        None => return Ok(()),
+    };
+    let mut used = match client
+        .subnets()
+        .ip_addresses(&*subnet, &UsedAddressOptions::new())
+        .await
+    {
+        Err(error) if is_gone(&error) => return Ok(()),
+        listed => listed?.complete()?,
+    };
+    used.retain(|address| {
+        address.node_summary.is_some() && !TEMPORARY.contains(&address.alloc_type)
+    });
+    let Some(example) = used.first() else {
+        return Ok(());
+    };
+
+    let message = format!(
+        "cannot delete subnet {subnet}: nodes use its IP addresses, such as {}",
+        example.ip
+    );
+    Err(Error::new(ErrorKind::BadRequest, message)
+        .with_operation("subnet.delete")
+        .with_hint(message![
+            "unlink the nodes from the subnet, or set ",
+            Suggestion::argument("force")
+        ]))
 }

@@ -196,14 +196,17 @@ fn check_stop_mode(form: &Form) -> Result<(), Error> {
 }
 
 /// MAAS 3.4 and older ignore an erase method without `erase`. Newer versions erase even if `erase` is false.
+///
+/// MAAS 3.4 and older also take an omitted `quick_erase` from a setting, and then leave the data on the disks.
 fn correct_erasure(form: &mut Form) -> Result<(), Error> {
-    let Some(method) = first_set(form, &["secure_erase", "quick_erase"]) else {
+    let Some(method) = first_set(form, &["secure_erase", "quick_erase", "erase"]) else {
         return Ok(());
     };
     if is_false(form, "erase") {
         return Err(overridden_error("erase", method));
     }
 
+    form.entry("quick_erase").or_insert(false.into());
     form.insert("erase".to_owned(), true.into());
     Ok(())
 }

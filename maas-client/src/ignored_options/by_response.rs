@@ -4,6 +4,7 @@ use serde_json::{Map, Value};
 
 use super::warn_of_ignored_option;
 use crate::Client;
+use crate::compatibility::Feature;
 
 /// The constraints that MAAS does not apply when it composes a VM for an allocation (`api/machines.py`).
 const IGNORED_WHEN_COMPOSING: &[&str] = &[
@@ -31,7 +32,6 @@ pub(crate) fn options_to_verify(
         "boot_resource.create" => &["base_image"],
         "machine.allocate" if !given.contains_key("system_id") => IGNORED_WHEN_COMPOSING,
         "machine.power_off" | "rack_controller.power_off" => &["stop_mode"],
-        "subnet.delete" => &["force"],
         _ => &[],
     };
     let options = names
@@ -48,7 +48,11 @@ pub(crate) async fn verify(client: &Client, options: &[(&str, Value)], response:
     for (name, value) in options {
         let (is_ignored, circumstance) = match *name {
             "base_image" => (
-                object["base_image"] != *value,
+                object["base_image"] != *value
+                    && client
+                        .has_feature(Feature::BaseImageField)
+                        .await
+                        .unwrap_or(false),
                 "except for a new custom image",
             ),
             "stop_mode" => (
@@ -57,14 +61,6 @@ pub(crate) async fn verify(client: &Client, options: &[(&str, Value)], response:
                         .as_str()
                         .is_some_and(|power_type| power_type != "ipmi"),
                 "unless the power type is ipmi, and cuts the power",
-            ),
-            "force" => (
-                value == false
-                    && client
-                        .known_version()
-                        .await
-                        .is_some_and(|version| version < (3, 7)),
-                "before version 3.7, and deletes any subnet",
             ),
             _ => (
                 may_be_composed && value != false && object[name] != *value,

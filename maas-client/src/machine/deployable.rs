@@ -13,6 +13,7 @@ use super::{
     disk_layout::{self, Severity},
     user_data_problems,
 };
+use crate::compatibility::ServerVersion;
 use crate::{BootResource, Client, Interface, LinkMode, User};
 
 /// A problem that prevents, or may prevent, a deployment.
@@ -52,6 +53,7 @@ pub struct DeployCheck {
 pub struct DeployFacts {
     user: User,
     lacks_admin_rights: bool,
+    version: ServerVersion,
     images: Vec<BootResource>,
     /// The release that is deployed if none is named.
     default_series: String,
@@ -289,7 +291,8 @@ pub(super) fn check_deployable(
         .map_or(("ubuntu", ""), |image| image.system_and_release());
     if !from_memory {
         let indistinguishable_disks = disk_layout::indistinguishable_disks(machine);
-        let problems_of_layout = disk_layout::find_layout_problems(machine, system, release);
+        let problems_of_layout =
+            disk_layout::find_layout_problems(machine, system, release, facts.version);
         for found in problems_of_layout
             .into_iter()
             .chain(indistinguishable_disks)
@@ -364,6 +367,7 @@ impl DeployFacts {
         Ok(Self {
             lacks_admin_rights: client.refuses_admin_actions(&user).await,
             user,
+            version: client.server_version().await?,
             images: images.into_items(),
             default_series: series.as_str().unwrap_or_default().to_owned(),
             free,

@@ -3,6 +3,7 @@
 //! The rules follow `Node.retrieve_storage_layout_issues` and `Node.storage_layout_issues` in MAAS's source.
 
 use super::Machine;
+use crate::compatibility::{Feature, ServerVersion};
 use crate::{BlockDevice, BlockDeviceType, Filesystem};
 
 const MIB: u64 = 1024 * 1024;
@@ -154,6 +155,7 @@ pub(super) fn find_layout_problems(
     machine: &Machine,
     system: &str,
     release: &str,
+    version: ServerVersion,
 ) -> Vec<LayoutProblem> {
     if system == "esxi" {
         return problems_for_esxi(machine).into_iter().collect();
@@ -195,6 +197,16 @@ pub(super) fn find_layout_problems(
         problems.push(LayoutProblem::new(
             Severity::fatal_if(is_certain),
             "an ARM machine without UEFI needs a `/boot` partition; set a storage layout",
+        ));
+    }
+
+    let lacks_efi = boot_method == "uefi"
+        && root_on_bcache.is_some()
+        && mounted_at("/boot/efi").next().is_none();
+    if lacks_efi && version.has(Feature::EfiPartitionCheck) {
+        problems.push(LayoutProblem::new(
+            Severity::Fatal,
+            "a UEFI machine needs a filesystem at `/boot/efi`; set a storage layout",
         ));
     }
 

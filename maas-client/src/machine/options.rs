@@ -167,6 +167,7 @@ pub struct AllocateOptions {
     pub min_memory_mib: Option<u64>,
     /// Minimum CPU speed that a machine must have, in MHz.
     #[wire("cpu_speed")]
+    #[since("3.3")]
     pub min_cpu_speed_mhz: Option<u32>,
     /// Only machines that have all of these tags.
     pub tags: Option<Vec<String>>,

@@ -1,5 +1,6 @@
 //! The mark that identifies the machines of one deployment call.
 
+use crate::compatibility::Feature;
 use crate::url_batches;
 use std::collections::{BTreeMap, HashMap};
 
@@ -26,13 +27,11 @@ impl OwnerMark {
         let (agent_name, operation_id) = match agent_name {
             // MAAS before 3.0 has no workload annotations, so only the agent name identifies the machines.
             Some(name) => {
-                let version = machines.client.known_version().await;
-                (
-                    name.to_owned(),
-                    version
-                        .is_none_or(|version| version >= (3, 0))
-                        .then_some(own),
-                )
+                let can_annotate = machines
+                    .client
+                    .has_feature(Feature::WorkloadAnnotations)
+                    .await?;
+                (name.to_owned(), can_annotate.then_some(own))
             }
             None => (own, None),
         };

@@ -1,8 +1,15 @@
 //! Power-cycles a machine.
 
+use std::time::Duration;
+
 use sdk_transport::{Error, ErrorKind, WaitOptions, definition::calls};
 
 use super::{Machine, MachineHandle, NodeStatus, PowerOffOptions, PowerOnOptions, PowerState};
+use crate::is_power_action_in_progress;
+
+/// A rack controller abandons a power action after this time.
+const POWER_ACTION_TIMEOUT: Duration = Duration::from_secs(300);
+const RETRY_INTERVAL: Duration = Duration::from_secs(5);
 
 #[calls(noun = "machine", part = "power_cycle")]
 impl MachineHandle {
@@ -32,6 +39,19 @@ impl MachineHandle {
             .await?;
         let mut on = PowerOnOptions::new();
         on.comment.clone_from(&options.comment);
-        self.power_on(&on).await
+
+        let clock = self.client.clock();
+        let off_at = clock.now();
+        loop {
+            match self.power_on(&on).await {
+                Err(error)
+                    if is_power_action_in_progress(&error)
+                        && clock.since(off_at) < POWER_ACTION_TIMEOUT =>
+                {
+                    clock.sleep(RETRY_INTERVAL).await;
+                }
+                result => return result,
+            }
+        }
     }
 }

@@ -157,7 +157,7 @@ async fn release_many_erases_each_machine_once_and_skips_ready_machines() {
         .machines()
         .release_many(["aaaaaa", "bbbbbb", "aaaaaa"], &erase);
     assert_eq!(released.await.unwrap(), ["aaaaaa"]);
-    assert_eq!(region.writes().await, ["erase=true"]);
+    assert_eq!(region.writes().await, ["erase=true&quick_erase=false"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -507,11 +507,6 @@ async fn inapplicable_option_gives_a_warning() {
             "BootResources.create",
             json!({"name": "a", "architecture": "b", "base_image": "c"}),
             "base_image",
-        ),
-        (
-            "Subnets.delete",
-            json!({"subnet": 1, "force": false}),
-            "force",
         ),
     ] {
         let (sender, warnings) = std::sync::mpsc::channel();

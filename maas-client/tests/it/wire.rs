@@ -638,7 +638,7 @@ async fn machine_deleted_during_release_counts_as_released() {
 }
 
 #[tokio::test]
-async fn multiple_filter_values_are_rejected_for_old_maas_versions() {
+async fn multiple_constraint_values_are_rejected_for_old_maas_versions() {
     let (server, client) = start_mock_server().await;
     Mock::given(path("/MAAS/api/2.0/version/"))
         .respond_with(
@@ -654,7 +654,10 @@ async fn multiple_filter_values_are_rejected_for_old_maas_versions() {
     let machines = client.machines();
     let one = MachineFilter::new().status([NodeStatus::Ready]).zone(["a"]);
     assert!(machines.list(&one).await.unwrap().is_empty());
-    let error = machines.list(&one.zone(["a", "b"])).await.unwrap_err();
+    let error = machines
+        .allocate(&AllocateOptions::new().zone(["a", "b"]))
+        .await
+        .unwrap_err();
     assert_eq!(error.kind(), ErrorKind::ServerTooOld);
     assert!(
         error.message().contains("several values for `zone`"),

@@ -2,12 +2,15 @@
 
 use futures_util::future::try_join_all;
 use lifecycle_core::{MachineSet, Millis};
+use maas_client::compatibility::Feature;
+use maas_client::rights::Right;
 use maas_client::{
     AllocateOptions, MachineFilter, NodeStatus, PowerState, ReleaseOptions, UpdateTagNodes,
 };
 use sdk_transport::{Error, ErrorKind};
 
 use crate::gate::{Consent, Proposal};
+use crate::inventory::events::list_machine_events;
 use crate::pools::context::Context;
 use crate::pools::execute::guarded_requests::Guard;
 use crate::pools::observe::machine_names::{find_machine, find_machines};
@@ -18,11 +21,12 @@ use crate::pools::store::ownership::check_unlocked;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::transitions;
 use crate::pools::store::{annotate_machines, list_members, remove_from_tag, update_tag};
-use crate::problem::ignore_error_kinds;
 
 /// Identifies the maintenance tag, and the free machines that were marked broken, as the driver's work. Every release
 /// compares this exact text, so it must not be reworded.
 const MAINTENANCE_COMMENT: &str = "Somebody works on these machines: they are left alone";
+/// The types of the MAAS events that contain the reason why a machine is Broken.
+const MARKED_BROKEN_EVENTS: [&str; 2] = ["User marking node broken", "Marking node broken"];
 /// The agent name under which a free machine is allocated until it is marked broken.
 const MAINTENANCE_AGENT: &str = "palette-maas-maintenance";
 
@@ -83,6 +87,14 @@ pub(crate) async fn begin_maintenance(
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
     let found = select_machines(ctx, machines).await?;
+    // Without this right, the user could not mark the free machines fixed again.
+    let free = found
+        .iter()
+        .filter(|machine| machine.status == NodeStatus::Ready);
+    let free: Vec<_> = free.map(|member| &**member).collect();
+    ctx.require_right(Right::EditMachines, "maintenance mode", &free)
+        .await?;
+
     let ctx = &admit_maintenance(ctx)?;
     let tag = &ctx.policy.maintenance_tag;
     let ids = found.iter().map(|machine| machine.system_id.clone());
@@ -110,12 +122,14 @@ pub(crate) async fn end_maintenance(
     found.retain(|machine| machine.is_in_maintenance);
 
     // Remove the tag last, so that a repeated call finds the machines after an interruption.
-    let is_marked = |machine: &&Member| {
-        machine.status == NodeStatus::Broken && machine.error_description == MAINTENANCE_COMMENT
-    };
-    let fixed = found.iter().filter(is_marked).map(async |machine| {
-        let handle = ctx.maas.machine(&machine.system_id);
-        handle.mark_fixed(None).await
+    let fixed = found.iter().map(async |machine| {
+        if is_marked_broken_for_maintenance(ctx, machine).await? {
+            ctx.maas
+                .machine(&machine.system_id)
+                .mark_fixed(None)
+                .await?;
+        }
+        Ok::<_, Error>(())
     });
     try_join_all(fixed).await?;
 
@@ -143,6 +157,21 @@ pub(crate) async fn end_maintenance(
         .iter()
         .map(|machine| machine.hostname.clone())
         .collect())
+}
+
+async fn is_marked_broken_for_maintenance(ctx: &Context, machine: &Member) -> Result<bool, Error> {
+    if machine.status != NodeStatus::Broken {
+        return Ok(false);
+    }
+    if machine.maas_version.has(Feature::ErrorDescriptionField) {
+        return Ok(machine.error_description == MAINTENANCE_COMMENT);
+    }
+
+    let events = list_machine_events(&ctx.maas, &machine.system_id).await?;
+    let latest = events
+        .iter()
+        .find(|event| MARKED_BROKEN_EVENTS.contains(&event.kind.as_str()));
+    Ok(latest.is_some_and(|event| event.description.ends_with(MAINTENANCE_COMMENT)))
 }
 
 /// Marks a free machine broken, so that no MAAS client allocates it.
@@ -223,12 +252,12 @@ pub(crate) async fn pause_pools(ctx: &Context, name: &str) -> Result<(), Error> 
     let is_annotated = annotate_machines(ctx, &targets, &updates).await?;
     let is_tagged = Setting::Pause
         .write(ctx, name, &paused_ms.to_string())
-        .await;
+        .await?;
 
     if is_annotated {
-        return ignore_error_kinds(&[ErrorKind::Forbidden], is_tagged).map(drop);
+        return Ok(());
     }
-    if !is_tagged? {
+    if !is_tagged {
         let message = format!(
             "cannot pause the machine pools: another MAAS user has paused pools named \"{name}\""
         );

@@ -22,6 +22,7 @@ use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::STUCK;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::context::purpose::Purpose;
+use crate::pools::execute::protection::exposed::find_hiding_denial;
 use crate::pools::execute::protection::tags::delete_pool_tags;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::observe::members::read_snapshot;
@@ -138,6 +139,10 @@ async fn propose_deletion(
     snapshot: &Snapshot,
     settings: &Settings,
 ) -> Result<Proposal, Error> {
+    for warning in snapshot.lost_owner_warnings() {
+        warn(&warning.to_string());
+    }
+
     let base = SavedPlan::new(
         PlanPurpose::Delete,
         &snapshot.name,
@@ -200,6 +205,13 @@ async fn protection_blockers(
     {
         let error = erase_conflict_error(machine.pool_name());
         return Ok(vec![Problem::from_error(&error)]);
+    }
+
+    for member in snapshot.member_machines() {
+        let protection = state.observer.protections.of(member, member.pool_name());
+        if let Some(denial) = find_hiding_denial(ctx, member, &protection).await? {
+            return Ok(vec![Problem::from_error(&denial)]);
+        }
     }
 
     let input = build_planning_input(

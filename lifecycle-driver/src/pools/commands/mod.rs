@@ -11,6 +11,7 @@ pub(crate) mod preview;
 pub(crate) mod reconciler;
 pub(crate) mod recovery;
 pub(crate) mod repair;
+pub(crate) mod rights;
 pub(crate) mod scale;
 pub(crate) mod service;
 pub(crate) mod service_targets;

@@ -1,12 +1,14 @@
-//! Checks that run before any change: permissions, MAAS settings, images and test scripts.
+//! Checks that run before any change: MAAS settings, images and test scripts.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use lifecycle_core::Erase;
 use lifecycle_core::spec::{MachinePool, PoolsDocument};
+use maas_client::compatibility::Feature;
 use sdk_transport::{Error, ErrorKind};
 
+use super::rights::check_rights;
 use super::service::test_scripts::check_repair_tests;
 use crate::Problem;
 use crate::deletion::ERASE_ON_RELEASE_SETTING;
@@ -45,6 +47,7 @@ pub(crate) async fn check_preconditions(
     check_maas_support(ctx, &file.document).await?;
     let mut snapshot = read_snapshot(ctx, name).await?;
     if !purpose.is_deletion() {
+        check_rights(ctx, &file.document, &snapshot).await?;
         observe_pause_tag(ctx, &mut snapshot).await?;
         check_may_start(&snapshot)?;
     }
@@ -56,6 +59,7 @@ pub(crate) async fn resolve_images_and_sizes<'a>(
     ctx: &Context,
     file: &'a PoolsFile,
 ) -> Result<Cow<'a, PoolsFile>, Error> {
+    ctx.require_pools_support().await?;
     load_size_overrides(ctx, resolve_image_names(ctx, file).await?).await
 }
 
@@ -140,8 +144,7 @@ pub(crate) async fn blame_unknown_resource_pools(
 /// Checks that MAAS supports a document's settings.
 ///
 /// # Errors
-/// [`Refused`](ErrorKind::Refused) for an unsupported setting. [`Forbidden`](ErrorKind::Forbidden) if a setting
-/// requires an administrator.
+/// [`Refused`](ErrorKind::Refused) for an unsupported setting.
 pub(crate) async fn check_maas_support(
     ctx: &Context,
     document: &PoolsDocument,
@@ -149,22 +152,7 @@ pub(crate) async fn check_maas_support(
     check_erase_settings(ctx, document).await?;
     check_ephemeral_deploy(ctx, document).await?;
     check_test_scripts(ctx, document).await?;
-    check_repair_tests(ctx, document).await?;
-    check_admin_rights(ctx, document).await
-}
-
-fn field_requiring_admin(pool: &MachinePool) -> Option<&'static str> {
-    let has_repair_tests = pool
-        .repair
-        .as_ref()
-        .is_some_and(|repair| !repair.tests.is_empty());
-    let fields = [
-        ("same_machine", pool.same_machine),
-        ("tests", !pool.tests.is_empty()),
-        ("repair.tests", has_repair_tests),
-    ];
-    let mut used = fields.into_iter().filter(|(_, is_used)| *is_used);
-    used.next().map(|(field, _)| field)
+    check_repair_tests(ctx, document).await
 }
 
 /// Runs [`check_maas_support`] for a preview, which reports its error as a blocker.
@@ -217,9 +205,11 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
         return Err(erase_conflict_error(&pool.name));
     }
 
-    let version = ctx.maas.version().await?.major_minor();
-    // Before MAAS 3.5, the options of a release request took precedence over these settings.
-    if version.is_some_and(|version| version < (3, 5)) {
+    if !ctx
+        .maas
+        .has_feature(Feature::RegionOverridesErasure)
+        .await?
+    {
         return Ok(());
     }
     let Some(pool) = secure else {
@@ -241,20 +231,6 @@ async fn check_erase_settings(ctx: &Context, document: &PoolsDocument) -> Result
     }
 
     Ok(())
-}
-
-async fn check_admin_rights(ctx: &Context, document: &PoolsDocument) -> Result<(), Error> {
-    let needs = |pool: &MachinePool| Some((pool.name.clone(), field_requiring_admin(pool)?));
-    let Some((pool, field)) = document.pools.iter().find_map(needs) else {
-        return Ok(());
-    };
-    if !ctx.lacks_admin_rights().await? {
-        return Ok(());
-    }
-    let message = format!("`{field}` in pool \"{pool}\" requires a MAAS administrator");
-    Err(Error::new(ErrorKind::Forbidden, message).with_hint(format!(
-        "use an administrator's API key, or remove `{field}`"
-    )))
 }
 
 /// Checks that the scripts in `tests` exist, and that they do not erase preserved disks.

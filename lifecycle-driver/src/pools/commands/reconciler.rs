@@ -6,6 +6,7 @@ use lifecycle_core::ms_of;
 use lifecycle_core::repair::BOOT_GRACE_MS;
 use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
+use super::recovery::recover;
 use super::repair::reconciler::end_own_steps;
 use crate::WatchOptions;
 use crate::pools::context::desired_state::DesiredState;
@@ -20,6 +21,7 @@ use crate::pools::execute::{cancel_vetoed_drains, execute_plan, persist_state};
 use crate::pools::observe::pause::suspension_hint;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::TickPlan;
+use crate::reconcile::denials::is_missing_right;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 
 /// An operation fails as stuck after this many consecutive ticks without progress.
@@ -114,10 +116,10 @@ impl<'a> PoolsReconciler<'a> {
         }
 
         // After any other error, the time is up or MAAS cannot be used.
-        if outcome
-            .as_ref()
-            .is_err_and(|error| matches!(error.kind(), ErrorKind::Refused | ErrorKind::FailedState))
-        {
+        if outcome.as_ref().is_err_and(|error| {
+            matches!(error.kind(), ErrorKind::Refused | ErrorKind::FailedState)
+                || is_missing_right(error)
+        }) {
             let repairs = std::mem::take(&mut self.state.repairs);
             Box::pin(end_own_steps(ctx, desired, repairs, report)).await;
 
@@ -125,6 +127,10 @@ impl<'a> PoolsReconciler<'a> {
             if let Err(error) = Box::pin(leases).await {
                 report.report_poll_failure(&error);
             }
+        }
+
+        if outcome.as_ref().is_err_and(is_missing_right) {
+            Box::pin(recover(ctx, desired, report)).await;
         }
 
         outcome?;

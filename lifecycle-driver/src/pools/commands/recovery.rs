@@ -52,14 +52,19 @@ pub(crate) fn give_up_after_recovery<'a>(
             return give_up_after_restoring(error, ctx, desired, requested, report).await;
         }
 
-        let mut repairs = Repairs::default();
-        while recover_once(ctx, desired, &mut repairs, report).await
-            && !report.is_timed_out(&ctx.watch)
-        {
-            repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;
-        }
+        let repairs = recover(ctx, desired, report).await;
         repairs.latest.add_machines_out_of_service(error)
     })
+}
+
+/// Ends the interrupted steps, and returns their last state.
+pub(crate) async fn recover(ctx: &Context, desired: &DesiredState, report: &Reporter) -> Repairs {
+    let mut repairs = Repairs::default();
+    while recover_once(ctx, desired, &mut repairs, report).await && !report.is_timed_out(&ctx.watch)
+    {
+        repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;
+    }
+    repairs
 }
 
 /// Runs one tick of the recovery, and reports its failure. Returns whether another tick is needed.

@@ -14,7 +14,6 @@ use crate::pools::store::annotate_machines;
 use crate::pools::store::settings_tags::Setting;
 use crate::pools::store::sizes::{SizeOverride, SizeOverrides, serialize_size_overrides};
 use crate::pools::store::transitions;
-use crate::problem::ignore_error_kinds;
 
 const ADD_BOUNDS_HINT: &str =
     "add both fields to the pool, or change its `size`, then apply the document";
@@ -62,8 +61,7 @@ pub(crate) async fn write_size_override(
     let targets = snapshot.annotatable_members(&failure)?;
     let json = serialize_size_overrides(&sizes);
     let updates = transitions::set_sizes(&json);
-    let is_tagged = Setting::Sizes.write(ctx, name, &json).await;
-    let is_tagged = ignore_error_kinds(&[ErrorKind::Forbidden], is_tagged)? == Some(true);
+    let is_tagged = Setting::Sizes.write(ctx, name, &json).await?;
     if annotate_machines(ctx, &targets, &updates).await? || is_tagged {
         return Ok(pool);
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use futures_util::future::BoxFuture;
 use lifecycle_core::ClusterSpec;
 use maas_client::Client;
+use maas_client::compatibility::Feature;
 use sdk_transport::{Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
@@ -179,6 +180,12 @@ impl ServiceTargets {
                 ));
             }
         };
+
+        let version = self.ctx.maas.server_version().await?;
+        version.require(
+            Feature::WorkloadAnnotations,
+            "restarting or repairing the nodes of a cluster",
+        )?;
 
         let workers = manager.workers(cluster).await?;
         let kubeconfig = manager.kubeconfig(cluster).await?;

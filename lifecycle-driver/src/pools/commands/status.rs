@@ -130,7 +130,9 @@ pub(crate) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>
     let statuses = [&deploying[..], &INSTALLED_STATUSES, &RELEASE_STATUSES].concat();
     let in_use = MachineFilter::new().status(statuses);
     let mut machines = list_members(ctx, &in_use).await?;
-    machines.retain(|machine| machine.assignment.is_some() && !has_left_pool(machine));
+    machines.retain(|machine| {
+        machine.assignment.is_some() && !has_left_pool(machine) && machine.owner.is_some()
+    });
     let caller = ctx.identity.resolve_caller(&machines).await?;
     let mut by_name: BTreeMap<String, Vec<Member>> = BTreeMap::new();
     for machine in machines {
@@ -163,6 +165,10 @@ pub(crate) async fn check_pools_exist(ctx: &Context, name: &str) -> Result<(), E
     if snapshot.member_hostnames_or_error().is_ok() || has_leftover_tags(ctx, name).await? {
         return Ok(());
     }
+    for warning in snapshot.lost_owner_warnings() {
+        warn(&warning.to_string());
+    }
+
     let names: Vec<String> = list_pools(ctx).await?.into_keys().collect();
     let message = format!("machine pools \"{name}\" not found");
     let available = match &*names {

@@ -108,6 +108,13 @@ pub(crate) async fn run_continuously(
     repairs: Repairs,
     report: &Reporter,
 ) -> Result<(), Error> {
+    // The loop retries every other error.
+    if let Err(error) = ctx.require_pools_support().await
+        && error.kind() == sdk_transport::ErrorKind::ServerTooOld
+    {
+        return Err(error);
+    }
+
     let mut reconciler = ContinuousReconciler {
         ctx: ctx.for_command(),
         source,

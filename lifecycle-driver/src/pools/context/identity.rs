@@ -1,6 +1,7 @@
 //! The MAAS user whose API key the driver uses.
 
 use std::borrow::Borrow;
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use maas_client::{Client, Event, Machine};
@@ -11,6 +12,8 @@ use sdk_transport::Error;
 pub(crate) struct Identity {
     maas: Client,
     cached: Arc<Mutex<Caller>>,
+    /// The names of the MAAS files that the user did not have when they were last read.
+    absent_files: Arc<Mutex<BTreeSet<String>>>,
 }
 
 impl Identity {
@@ -18,6 +21,7 @@ impl Identity {
         Self {
             maas,
             cached: Arc::default(),
+            absent_files: Arc::default(),
         }
     }
 
@@ -54,14 +58,38 @@ impl Identity {
         }
     }
 
+    /// Whether a file need not be read again. An administrator's commands create tags instead of files.
+    pub(crate) fn is_file_absent(&self, filename: &str) -> bool {
+        let absent = self
+            .absent_files
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        self.cached_caller().is_superuser && absent.contains(filename)
+    }
+
+    pub(crate) fn record_file(&self, filename: String, exists: bool) {
+        let mut absent = self
+            .absent_files
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        if exists {
+            absent.remove(&filename);
+        } else {
+            absent.insert(filename);
+        }
+    }
+
     fn cached_caller(&self) -> Caller {
         let cached = self.cached.lock();
         cached.unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     async fn fetch_caller(&self) -> Result<Caller, Error> {
-        let username = Some(self.maas.whoami().await?.username);
-        let caller = Caller { username };
+        let user = self.maas.whoami().await?;
+        let caller = Caller {
+            username: Some(user.username),
+            is_superuser: user.is_superuser,
+        };
         *self.cached.lock().unwrap_or_else(PoisonError::into_inner) = caller.clone();
         Ok(caller)
     }
@@ -72,6 +100,7 @@ impl Identity {
 pub(crate) struct Caller {
     /// `None` until it has been looked up.
     username: Option<String>,
+    is_superuser: bool,
 }
 
 impl Caller {

@@ -16,6 +16,8 @@ use std::sync::Arc;
 
 use lifecycle_core::spec::PoolsDocument;
 use lifecycle_core::{Millis, Policy};
+use maas_client::compatibility::Feature;
+use maas_client::rights::{Right, Rights};
 use maas_client::{Client, Machine};
 use sdk_transport::{Clock, Error, ErrorKind};
 
@@ -62,11 +64,44 @@ pub(crate) struct Context {
 }
 
 impl Context {
-    pub(crate) async fn lacks_admin_rights(&self) -> Result<bool, sdk_transport::Error> {
-        Ok(self
+    /// Returns the error for a right that `subject` needs for these machines, if it is known to be missing.
+    pub(crate) async fn find_denial(
+        &self,
+        right: Right,
+        subject: &str,
+        machines: &[&Machine],
+    ) -> Result<Option<Error>, Error> {
+        Box::pin(async {
+            Rights::read(&self.maas)
+                .await?
+                .find_denial(right, subject, machines)
+                .await
+        })
+        .await
+    }
+
+    /// Fails with the error of [`Self::find_denial`].
+    pub(crate) async fn require_right(
+        &self,
+        right: Right,
+        subject: &str,
+        machines: &[&Machine],
+    ) -> Result<(), Error> {
+        self.find_denial(right, subject, machines)
+            .await?
+            .map_or(Ok(()), Err)
+    }
+
+    /// Fails if MAAS lacks the filters that find the members of machine pools.
+    pub(crate) async fn require_pools_support(&self) -> Result<(), Error> {
+        let supported = self
             .maas
-            .refuses_admin_actions(&self.maas.whoami().await?)
-            .await)
+            .server_version()
+            .await?
+            .require(Feature::MultiValueFilters, "managing machine pools");
+        supported.map_err(|error| {
+            error.with_hint("upgrade MAAS; the API clients and clusters work with this version")
+        })
     }
 
     pub(crate) fn new(maas: Client) -> Self {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::repair::LEASE_MS;
 use lifecycle_core::{Action, Erase, Millis, RecordField, Verb, arg, duration_text};
+use maas_client::compatibility::Feature;
 use maas_client::{AllocateOptions, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
@@ -28,7 +29,7 @@ use crate::pools::plan::candidate_machines::is_deploy_rejected;
 use crate::pools::plan::drains::continues_drain;
 use crate::pools::plan::holds::Holds;
 use crate::pools::store::addresses::unassigned_ips_to_reserve;
-use crate::pools::store::annotations::{DeployComment, agent_name, pool_tag};
+use crate::pools::store::annotations::{DeployComment, TESTED, agent_name, pool_tag};
 use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
 use crate::pools::store::transitions;
@@ -98,7 +99,9 @@ impl<'a> Executor<'a> {
     pub(crate) async fn mark_test_failures_broken(&mut self) -> Result<(), Error> {
         let ctx = self.tick.ctx;
         let snapshot = self.tick.snapshot;
-        let members = snapshot.member_machines();
+        let members = snapshot
+            .member_machines()
+            .chain(snapshot.unassigned.values());
         for machine in members.filter(|machine| has_failed_predeploy_tests(machine)) {
             let now = reload_if_owned(ctx, &snapshot.name, machine).await?;
             let Some(now) = now.filter(has_failed_predeploy_tests) else {
@@ -106,9 +109,16 @@ impl<'a> Executor<'a> {
             };
 
             let reason = describe_test_failure(ctx, &now).await?;
+            // Only the owner can remove annotations. The record of the tests lets an interrupted run resume.
+            let keeps_owner = now.maas_version.has(Feature::BrokenMachineKeepsOwner);
+            if !keeps_owner {
+                remove_annotations(ctx, &now, &[TESTED]).await?;
+            }
             Guard::new(ctx).mark_broken(&now, &reason).await?;
             self.state.releases.mark_released(&now.system_id);
-            remove_annotations(ctx, &now).await?;
+            if keeps_owner {
+                remove_annotations(ctx, &now, &[]).await?;
+            }
 
             let name = &*now.hostname;
             let message = format!("{name} failed its hardware tests and was marked Broken");
@@ -269,6 +279,12 @@ impl<'a> Executor<'a> {
         }
 
         match result {
+            Err(error) if error.kind() == ErrorKind::NoMatchingMachine => {
+                let machine = self.tick.snapshot.machine_for_action(action);
+                machine.map_or(Ok(()), |machine| {
+                    self.state.candidates.record_refused_allocation(machine)
+                })
+            }
             Err(error) if is_worth_retrying(&error) || is_deploy_rejected(&action.verb, &error) => {
                 if let Verb::Release { system_id, .. } = &action.verb
                     && let Some(machine) = self.tick.snapshot.machine(system_id)

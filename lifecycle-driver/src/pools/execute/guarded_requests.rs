@@ -68,7 +68,10 @@ impl<'a> Guard<'a> {
     }
 
     async fn reload_and_check_owner(&self, machine: &Member) -> Result<Member, Error> {
-        let now = Member::parse(self.maas.machine(&machine.system_id).get().await?);
+        let now = Member::parse(
+            self.maas.machine(&machine.system_id).get().await?,
+            machine.maas_version,
+        );
         if self.identity.owns(&now).await? {
             return Ok(now);
         }

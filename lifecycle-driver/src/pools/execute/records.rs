@@ -173,11 +173,13 @@ pub(crate) async fn save_size_overrides(
     let wanted = serialize_size_overrides(&wanted);
     let tagged = snapshot.tagged_sizes.as_deref().or(needs_tag.then_some(""));
     match tagged.filter(|tagged| *tagged != wanted) {
-        Some(_) if wanted.is_empty() => drop(Setting::Sizes.delete(ctx, &snapshot.name).await?),
-        Some(_) => drop(ignore_error_kinds(
-            &[ErrorKind::Forbidden],
-            Setting::Sizes.write(ctx, &snapshot.name, &wanted).await,
-        )?),
+        Some(_) if wanted.is_empty() => {
+            ignore_error_kinds(
+                &[ErrorKind::Forbidden],
+                Setting::Sizes.delete(ctx, &snapshot.name).await,
+            )?;
+        }
+        Some(_) => drop(Setting::Sizes.write(ctx, &snapshot.name, &wanted).await?),
         None => {}
     }
 

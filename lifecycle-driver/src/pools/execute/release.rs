@@ -412,11 +412,7 @@ async fn send_release_request(
     let options = match erase {
         Erase::None => ReleaseOptions::new(),
         Erase::Quick => ReleaseOptions::new().erase(true).quick_erase(true),
-        Erase::Secure => ReleaseOptions::new()
-            .erase(true)
-            .secure_erase(true)
-            // Before MAAS 3.5, a setting supplies any option that the request omits.
-            .quick_erase(false),
+        Erase::Secure => ReleaseOptions::new().erase(true).secure_erase(true),
     };
 
     if machine.broken_reason.is_some() || machine.retiring_from.is_some() {

@@ -29,7 +29,7 @@ pub(crate) async fn request_shutdown(
     // The power state that MAAS stores can be five minutes old.
     let handle = ctx.maas.machine(system_id);
     handle.query_power_state().await?;
-    let machine = Member::parse(handle.get().await?);
+    let machine = Member::parse(handle.get().await?, ctx.maas.server_version().await?);
     if machine.power_state == PowerState::Off {
         return Ok(());
     }

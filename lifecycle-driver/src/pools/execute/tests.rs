@@ -58,7 +58,7 @@ fn machine(id: &str, words: &str, desired: &DesiredState) -> Member {
         _ => NodeStatus::Deployed,
     };
 
-    let machine = Member::parse(machine);
+    let machine = Member::parse(machine, Default::default());
     let node_path = transitions::node_path("lab", "web", id);
     let revision = if has("old") {
         "old"

@@ -17,10 +17,10 @@ use crate::inventory::forecast::Listing;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::known_members::MemberSource;
-use crate::pools::store::list_members;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
 use crate::pools::store::sizes::SizeOverrides;
+use crate::pools::store::{list_members, parse_members};
 
 /// Lists up to this length take MAAS less than a second, and are read whole while the pools are changing.
 const SHORT_LIST: usize = 32;
@@ -109,7 +109,7 @@ async fn list_free_machines(ctx: &Context, spec: &ClusterSpec) -> Result<Vec<Mem
         .await?
     {
         machines.retain(|machine| machine.status == NodeStatus::Ready);
-        return Ok(machines.into_iter().map(Member::parse).collect());
+        return parse_members(ctx, machines).await;
     }
     match free_machine_filter(spec) {
         Some(filter) => list_among(ctx, filter, None).await,

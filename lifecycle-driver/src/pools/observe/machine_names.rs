@@ -8,6 +8,7 @@ use crate::pools::context::Context;
 use crate::pools::store::member::Member;
 
 async fn look_up(ctx: &Context, names: &[String]) -> Result<Vec<Option<Member>>, Error> {
+    let version = ctx.maas.server_version().await?;
     if names.iter().any(|name| name.trim().is_empty()) {
         return Err(Error::invalid_input("a machine name is empty")
             .with_hint("pass a hostname or system ID"));
@@ -15,7 +16,7 @@ async fn look_up(ctx: &Context, names: &[String]) -> Result<Vec<Option<Member>>,
     let found = Box::pin(maas_client::find_machines(&ctx.maas, names)).await?;
     Ok(found
         .into_iter()
-        .map(|machine| machine.map(Member::parse))
+        .map(|found| found.map(|machine| Member::parse(machine, version)))
         .collect())
 }
 

@@ -119,6 +119,7 @@ impl<'a> MemberSearch<'a> {
             ctx, name, only, ..
         } = self;
 
+        ctx.require_pools_support().await?;
         let at_ms = self.read_by_agent_name_and_tag().await?;
 
         let listed = match known {

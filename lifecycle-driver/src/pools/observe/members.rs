@@ -11,8 +11,8 @@ use super::snapshot::Snapshot;
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::pools::context::Context;
 use crate::pools::store::annotations::{agent_name, pool_tag};
-use crate::pools::store::list_members;
 use crate::pools::store::member::Member;
+use crate::pools::store::{list_members, parse_members};
 
 /// Reads the members.
 pub(crate) async fn read_snapshot(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
@@ -77,7 +77,7 @@ pub(crate) async fn add_just_allocated_members(
             // The tag does not exist yet.
             Err(error) if error.kind() == ErrorKind::BadRequest => {}
             listed => {
-                let claimed: Vec<_> = listed?.complete()?.into_iter().map(Member::parse).collect();
+                let claimed = parse_members(ctx, listed?.complete()?).await?;
                 let caller = ctx.identity.resolve_caller(&claimed).await?;
                 snapshot.classify_annotated_machines(claimed, &caller);
             }

@@ -21,8 +21,8 @@ use crate::pools::store::machine_queries::addresses_of;
 use crate::pools::store::member::{Mark, Member};
 use crate::pools::store::ownership::{
     ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names, has_failed_release,
-    has_left_pool, is_in_use, is_modifiable_and_staying_in_pool, is_rejoining, is_retiring,
-    is_running,
+    has_left_pool, has_lost_owner, is_in_use, is_modifiable_and_staying_in_pool, is_rejoining,
+    is_retiring, is_running, lost_owner_warning,
 };
 use crate::pools::store::transitions;
 use crate::status::machine_label;
@@ -66,6 +66,8 @@ pub(crate) struct Snapshot {
     /// The caller's in-use machines that have the agent name of this document, but whose annotation names another one.
     /// They are never changed.
     misassigned: BTreeMap<String, Member>,
+    /// Former members whose owner MAAS has cleared, by system ID. They are never changed.
+    ownerless: BTreeMap<String, Member>,
     /// Whether the foreign machines are shown as members: see [`Snapshot::or_other_users_pools`].
     pub(crate) shows_foreign: bool,
     /// Whether a tag records a pause. It is read only if no member has the annotation.
@@ -109,7 +111,7 @@ impl Snapshot {
         checked.err().as_ref().map(Problem::from_error)
     }
 
-    /// Warns about the machines that only seem to be members: those of other users, and those of other documents.
+    /// Warns about the machines that only seem to be members: those of other users, of other documents or of no user.
     pub(crate) fn false_member_warnings(&self) -> Vec<Problem> {
         if self.belongs_to_other_user() {
             return Vec::new();
@@ -117,7 +119,12 @@ impl Snapshot {
 
         let mut warnings = self.foreign.warnings(&self.name);
         warnings.extend(self.misassignment_warnings());
+        warnings.extend(self.lost_owner_warnings());
         warnings
+    }
+
+    pub(crate) fn lost_owner_warnings(&self) -> impl Iterator<Item = Problem> {
+        self.ownerless.values().map(lost_owner_warning)
     }
 
     pub(crate) fn empty(ctx: &Context, name: &str) -> Self {
@@ -179,6 +186,8 @@ impl Snapshot {
             } else if machine.disowned_by().is_some() {
                 self.disowned_nodes
                     .extend(machine.disowned_node_path.clone());
+            } else if has_lost_owner(&machine) {
+                self.ownerless.insert(machine.system_id.clone(), machine);
             } else if !caller.owns(&machine) {
                 self.foreign.insert(machine);
             } else if is_retiring(&machine) {

@@ -27,6 +27,8 @@ use crate::{Problem, SavedPlan};
 const MAX_LISTED_NAMES: usize = 5;
 /// An allocated machine is released after this many transient deployment errors.
 const MAX_DEPLOY_ERRORS: u32 = 3;
+/// A refusal can be a race with a client that releases the machine again, but not this often.
+const MAX_REFUSED_ALLOCATIONS: u32 = 3;
 /// Codes of deployment problems that end when the machine is released.
 const CLEARED_BY_RELEASE: [&str; 4] = ["status", "owner", "locked", "addresses"];
 /// Codes of deployment problems that concern the filesystems.
@@ -42,6 +44,8 @@ pub(crate) struct Candidates {
 
     /// The number of refused deployments, by system ID.
     deploy_errors: BTreeMap<String, u32>,
+    /// The number of refused allocations of machines that stayed Ready, by system ID.
+    refused_allocations: BTreeMap<String, u32>,
     /// The machines that the plan of this run allocates, by system ID.
     planned: BTreeMap<String, PlannedAllocation>,
 }
@@ -119,6 +123,28 @@ impl Candidates {
         };
     }
 
+    /// Counts a refused allocation of a machine that is still Ready. MAAS gives no other sign that the user may only view it.
+    pub(crate) fn record_refused_allocation(&mut self, machine: &Member) -> Result<(), Error> {
+        let count = self
+            .refused_allocations
+            .entry(machine.system_id.clone())
+            .or_default();
+        *count = count.saturating_add(1);
+        if *count < MAX_REFUSED_ALLOCATIONS {
+            return Ok(());
+        }
+
+        let pool = machine.pool.as_ref().map_or("default", |pool| &pool.name);
+        let message = format!(
+            "MAAS refuses to allocate {}, although it is Ready",
+            machine.hostname
+        );
+        let hint = format!(
+            "grant this MAAS user the entitlement `can_deploy_machines` for resource pool \"{pool}\""
+        );
+        Err(Error::new(ErrorKind::Forbidden, message).with_hint(hint))
+    }
+
     pub(crate) fn has_given_up_deploying(&self, system_id: &str) -> bool {
         let deploy_errors = self.deploy_errors.get(system_id);
         deploy_errors.is_some_and(|deploy_errors| *deploy_errors >= MAX_DEPLOY_ERRORS)
@@ -126,6 +152,7 @@ impl Candidates {
 
     pub(crate) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
         self.deploy_errors.retain(|id, _| is_member(id));
+        self.refused_allocations.retain(|id, _| !is_member(id));
     }
 
     pub(crate) fn set_unusable(&mut self, unusable: UnusableMachines) {
@@ -186,13 +213,13 @@ pub(crate) fn hide_unusable_machines(
     reasons
 }
 
-/// Whether MAAS cannot deploy this particular machine, for example because it is locked or has no root filesystem.
+/// Whether MAAS cannot deploy this particular machine, for example because it has no root filesystem.
 pub(crate) fn is_deploy_rejected(verb: &Verb, error: &Error) -> bool {
     matches!(verb, Verb::Deploy { .. }) && is_permanent_error(error)
 }
 
 fn is_permanent_error(error: &Error) -> bool {
-    matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::Forbidden)
+    error.kind() == ErrorKind::BadRequest
 }
 
 /// The requirements of a pool that the engine cannot evaluate.

@@ -22,7 +22,7 @@ pub(super) const ADOPTED: &str = "palette-maas.adopted";
 /// The former value of [`NODE_ANNOTATION`] on a machine that has left its pool, but may still have its agent name.
 pub(super) const DISOWNED: &str = "palette-maas.disowned";
 /// When its tests before deployment started.
-pub(super) const TESTED: &str = "palette-maas.tested";
+pub(crate) const TESTED: &str = "palette-maas.tested";
 /// When its deployment started.
 pub(super) const STARTED: &str = "palette-maas.started";
 /// When it first became ready.

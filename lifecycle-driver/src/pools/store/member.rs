@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 
 use lifecycle_core::repair::{Incident, Phase};
 use lifecycle_core::{Erase, Millis, Owner, Policy, Rev};
+use maas_client::compatibility::ServerVersion;
 use maas_client::{Machine, NodeStatus, PowerState, reserved_by};
 
 use super::annotations::{
@@ -56,6 +57,8 @@ impl Mark {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Member {
     machine: Box<Machine>,
+    /// The version of the server, which decides what the fields of the machine mean.
+    pub(crate) maas_version: ServerVersion,
 
     /// The document, pool and node that the machine claims to belong to.
     pub(crate) assignment: Option<Owner>,
@@ -111,7 +114,7 @@ pub(crate) struct Member {
 }
 
 impl Member {
-    pub(crate) fn parse(machine: Machine) -> Self {
+    pub(crate) fn parse(machine: Machine, maas_version: ServerVersion) -> Self {
         let annotations = &machine.workload_annotations;
         let text = |key| annotations.get(key).cloned();
         let has = |key| annotations.contains_key(key);
@@ -120,6 +123,7 @@ impl Member {
         let job = JobProgress::parse(annotations);
 
         Self {
+            maas_version,
             assignment: parse_owner(annotations),
             is_in_maintenance: machine.tag_names.contains(&MAINTENANCE_TAG),
             node_path: text(NODE_ANNOTATION),
@@ -192,7 +196,11 @@ impl Member {
                 .into_iter()
                 .map(|(key, value)| (key.to_owned(), value)),
         );
-        Self::parse(machine)
+        Self::parse(machine, self.maas_version)
+    }
+
+    pub(crate) fn runs_from_memory(&self) -> bool {
+        self.maas_version.runs_from_memory(self)
     }
 
     pub(crate) fn with_pool_tag(mut self, tag: &str) -> Self {

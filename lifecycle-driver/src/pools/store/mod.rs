@@ -20,7 +20,7 @@ pub(crate) mod sizes;
 pub(crate) mod transitions;
 pub(crate) mod user_annotations;
 
-use maas_client::{CreateTag, Event, MachineFilter, UpdateTagNodes};
+use maas_client::{CreateTag, Event, Machine, MachineFilter, UpdateTagNodes};
 use sdk_transport::{Error, ErrorKind};
 
 use self::annotations::{PREFIX, agent_name};
@@ -29,12 +29,17 @@ use self::ownership::{RELEASE_STATUSES, is_same_allocation};
 use super::context::Context;
 use crate::inventory::events::list_machine_events;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
+use crate::reconcile::denials::is_maas_denial;
 
 /// The types of the MAAS events that contain the comment of a release, without and with disk erasing.
 pub(crate) const RELEASE_EVENTS: [&str; 2] = ["User releasing node", "User erasing disk"];
 
 pub(crate) async fn read_member(ctx: &Context, system_id: &str) -> Result<Member, Error> {
-    ctx.maas.machine(system_id).get().await.map(Member::parse)
+    let version = ctx.maas.server_version().await?;
+    Ok(Member::parse(
+        ctx.maas.machine(system_id).get().await?,
+        version,
+    ))
 }
 
 pub(crate) async fn list_members(
@@ -42,7 +47,18 @@ pub(crate) async fn list_members(
     filter: &MachineFilter,
 ) -> Result<Vec<Member>, Error> {
     let machines = ctx.forecast.list(&ctx.maas, filter).await?;
-    Ok(machines.into_iter().map(Member::parse).collect())
+    parse_members(ctx, machines).await
+}
+
+pub(crate) async fn parse_members(
+    ctx: &Context,
+    machines: Vec<Machine>,
+) -> Result<Vec<Member>, Error> {
+    let version = ctx.maas.server_version().await?;
+    Ok(machines
+        .into_iter()
+        .map(|machine| Member::parse(machine, version))
+        .collect())
 }
 
 /// Reads a machine again, and returns it if it is still the same allocation. Other processes may share the API key.
@@ -52,7 +68,10 @@ pub(crate) async fn reload_if_owned(
     machine: &Member,
 ) -> Result<Option<Member>, Error> {
     let system_id = &machine.system_id;
-    let now = none_if_not_found(read_member(ctx, system_id).await)?;
+    let now = ignore_error_kinds(
+        &[ErrorKind::NotFound, ErrorKind::Forbidden],
+        read_member(ctx, system_id).await,
+    )?;
     let Some(now) = now.filter(|now| is_same_allocation(machine, now)) else {
         return Ok(None);
     };
@@ -72,12 +91,23 @@ pub(crate) async fn reload_if_owned(
 
 /// Whether a request failed because another process had changed the machine since the snapshot.
 pub(crate) async fn is_lost_race(ctx: &Context, machine: &Member, error: &Error) -> bool {
-    use ErrorKind::{NoMatchingMachine, NotFound, StateConflict};
-    if !matches!(error.kind(), NoMatchingMachine | NotFound | StateConflict) {
+    use ErrorKind::{Forbidden, NoMatchingMachine, NotFound, StateConflict};
+    if !matches!(
+        error.kind(),
+        Forbidden | NoMatchingMachine | NotFound | StateConflict
+    ) {
         return false;
     }
-    let now = read_member(ctx, &machine.system_id).await;
-    now.is_ok_and(|now| now.status != machine.status || !is_same_allocation(machine, &now))
+    if error.kind() == Forbidden && !is_maas_denial(error) {
+        return false;
+    }
+
+    match read_member(ctx, &machine.system_id).await {
+        Ok(now) if error.kind() == Forbidden => now.locked || now.owner != machine.owner,
+        Ok(now) => now.status != machine.status || !is_same_allocation(machine, &now),
+        // Only an administrator can read a machine that another user has allocated.
+        Err(error) => error.kind() == Forbidden,
+    }
 }
 
 /// Annotates a machine unless it is locked, or has been reallocated since the snapshot.
@@ -93,9 +123,13 @@ pub(crate) async fn annotate_if_owned(
     }
 }
 
-pub(crate) async fn remove_annotations(ctx: &Context, machine: &Member) -> Result<(), Error> {
+pub(crate) async fn remove_annotations(
+    ctx: &Context,
+    machine: &Member,
+    kept: &[&str],
+) -> Result<(), Error> {
     let keys = machine.workload_annotations.keys();
-    let own_keys = keys.filter(|key| key.starts_with(PREFIX));
+    let own_keys = keys.filter(|key| key.starts_with(PREFIX) && !kept.contains(&key.as_str()));
     let emptied = own_keys.map(|key| (&**key, String::new())).collect();
     ctx.annotate_machine(&machine.system_id, emptied).await
 }

@@ -7,14 +7,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::Owner;
+use lifecycle_core::{Owner, arg};
+use maas_client::compatibility::Feature;
 use maas_client::{NodeStatus, PowerState};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::member::Member;
 use crate::Problem;
 use crate::gate::protections::reject_locked_machines;
-use crate::pools::context::error_codes::OTHER_USER;
+use crate::pools::context::error_codes::{LEFT_ALONE, OTHER_USER};
 
 /// The statuses during a release. MAAS clears the agent name when a release starts, and the annotations when it ends.
 pub(crate) const RELEASE_STATUSES: [NodeStatus; 4] = [
@@ -107,6 +108,40 @@ impl ForeignMachines {
     }
 }
 
+/// Whether MAAS cleared the owner of a Deployed machine when it was marked Broken. No user can annotate it or power it on.
+pub(crate) fn has_lost_owner(machine: &Member) -> bool {
+    machine.status == NodeStatus::Deployed && machine.owner.is_none()
+}
+
+/// The error for a machine that [`has_lost_owner`]. `failure` says what cannot be done.
+pub(crate) fn lost_owner_error(machine: &Member, failure: &str) -> Error {
+    let release = Suggestion::maas("machine", format!("release {}", machine.system_id));
+    let cause = format!(
+        "the machine was marked Broken and then fixed, and only {} keeps its owner",
+        Feature::BrokenMachineKeepsOwner.versions()
+    );
+    Error::new(
+        ErrorKind::StateConflict,
+        format!("{failure}: it is Deployed, but has no owner in MAAS"),
+    )
+    .with_evidence("cause", cause)
+    .with_hint(message![
+        "copy the data that you need from its disks, then free it with `",
+        release,
+        "`"
+    ])
+}
+
+pub(crate) fn lost_owner_warning(machine: &Member) -> Problem {
+    let error = lost_owner_error(
+        machine,
+        &format!("skipping former member {}", machine.hostname),
+    );
+    let mut warning = Problem::from_error(&error).into_warning();
+    LEFT_ALONE.clone_into(&mut warning.code);
+    warning.with_arg(arg::MACHINE, &*machine.hostname)
+}
+
 pub(crate) fn is_running(machine: &Member) -> bool {
     machine.status == NodeStatus::Deployed && machine.power_state != PowerState::Off
 }
@@ -127,7 +162,7 @@ pub(crate) fn is_released(machine: &Member) -> bool {
 pub(crate) fn power_on_obstacle(machine: &Member) -> Option<&'static str> {
     if machine.status == NodeStatus::Allocated {
         Some("powering on an Allocated machine would deploy it")
-    } else if machine.ephemeral_deploy && machine.osystem.is_empty() {
+    } else if machine.runs_from_memory() && machine.osystem.is_empty() {
         Some("powering it on would install an OS in memory, but MAAS has no record of which one")
     } else {
         None
@@ -137,9 +172,14 @@ pub(crate) fn power_on_obstacle(machine: &Member) -> Option<&'static str> {
 /// Whether MAAS failed to release a departing machine. If it cannot power the machine off, it restores the status
 /// Deployed but not the operating system. A machine that was marked fixed has lost its installation as well.
 pub(crate) fn has_failed_release(machine: &Member) -> bool {
+    // These versions forget the installation in a release too, but a machine that they mark fixed is no member. Only an
+    // adopted machine can then lack an OS for another reason.
+    let cannot_be_fixed = !machine.maas_version.has(Feature::BrokenMachineKeepsOwner);
+    let was_installed = machine.current_installation_result_id.is_some()
+        || cannot_be_fixed && !machine.adopted.is_set();
     let is_restored = machine.status == NodeStatus::Deployed
         && machine.osystem.is_empty()
-        && machine.current_installation_result_id.is_some()
+        && was_installed
         && machine.leaving.is_set();
     is_restored
         || matches!(
@@ -258,7 +298,7 @@ mod tests {
         let machines = [("node01", false), ("node02", true)].map(|(hostname, locked)| {
             let id = format!("id-of-{hostname}");
             let fields = json!({"system_id": id, "hostname": hostname, "locked": locked});
-            Member::parse(serde_json::from_value(fields).unwrap())
+            Member::parse(serde_json::from_value(fields).unwrap(), Default::default())
         });
         let error = check_unlocked(&machines, "cannot pause").unwrap_err();
         assert_eq!(error.message(), "cannot pause: node02 is locked in MAAS");

@@ -1,7 +1,8 @@
 //! Tags without machines, whose comments hold a setting of a whole document: its pause, or the sizes that `scale` set.
 //!
-//! The members have these settings as annotations too, which is all that a user without administrator rights can write.
-//! Annotations alone would be lost when the members that have them leave, or if the other members are locked.
+//! The members have these settings as annotations too. Annotations alone would be lost when the members that have them
+//! leave, or if the other members are locked. A user who may not edit tags stores the value in a MAAS file of the same
+//! name, which is private to that user.
 
 use maas_client::{CreateTag, UpdateTag};
 use sdk_transport::{Error, ErrorKind};
@@ -9,7 +10,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::annotations::pause_tag_name;
 use super::read_tag_comment;
 use crate::pools::context::Context;
-use crate::problem::ignore_error_kinds;
+use crate::problem::{ignore_error_kinds, none_if_not_found};
 
 /// Tags are shared by all MAAS users, and two users can have machine pools of the same name.
 const OWNER: &str = "Owner: ";
@@ -51,6 +52,27 @@ impl Setting {
         ctx: &Context,
         name: &str,
     ) -> Result<Option<StoredSetting>, Error> {
+        match self.read_file(ctx, name).await? {
+            Some(value) => Ok(Some(StoredSetting {
+                has_owner: true,
+                value,
+            })),
+            None => self.read_tag(ctx, name).await,
+        }
+    }
+
+    async fn read_file(self, ctx: &Context, name: &str) -> Result<Option<String>, Error> {
+        let filename = self.tag(name);
+        if ctx.identity.is_file_absent(&filename) {
+            return Ok(None);
+        }
+
+        let content = none_if_not_found(Box::pin(ctx.maas.files().read(&filename)).await)?;
+        ctx.identity.record_file(filename, content.is_some());
+        Ok(content.map(|bytes| String::from_utf8_lossy(&bytes).into_owned()))
+    }
+
+    async fn read_tag(self, ctx: &Context, name: &str) -> Result<Option<StoredSetting>, Error> {
         let Some(comment) = read_tag_comment(ctx, &self.tag(name)).await? else {
             return Ok(None);
         };
@@ -67,10 +89,23 @@ impl Setting {
     }
 
     /// Stores the setting. Returns false if another user has the tag.
-    ///
-    /// # Errors
-    /// [`Forbidden`](ErrorKind::Forbidden) unless the caller is an administrator.
     pub(crate) async fn write(self, ctx: &Context, name: &str, value: &str) -> Result<bool, Error> {
+        // An existing file takes precedence over the tag, even if the user has been promoted since.
+        if self.read_file(ctx, name).await?.is_none()
+            && let Some(is_own) = ignore_error_kinds(
+                &[ErrorKind::Forbidden],
+                self.write_tag(ctx, name, value).await,
+            )?
+        {
+            return Ok(is_own);
+        }
+
+        ctx.identity.record_file(self.tag(name), true);
+        Box::pin(ctx.maas.files().create(&self.tag(name), value.into())).await?;
+        Ok(true)
+    }
+
+    async fn write_tag(self, ctx: &Context, name: &str, value: &str) -> Result<bool, Error> {
         let tags = ctx.maas.tags();
         let tag = self.tag(name);
         let owner = ctx.identity.username().await?;
@@ -81,7 +116,7 @@ impl Setting {
         if ignore_error_kinds(&[ErrorKind::AlreadyExists], created)?.is_some() {
             return Ok(true);
         }
-        let is_own = self.read(ctx, name).await?.is_some();
+        let is_own = self.read_tag(ctx, name).await?.is_some();
         if is_own {
             tags.update(&tag, &UpdateTag::new().comment(comment))
                 .await?;
@@ -89,13 +124,21 @@ impl Setting {
         Ok(is_own)
     }
 
-    /// Deletes the caller's tag. Returns whether there was one.
+    /// Deletes the caller's setting. Returns whether there was one.
+    ///
+    /// # Errors
+    /// [`Forbidden`](ErrorKind::Forbidden) if the caller has created the tag, and may no longer edit tags.
     pub(crate) async fn delete(self, ctx: &Context, name: &str) -> Result<bool, Error> {
-        if self.read(ctx, name).await?.is_none() {
-            return Ok(false);
+        let had_file = self.read_file(ctx, name).await?.is_some()
+            && Box::pin(ctx.maas.files().delete(&self.tag(name))).await?;
+        let Some(stored) = self.read_tag(ctx, name).await? else {
+            return Ok(had_file);
+        };
+
+        match ctx.maas.tags().delete(&self.tag(name)).await {
+            // The tag must be an administrator's.
+            Err(error) if error.kind() == ErrorKind::Forbidden && !stored.has_owner => Ok(had_file),
+            deleted => deleted.map(|_| true),
         }
-        let deleted = ctx.maas.tags().delete(&self.tag(name)).await;
-        // Only an administrator could have created the tag.
-        Ok(ignore_error_kinds(&[ErrorKind::Forbidden], deleted)?.is_some())
     }
 }

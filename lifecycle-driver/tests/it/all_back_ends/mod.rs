@@ -1,5 +1,6 @@
 //! Features that more than one back end shares.
 
+mod maas_versions;
 mod machine_holders;
 mod machines_in_maintenance;
 mod preflight;

@@ -295,7 +295,7 @@ async fn preflight_reports_maas_without_vm_host_support() {
     for document in [vm_host_cluster(), guest_cluster()] {
         let text = fixture.driver.check(&document).await.to_string();
         assert!(
-            text.contains("VM hosts are not supported in MAAS 3.8"),
+            text.contains("VM hosts are not supported after MAAS 3.8"),
             "{text}"
         );
     }

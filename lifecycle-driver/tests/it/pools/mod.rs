@@ -21,6 +21,7 @@ mod preserved_disks;
 mod protection;
 mod repair;
 mod restarts_and_hardware_tests;
+mod rights;
 mod slow_ready_checks;
 mod stable_revision_hashes;
 mod upgrade_compatibility;

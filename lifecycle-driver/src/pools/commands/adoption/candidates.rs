@@ -19,6 +19,7 @@ use crate::pools::context::error_codes::{LEFT_ALONE, NOT_ADOPTABLE};
 use crate::pools::observe::machine_names::find_machines;
 use crate::pools::store::annotations::parse_event_comment;
 use crate::pools::store::member::Member;
+use crate::pools::store::ownership::{has_lost_owner, lost_owner_error};
 use crate::pools::store::{last_event_by_current_user, list_members};
 
 /// The key under which a batch deployment logs its generated agent name.
@@ -108,6 +109,13 @@ pub(crate) fn not_adoptable(machine: &Member, reason: &str, hint: impl Into<Mess
 
 /// Checks everything that the machine's own fields show.
 pub(crate) fn check_machine(machine: &Member, username: &str) -> Option<Problem> {
+    if has_lost_owner(machine) {
+        return Some(Problem::from_error(&lost_owner_error(
+            machine,
+            &format!("cannot adopt {}", machine.hostname),
+        )));
+    }
+
     let (reason, hint): (String, Message) = if let Some(owner) = machine.assignment.clone() {
         (
             format!(

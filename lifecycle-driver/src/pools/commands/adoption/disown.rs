@@ -5,6 +5,7 @@ use std::fmt;
 use call_definitions::data;
 use lifecycle_core::{Millis, arg};
 use maas_client::NodeStatus;
+use maas_client::rights::Right;
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use crate::Problem;
@@ -23,7 +24,9 @@ use crate::pools::store::adoption::disowning_updates;
 use crate::pools::store::annotations::adoption_tag;
 use crate::pools::store::lease::is_lease_alive;
 use crate::pools::store::member::Member;
-use crate::pools::store::ownership::{check_unlocked, has_failed_release};
+use crate::pools::store::ownership::{
+    check_unlocked, has_failed_release, has_lost_owner, lost_owner_error,
+};
 use crate::pools::store::protection::writes::forget_disowned_machine;
 use crate::pools::store::transitions;
 use crate::pools::store::{annotate_if_owned, reload_if_owned, remove_from_tag};
@@ -133,14 +136,14 @@ async fn plan_disown(
     if machines
         .iter()
         .any(|machine| !tags_to_remove(machine, name).is_empty())
-        && ctx.lacks_admin_rights().await?
     {
-        errors.push(
-            Error::new(
-                ErrorKind::Forbidden,
-                "disowning these machines requires a MAAS administrator, because it removes tags",
+        errors.extend(
+            ctx.find_denial(
+                Right::EditGlobalEntities,
+                "removing the tags of disowned machines",
+                &[],
             )
-            .with_hint("make the machines' owner an administrator"),
+            .await?,
         );
     }
 
@@ -173,6 +176,9 @@ fn check_member(machine: &Member, snapshot: &Snapshot, caller: &Caller) -> Resul
         }
         None => !tags_to_remove(machine, name).is_empty(),
     };
+    if !is_recorded && is_annotated && has_lost_owner(machine) {
+        return Err(lost_owner_error(machine, &failure));
+    }
     if !is_recorded {
         let message = format!("{failure}: it is not in machine pools \"{name}\"");
         return Err(Error::new(ErrorKind::NotFound, message)

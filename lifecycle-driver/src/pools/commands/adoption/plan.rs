@@ -2,7 +2,8 @@
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Erase, arg};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use maas_client::rights::Right;
+use sdk_transport::{Error, Suggestion, message};
 
 use super::candidates::{check_holders, not_adoptable, select_machines};
 use super::options::{AdoptOptions, AdoptionPreview};
@@ -173,14 +174,9 @@ async fn check_selection_and_rights(ctx: &Context, options: &AdoptOptions) -> Re
         return Err(Error::invalid_input("no machines were selected")
             .with_hint("name the machines, or select them by tag, zone or resource pool"));
     }
-    if ctx.lacks_admin_rights().await? {
-        return Err(Error::new(
-            ErrorKind::Forbidden,
-            "adoption requires a MAAS administrator, because it tags the machines",
-        )
-        .with_hint("make the machines' owner an administrator, and use that user's API key"));
-    }
-    Ok(())
+    // An adoption tags the machines.
+    ctx.require_right(Right::EditGlobalEntities, "adoption", &[])
+        .await
 }
 
 fn unverified_warnings(machine: &Member) -> impl Iterator<Item = Problem> {
@@ -295,7 +291,7 @@ impl<'a> TargetPool<'a> {
             ));
         }
 
-        if machine.ephemeral_deploy != self.template.in_memory {
+        if machine.runs_from_memory() != self.template.in_memory {
             return Some(format!(
                 "was not deployed with `in_memory: {}`",
                 self.template.in_memory

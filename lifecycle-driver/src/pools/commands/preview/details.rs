@@ -84,7 +84,7 @@ fn to_deployment(machine: &Member) -> Deployment {
             "" => String::new(),
             system => format!("{system}/{}", machine.distro_series),
         },
-        in_memory: machine.ephemeral_deploy,
+        in_memory: machine.runs_from_memory(),
         zone: machine
             .zone
             .as_ref()

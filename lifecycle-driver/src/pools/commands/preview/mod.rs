@@ -22,6 +22,7 @@ use super::preflight::{
     unsupported_maas_feature_error,
 };
 use super::recovery::is_refusal;
+use super::rights::find_missing_right;
 use crate::gate::Assessment;
 use crate::inventory::forecast::MachineMoves;
 use crate::plan::run_cancellable;
@@ -155,6 +156,10 @@ async fn observe_for_preview(
         Err(error) => return Err(blame_unknown_resource_pools(ctx, file, error).await),
     };
     snapshot.add_annotated_members(adopted);
+    if !desired.purpose.is_deletion() {
+        let missing = Box::pin(find_missing_right(ctx, &file.document, &snapshot)).await?;
+        blockers.extend(missing.as_ref().map(Problem::from_error));
+    }
     blockers.extend(check_cluster_access(ctx, file, desired, observer, &mut snapshot).await?);
     blockers.extend(snapshot.other_owner_error());
     observer.read_constraints(ctx, desired, &snapshot).await?;

@@ -7,6 +7,7 @@ use sdk_transport::Error;
 use super::options::{RepairOptions, RepairPreview, UnhealthyMachine};
 use crate::Problem;
 use crate::pools::commands::preflight::check_maas_support;
+use crate::pools::commands::rights::check_rights;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{LEFT_ALONE, REPLACED};
@@ -37,6 +38,7 @@ pub(crate) async fn plan_next_repair_steps(
     }
     if let Some(document) = &desired.document {
         check_maas_support(ctx, document).await?;
+        check_rights(ctx, document, snapshot).await?;
     }
 
     let mut repairs = Repairs::with_requests(&options.machines);

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use lifecycle_core::arg;
 use lifecycle_core::repair::{Blocker, Membership};
 use lifecycle_core::spec::fingerprint;
+use maas_client::rights::Right;
 use maas_client::{NodeStatus, Script};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, Suggestion, message};
 
 use super::failures::restart_blocked_error;
 use super::options::{ServiceOptions, ServicePreview};
@@ -86,7 +87,7 @@ pub(crate) async fn plan_restarts_or_tests(
         name: desired.spec.id.clone(),
         machines: Vec::new(),
         done: Vec::new(),
-        blockers: planner.check_options().await?,
+        blockers: planner.check_options(),
         warnings: snapshot.false_member_warnings(),
         most_s: 0,
         agreement: None,
@@ -95,6 +96,9 @@ pub(crate) async fn plan_restarts_or_tests(
 
     let pending = planner.select_machines(&mut preview).await?;
     preview.machines = pending.iter().map(|job| job.hostname.clone()).collect();
+    preview
+        .blockers
+        .extend(planner.check_rights(&pending).await?);
     planner.check_drains(&mut preview).await?;
     planner.schedule(&pending, &mut preview);
 
@@ -142,14 +146,30 @@ struct ServicePlanner<'a> {
 }
 
 impl ServicePlanner<'_> {
-    async fn check_options(&self) -> Result<Vec<Problem>, Error> {
+    async fn check_rights(&self, pending: &[PendingJob]) -> Result<Option<Problem>, Error> {
+        if self.job.tests.is_empty() {
+            return Ok(None);
+        }
+
+        let members = pending
+            .iter()
+            .filter_map(|job| self.snapshot.machine(&job.system_id));
+        let machines: Vec<_> = members.map(|member| &**member).collect();
+        let denial = self
+            .ctx
+            .find_denial(Right::EditMachines, "running hardware tests", &machines)
+            .await?;
+        Ok(denial.as_ref().map(Problem::from_error))
+    }
+
+    fn check_options(&self) -> Vec<Problem> {
         let Self {
-            ctx,
             desired,
             options,
             snapshot,
             job,
             scripts,
+            ..
         } = *self;
 
         let mut blockers = unknown_pool_blockers(desired, options);
@@ -164,21 +184,15 @@ impl ServicePlanner<'_> {
         }
 
         let cluster = &snapshot.cluster;
-        let has_tests = !job.tests.is_empty();
-        if has_tests && let Some(reason) = &cluster.tests_unsupported_reason {
+        if !job.tests.is_empty()
+            && let Some(reason) = &cluster.tests_unsupported_reason
+        {
             blockers.push(restart_blocked_error(
                 reason.clone(),
                 "restart the machines without tests",
             ));
         }
-        if has_tests && ctx.lacks_admin_rights().await? {
-            let message = "hardware tests require a MAAS administrator";
-            let error = Error::new(ErrorKind::Forbidden, message);
-            blockers.push(Problem::from_error(
-                &error.with_hint("use an administrator's API key"),
-            ));
-        }
-        Ok(blockers)
+        blockers
     }
 
     /// Returns the machines to service, in order.
@@ -440,7 +454,7 @@ fn unsafe_to_restart_reason(
         || resumes && [NodeStatus::Testing, NodeStatus::FailedTesting].contains(&machine.status);
     Some(if !has_valid_status {
         format!("its status is {}", machine.status_name)
-    } else if machine.ephemeral_deploy {
+    } else if machine.runs_from_memory() {
         "it is deployed in memory, so a restart would destroy its system".to_owned()
     } else if hosts.contains(&machine.system_id) {
         "it is a VM host, and its virtual machines would stop".to_owned()

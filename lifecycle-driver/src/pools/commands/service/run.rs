@@ -123,6 +123,10 @@ impl<'a> ServiceRun<'a> {
 
     /// Ends the jobs that cannot go on, and adds those whose turn has come.
     async fn update_jobs(&mut self, snapshot: &Snapshot) -> Result<(), Error> {
+        if let Some(denial) = self.repairs.actions.denied.values().next() {
+            self.failure.get_or_insert_with(|| denial.clone());
+        }
+
         let mut index = 0;
         while index < self.jobs.len() || self.admit_next_job(snapshot.at_ms) {
             match self.check_job(index, snapshot).await? {

@@ -2,15 +2,16 @@
 
 use sdk_transport::{Error, ErrorKind};
 
+use super::exposed::{find_hiding_denial, has_disks_to_hide};
 use crate::pools::context::Context;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::store::member::Member;
+use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disk_list::save_list;
 use crate::pools::store::protection::disks::{explain_failure, format_disk_names};
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
 use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle};
 use crate::pools::store::protection::writes::{add_to_pool_tag, needs_stored_list};
-use crate::pools::store::protection::{Protection, is_new};
 use crate::pools::store::remove_from_tag;
 
 /// Checks that a release loses nothing that the pool keeps, and stores what must outlive the machine's annotations.
@@ -18,7 +19,7 @@ use crate::pools::store::remove_from_tag;
 ///
 /// # Errors
 /// [`StateConflict`](ErrorKind::StateConflict) for an [`Obstacle`]. [`Refused`](ErrorKind::Refused) if the release
-/// would erase kept disks.
+/// would erase kept disks. [`Forbidden`](ErrorKind::Forbidden) if the user could not hide them.
 pub(crate) async fn prepare_release(
     ctx: &Context,
     machine: &Member,
@@ -47,11 +48,12 @@ pub(crate) async fn prepare_release(
         return Err(erase_conflict_error(&protection.pool));
     }
 
+    if let Some(denial) = find_hiding_denial(ctx, machine, &protection).await? {
+        return Err(denial);
+    }
+
     let stays = must_return && protection.stays;
-    let selection = protection.identify_disks(machine).ok();
-    let has_disks_to_hide =
-        !is_new(machine) && selection.is_some_and(|selection| !selection.listed.is_empty());
-    let needs_tag = stays || has_disks_to_hide;
+    let needs_tag = stays || has_disks_to_hide(machine, &protection);
     let mut list = protection.to_disk_list(machine);
     list.leaving = needs_tag && !stays;
     // After the release, only the list can tell that a tagged machine has no hidden disks.

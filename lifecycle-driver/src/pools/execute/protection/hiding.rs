@@ -7,6 +7,7 @@ use lifecycle_core::arg;
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
+use super::exposed::hold_if_denied;
 use crate::Problem;
 use crate::inventory::cache::restrict_filter;
 use crate::pools::context::Context;
@@ -48,7 +49,7 @@ pub(crate) async fn hide_before_allocation(
     }
 
     let handle = ctx.maas.machine(&machine.system_id);
-    let machine = Member::parse(handle.get().await?);
+    let machine = Member::parse(handle.get().await?, machine.maas_version);
     if machine.status != NodeStatus::Ready {
         let name = &machine.hostname;
         let status = &machine.status_name;
@@ -70,15 +71,24 @@ pub(crate) async fn hide_before_allocation(
     selection.list.unidentified.clear();
 
     let is_first_list = protection.stored.is_none();
-    if selection.list.names_disks() || !is_first_list {
-        save_list(ctx, &selection.list).await?;
-        write_description(ctx, &machine, &protection.tag, None).await?;
-    }
+    let hide = async {
+        if selection.list.names_disks() || !is_first_list {
+            save_list(ctx, &selection.list).await?;
+            write_description(ctx, &machine, &protection.tag, None).await?;
+        }
 
-    if !selection.listed.is_empty() {
-        handle.forget_disks(&selection.listed).await?;
-        // The list is now the only identification of the disks, and a slow controller may have overwritten it.
-        save_list(ctx, &selection.list).await?;
+        if !selection.listed.is_empty() {
+            handle.forget_disks(&selection.listed).await?;
+            // The list is now the only identification of the disks, and a slow controller may have overwritten it.
+            save_list(ctx, &selection.list).await?;
+        }
+        Ok(())
+    };
+    match hide.await {
+        Err(error) if machine.has_pool_tag(&protection.tag) && !selection.listed.is_empty() => {
+            return Err(hold_if_denied(ctx, &settings.name, &machine, error).await);
+        }
+        result => result?,
     }
 
     Ok(Some(NewlyHiddenDisks {
@@ -161,8 +171,12 @@ pub(crate) async fn finish_releases(
         });
 
         if machine.status == NodeStatus::Ready && is_tagged {
-            if !hide_disks(ctx, &machine, &protection).await? {
-                continue;
+            match hide_disks(ctx, &machine, &protection).await {
+                Ok(true) => {}
+                Ok(false) => continue,
+                Err(error) => {
+                    return Err(hold_if_denied(ctx, &settings.name, &machine, error).await);
+                }
             }
             if !is_leaving && may_return(&machine) {
                 continue;

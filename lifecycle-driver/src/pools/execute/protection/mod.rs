@@ -1,6 +1,7 @@
 //! The writes that keep the machines and disks of `same_machine` pools.
 
 pub(crate) mod checks;
+pub(crate) mod exposed;
 pub(crate) mod hiding;
 pub(crate) mod tags;
 
@@ -38,7 +39,7 @@ pub(crate) async fn save_protections(
     };
     stored.await.map_err(|error| match error.kind() {
             ErrorKind::Forbidden => error.with_hint(
-                "use an administrator's API key, which changes to `same_machine` and `keep_disks` require",
+                "changes to `same_machine` and `keep_disks` require an administrator's right to edit tags; grant it to this MAAS user",
             ),
             _ => error,
         })

@@ -13,6 +13,7 @@ use crate::pools::store::read_member;
 use crate::pools::store::settings_tags::Setting;
 use crate::problem::{ignore_error_kinds, none_if_not_found};
 use crate::reconcile::Reporter;
+use crate::reconcile::denials::is_maas_denial;
 
 /// Returns the tags of a document's pools, including pools whose machines are all free.
 pub(crate) async fn list_pool_tags(ctx: &Context, name: &str) -> Result<Vec<String>, Error> {
@@ -66,12 +67,17 @@ pub(crate) async fn delete_pool_tags(
             }
             ctx.maas.tags().delete(&tag).await
         };
-        // Only an administrator could have created the tag.
-        has_any |= ignore_error_kinds(&[ErrorKind::Forbidden], deleted.await)?.is_some();
+        match deleted.await {
+            Ok(_) => has_any = true,
+            // Only an administrator could have created the tag.
+            Err(error) if is_maas_denial(&error) => {}
+            Err(error) => return Err(error),
+        }
     }
 
     for setting in Setting::ALL {
-        has_any |= setting.delete(ctx, name).await?;
+        has_any |= ignore_error_kinds(&[ErrorKind::Forbidden], setting.delete(ctx, name).await)?
+            == Some(true);
     }
     Ok(has_any)
 }

@@ -5,8 +5,12 @@ use std::sync::Arc;
 use lifecycle_core::repair::{self, Action, Attempt, Outcome, Retirement, Step, Trigger};
 use lifecycle_core::spec::{Repair, label_of};
 use lifecycle_core::{Millis, arg};
-use maas_client::{AllocateOptions, NodeStatus, PowerOffOptions, PowerState, TestOptions};
-use sdk_transport::Error;
+use maas_client::rights::Right;
+use maas_client::{
+    AllocateOptions, NodeStatus, PowerOffOptions, PowerState, TestOptions,
+    is_power_action_in_progress,
+};
+use sdk_transport::{Error, ErrorKind};
 
 use crate::Problem;
 use crate::pools::context::Context;
@@ -44,7 +48,7 @@ use crate::pools::store::ownership::annotated_owner;
 use crate::pools::store::quarantine::{move_into_quarantine, move_out_of_quarantine};
 use crate::pools::store::retirement::Intent;
 use crate::reconcile::Reporter;
-use crate::reconcile::denials::Denials;
+use crate::reconcile::denials::{Denials, is_maas_denial};
 use crate::status::machine_label;
 
 /// The agent name under which a replaced machine is allocated until it is marked Broken.
@@ -61,6 +65,8 @@ pub(crate) struct ActionMemory {
     pub(crate) error: Option<Error>,
     /// Whether the action has just run the `before_service` hook, so that the next decision is due.
     pub(crate) has_run_hook: bool,
+    /// The action that has been announced, and waits for the rack controller.
+    busy_action: Option<Action>,
     has_hook_failed: bool,
     is_out_of_service: bool,
     pub(crate) drain_clock: RestartDrainClock,
@@ -147,7 +153,22 @@ impl ActionTarget {
         {
             return Ok(Outcome::Incomplete);
         }
-        result
+
+        match result {
+            Err(error) if is_power_action_in_progress(&error) => {
+                self.memory.busy_action = Some(action);
+                Ok(Outcome::Incomplete)
+            }
+            // MAAS also denies a request for a machine that has just been locked.
+            Err(error)
+                if is_maas_denial(&error)
+                    && is_lost_race(&self.ctx, &self.machine, &error).await =>
+            {
+                let message = format!("{} was locked or has changed its owner", self.name());
+                Err(Error::new(ErrorKind::StateConflict, message))
+            }
+            result => result,
+        }
     }
 
     async fn execute(&mut self, action: Action) -> Result<Outcome, Error> {
@@ -205,7 +226,9 @@ impl ActionTarget {
             Action::StartTests => Box::pin(self.start_tests()).await?,
             Action::PowerOn => {
                 reserve_unassigned_ips(ctx, machine, report).await?;
-                report.announce_step(format!("{label}: powering on")).await;
+                if self.memory.busy_action != Some(action) {
+                    report.announce_step(format!("{label}: powering on")).await;
+                }
                 guard.power_on_if_off(machine).await?;
             }
             Action::ReturnToService { remove_label } => {
@@ -252,6 +275,20 @@ impl ActionTarget {
 
     async fn take_out_of_service(&mut self, drain: bool) -> Result<Outcome, Error> {
         if !self.memory.is_out_of_service {
+            if self
+                .attempt
+                .as_ref()
+                .is_some_and(|attempt| attempt.step == Step::Test)
+            {
+                self.ctx
+                    .require_right(
+                        Right::EditMachines,
+                        "running hardware tests",
+                        &[&self.machine],
+                    )
+                    .await?;
+            }
+
             let message = format!("{}: taking out of service", self.label());
             self.report.announce_minor_step(message).await;
             let result = self.call_hook(Hook::BeforeService).await;
@@ -434,7 +471,9 @@ impl ActionTarget {
             .as_ref()
             .map_or(&self.policy.tests, |service| &service.job.tests);
         let message = format!("{}: testing ({})", self.label(), tests.join(", "));
-        self.report.announce_step(message).await;
+        if self.memory.busy_action != Some(Action::StartTests) {
+            self.report.announce_step(message).await;
+        }
         // Otherwise MAAS would make the machine Ready once its tests pass.
         self.override_failed_tests().await?;
         let mut options = TestOptions::new().testing_scripts(tests.clone());

@@ -60,6 +60,7 @@ pub(crate) async fn execute_repairs(
         start_action(tick, repairs, index);
     }
 
+    repairs.fail_if_denied()?;
     repairs.wait_briefly_for_actions().await
 }
 

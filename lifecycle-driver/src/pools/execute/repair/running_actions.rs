@@ -14,6 +14,7 @@ use crate::Problem;
 use crate::pools::context::error_codes::STUCK;
 use crate::pools::context::is_worth_retrying;
 use crate::pools::observe::nodes::pods::InitialPods;
+use crate::reconcile::denials::is_missing_right;
 use crate::reconcile::is_transient;
 
 /// Real time for which a tick waits for its actions. A slow hook or an unreachable BMC then delays no other machine.
@@ -33,6 +34,8 @@ pub(crate) struct Actions {
     has_new_outcome: bool,
     /// An error that no later decision resolves.
     fatal_error: Option<Error>,
+    /// The actions that the user has no right to, by system ID. Their steps are cancelled, and then the operation fails.
+    pub(crate) denied: BTreeMap<String, Error>,
 }
 
 impl Actions {
@@ -149,11 +152,23 @@ impl Actions {
             Action::ReturnToService { .. } | Action::RemoveFromPool
         );
 
+        let can_cancel = matches!(
+            report.action,
+            Action::TakeOutOfService { .. }
+                | Action::ShutDown
+                | Action::CutPower
+                | Action::StartTests
+        );
+
         report.outcome = result.unwrap_or_else(|error| {
             let cannot_clean_up = is_cleanup && !is_worth_retrying(&error);
             if is_restarting {
                 target.report.report_poll_failure(&error);
             } else if error.kind() == ErrorKind::Unauthorized || cannot_clean_up {
+                self.fatal_error = Some(error);
+            } else if is_missing_right(&error) && can_cancel {
+                self.denied.insert(target.machine.system_id.clone(), error);
+            } else if is_missing_right(&error) {
                 self.fatal_error = Some(error);
             } else if is_repeated || is_cleanup {
                 target.report.report_poll_failure(&error);

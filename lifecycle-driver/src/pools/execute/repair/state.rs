@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use lifecycle_core::Millis;
-use lifecycle_core::repair::{Blocker, Membership};
+use lifecycle_core::repair::{Blocker, Membership, Phase};
 use sdk_transport::{Clock, Error};
 
 use super::running_actions::Actions;
@@ -79,6 +79,10 @@ impl Repairs {
             self.actions.stop_drain_clocks();
         }
 
+        // A missing right is no failure of the machine, so no other step follows.
+        self.observer.is_recovering |=
+            self.observer.service.is_none() && !self.actions.denied.is_empty();
+
         let initial_pods = self.actions.initial_pods();
         let mut inputs =
             Box::pin(self.observer.observe(ctx, desired, snapshot, &initial_pods)).await?;
@@ -89,6 +93,18 @@ impl Repairs {
                         .forget_finished_step(machine, &input.controller);
                 }
                 machine.last_action = self.actions.last_action_result(&machine.system_id);
+
+                let precedes_request = machine.incident.attempt.as_ref().is_some_and(|attempt| {
+                    matches!(
+                        attempt.phase,
+                        Phase::Draining | Phase::PoweringOff | Phase::StartingTests
+                    )
+                });
+                if precedes_request
+                    && let Some(denial) = self.actions.denied.get(&machine.system_id)
+                {
+                    machine.protection = Some(Blocker::Cluster(denial.message().to_owned()));
+                }
             }
         }
 
@@ -103,6 +119,19 @@ impl Repairs {
 
     pub(crate) async fn wait_briefly_for_actions(&mut self) -> Result<(), Error> {
         self.actions.wait_briefly_for_completion().await
+    }
+
+    /// Fails with the error of a denied action, once the machines are back in service.
+    pub(crate) fn fail_if_denied(&mut self) -> Result<(), Error> {
+        if self.latest.is_ending_own_step() {
+            return Ok(());
+        }
+        let Some((_, denial)) = std::mem::take(&mut self.actions.denied).pop_first() else {
+            return Ok(());
+        };
+
+        self.observer.is_recovering = false;
+        Err(denial)
     }
 
     /// Returns the error that has made a machine's step fail.

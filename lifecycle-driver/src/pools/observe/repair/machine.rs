@@ -322,7 +322,7 @@ impl<'a> MemberObserver<'a> {
             Blocker::BeingServiced
         } else if is_in_service && !matches!(machine.status, Deployed | Testing | FailedTesting) {
             Blocker::Status(machine.status_name.clone())
-        } else if machine.ephemeral_deploy {
+        } else if machine.runs_from_memory() {
             Blocker::RunsFromMemory
         } else if let Some(ambiguity) = find_ambiguity(snapshot, id) {
             Blocker::Cluster(ambiguity.reason())

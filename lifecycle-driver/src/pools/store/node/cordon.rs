@@ -128,6 +128,7 @@ mod tests {
                 json!({"system_id": "abc123", "workload_annotations": annotations}),
             )
             .unwrap(),
+            Default::default(),
         )
     }
 

@@ -169,7 +169,7 @@ pub(crate) fn is_uncommissioned_vm(machine: &Member) -> bool {
 }
 
 pub(crate) async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
-    let hosts = match ctx.maas.vm_hosts().list().await {
+    let hosts = match ctx.maas.without_removal_warnings().vm_hosts().list().await {
         // Newer MAAS versions have removed VM hosts, and not every user may list them.
         Err(error) if matches!(error.kind(), ErrorKind::Gone | ErrorKind::Forbidden) => {
             return Ok(BTreeSet::new());

@@ -73,7 +73,12 @@ fn annotated_for(hostname: &str, mut node: Node) -> Node {
 /// Describes the matches as `hostname=node`, or as `hostname?node,node` if they are ambiguous.
 fn describe(machines: &[Machine], nodes: &[Node]) -> String {
     let name = |position: &usize| &*nodes[*position].metadata.name;
-    let members = Vec::from_iter(machines.iter().cloned().map(Member::parse));
+    let members = Vec::from_iter(
+        machines
+            .iter()
+            .cloned()
+            .map(|machine| Member::parse(machine, Default::default())),
+    );
     let matches = match_nodes(&Vec::from_iter(&members), nodes);
     let matches = matches.iter().map(|(id, found)| match found {
         Match::Node(position) => format!("{}={}", &id[3..], name(position)),
