@@ -12,6 +12,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::requests::Kind;
+use crate::site::Site;
 
 /// Histories have 20 steps on average.
 const MAX_STEPS: usize = 39;
@@ -22,6 +23,8 @@ pub(crate) struct History<Start, Action> {
     /// Decides the latency of each request, and the durations in the simulated servers.
     #[serde(default)]
     pub(crate) seed: u64,
+    #[serde(default)]
+    pub(crate) site: Site,
     pub(crate) start: Start,
     pub(crate) steps: Vec<Step<Action>>,
 }
@@ -137,8 +140,9 @@ impl<Start: Serialize, Action: Serialize> fmt::Display for History<Start, Action
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(
             f,
-            "seed: {}\nstart: {}\nsteps:",
+            "seed: {}\nsite: {}\nstart: {}\nsteps:",
             self.seed,
+            flow_style(&self.site),
             flow_style(&self.start)
         )?;
         self.steps

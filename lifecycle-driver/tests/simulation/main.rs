@@ -27,6 +27,7 @@ mod search;
 mod sets;
 mod shrinking;
 mod sightings;
+mod site;
 mod spare_machines;
 mod themes;
 mod trace;

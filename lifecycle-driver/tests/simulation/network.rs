@@ -97,6 +97,7 @@ impl Call {
             "/search",
             "/validate",
             "/dashboard/",
+            "/palette-maas.permission-check/",
         ];
         self.request.method() != Method::GET && !is_query.iter().any(|part| path.contains(part))
     }
@@ -346,8 +347,17 @@ pub(crate) fn maas_client(
     url: String,
     transport: Arc<dyn Transport>,
 ) -> maas_client::Client {
+    maas_client_with_key(testbed, url, testbed::maas::ADMIN_KEY, transport)
+}
+
+pub(crate) fn maas_client_with_key(
+    testbed: &Testbed,
+    url: String,
+    api_key: &str,
+    transport: Arc<dyn Transport>,
+) -> maas_client::Client {
     let builder = maas_client::Client::builder(url)
-        .api_key(testbed.maas_api_key().parse().unwrap())
+        .api_key(api_key.parse().unwrap())
         .clock(client_clock(testbed.clock()));
     builder.shared_transport(transport).build().unwrap()
 }

@@ -27,6 +27,7 @@ pub(crate) enum Kind {
     Annotate,
     UpdateMachine,
     Tag,
+    File,
     Address,
     Cordon,
     Uncordon,
@@ -145,6 +146,7 @@ impl Write {
 fn classify_maas_request(method: &Method, path: &str, operation: &str) -> Kind {
     match (path.split('/').next().unwrap(), operation) {
         ("tags", _) => Kind::Tag,
+        ("files", _) => Kind::File,
         ("ipaddresses", _) => Kind::Address,
         (_, "allocate") => Kind::Allocate,
         (_, "deploy") => Kind::Deploy,

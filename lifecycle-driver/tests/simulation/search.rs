@@ -28,8 +28,9 @@ use serde_json::json;
 use crate::checks::{Check, Scope};
 use crate::counts::Counts;
 use crate::edits::{Edit, Field};
-use crate::history::{History, Step, folder};
+use crate::history::{History, Step, flow_style, folder};
 use crate::shrinking::shrink;
+use crate::site::Site;
 use crate::themes::{Choices, Theme};
 use crate::trace::{Outcome, Trace};
 
@@ -82,7 +83,7 @@ fn run_with<S: Scenario>(history: &HistoryOf<S>, awaited: Option<Check>) -> Outc
     let runtime = runtime.enable_time().start_paused(true).build().unwrap();
 
     runtime.block_on(async {
-        let trace = Arc::new(Trace::new(awaited));
+        let trace = Arc::new(Trace::new(awaited, history.site));
         tokio::select! {
             biased;
             () = trace.wait_for_violation() => {}
@@ -130,7 +131,12 @@ impl Generator {
         let runner = &mut TestRunner::new_with_rng(ProptestConfig::default(), rng);
         let Some(theme) = self.theme::<S>(seed) else {
             let (steps, start) = sample((S::steps(), S::starts()), runner);
-            return History { seed, start, steps };
+            return History {
+                seed,
+                site: Site::draw(seed),
+                start,
+                steps,
+            };
         };
 
         let mut choices = Choices {
@@ -149,6 +155,7 @@ impl Generator {
         };
         let mut json = theme.resolve(&mut choices);
         json["seed"] = seed.into();
+        json["site"] = json!(Site::draw(seed));
         if seed >= S::COUNTS.0 {
             choices.vary(&mut json);
         }
@@ -206,7 +213,8 @@ fn run_seeds<S: Scenario>(generator: &Generator, seeds: &Range<u64>) -> Findings
             if let Some(violation) = outcome.violations.first() {
                 let theme = generator.theme::<S>(seed).map_or("uniform", |it| &it.name);
                 println!(
-                    "seed {seed} ({theme}): {}",
+                    "seed {seed} ({theme}, {}): {}",
+                    flow_style(&history.site),
                     violation.to_string().replace('\n', " ")
                 );
                 findings

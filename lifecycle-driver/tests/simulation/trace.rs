@@ -11,6 +11,7 @@ use tokio::time::Instant;
 
 use crate::checks::{Check, Verdict};
 use crate::counts::{Counts, increment};
+use crate::site::Site;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Violation {
@@ -47,6 +48,7 @@ fn without_operation_numbers(text: &str) -> String {
 }
 
 pub(crate) struct Trace {
+    pub(crate) site: Site,
     started: Instant,
     outcome: Mutex<Outcome>,
     violated: Notify,
@@ -57,8 +59,9 @@ pub(crate) struct Trace {
 }
 
 impl Trace {
-    pub(crate) fn new(awaited: Option<Check>) -> Self {
+    pub(crate) fn new(awaited: Option<Check>, site: Site) -> Self {
         Self {
+            site,
             awaited,
             started: Instant::now(),
             outcome: Mutex::default(),

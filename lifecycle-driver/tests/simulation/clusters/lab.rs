@@ -24,12 +24,12 @@ use crate::differences::entries;
 use crate::edits::Edit;
 use crate::forgery::Forgery;
 use crate::network::{
-    Call, DirectConnection, Failure, Network, Servers, maas_client, palette_client, respond,
-    start_servers,
+    Call, DirectConnection, Failure, Network, Servers, palette_client, respond, start_servers,
 };
 use crate::other_region::OtherRegion;
 use crate::processes::MINUTE;
 use crate::requests::Write;
+use crate::site::administrator;
 use crate::spare_machines::gather_spare_machines;
 use crate::trace::Trace;
 
@@ -66,7 +66,7 @@ impl Lab {
             .set_rules(serde_json::from_value(rules).unwrap());
 
         let connection = Arc::new(DirectConnection(testbed.in_process_server()));
-        let maas = maas_client(&testbed, testbed.maas_url(), connection.clone());
+        let maas = administrator(&testbed);
         let palette = palette_client(&testbed, connection);
         let gateway = if start.own_gateway {
             Subject::Gateway.name()

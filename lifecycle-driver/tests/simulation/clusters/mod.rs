@@ -54,6 +54,7 @@ impl Scenario for PaletteClusters {
 
     async fn run(history: &HistoryOf<Self>, trace: Arc<Trace>) {
         let lab = Lab::start(history.seed, &history.start, trace.clone()).await;
+        history.site.apply_to(&lab.testbed).await;
         let mut users = Users::new(lab.clone());
         if history.start.own_gateway {
             users.run(Command::ApplyGateway(Apply::default())).await;

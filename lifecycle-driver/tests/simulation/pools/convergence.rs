@@ -14,6 +14,7 @@ use super::steps::{Command, OtherAction, Purpose};
 use crate::checks::Check;
 use crate::exemptions::Exemption;
 use crate::processes::MINUTE;
+use crate::site::grant_all_rights;
 
 /// In this time, leases expire and MAAS queries each BMC.
 const SETTLE_TIME: Duration = Duration::from_secs(8 * 60);
@@ -122,6 +123,7 @@ fn hosts_that(lab: &Lab, matches: impl Fn(&Host) -> bool) -> Vec<Host> {
 
 /// Undoes everything that may stop `apply`, and frees enough machines.
 async fn remove_blockers(lab: &Lab, users: &mut Users) {
+    grant_all_rights(&lab.testbed);
     for action in [
         OtherAction::Unlock(0),
         OtherAction::Uncordon(0),
@@ -157,7 +159,9 @@ async fn remove_blockers(lab: &Lab, users: &mut Users) {
         lab.region.end_vm_host(host.id()).ok();
     }
     for host in hosts_that(lab, |it| {
-        it.is_unmanaged() || matches!(it.holder, Holder::OtherUser | Holder::Borrower(_))
+        it.is_unmanaged()
+            || it.has_lost_owner()
+            || matches!(it.holder, Holder::OtherUser | Holder::Borrower(_))
     }) {
         lab.checker().release_by_hand(host.id());
     }

@@ -99,6 +99,11 @@ impl Host {
         statuses.contains(&&*self.machine.status)
     }
 
+    /// Whether MAAS cleared the owner when the machine was marked Broken, and it has been fixed since.
+    pub(super) fn has_lost_owner(&self) -> bool {
+        self.has_status(&["Deployed"]) && self.machine.owner.is_none()
+    }
+
     pub(super) fn is_ours(&self) -> bool {
         self.machine.owner.as_deref() == Some(OUR_USER)
     }

@@ -27,6 +27,7 @@ use crate::network::{
 };
 use crate::other_region::OtherRegion;
 use crate::requests::{Kind, Write};
+use crate::site::administrator;
 use crate::trace::Trace;
 
 /// Faults that stay until they are repaired.
@@ -54,8 +55,10 @@ pub(super) struct Lab {
     pub(super) region: Region,
     pub(super) trace: Arc<Trace>,
     pub(super) network: Arc<Network>,
-    /// The client of other people. They have the same MAAS user as our users, so that they may do anything.
+    /// The client of other people, who may do anything.
     pub(super) maas: Client,
+    /// Their client for the requests that only a machine's owner may send.
+    pub(super) maas_as_owner: Client,
     pub(super) hook_time: Option<Duration>,
     pub(super) faults: Mutex<StandingFaults>,
     pub(super) other_region: OtherRegion,
@@ -96,9 +99,10 @@ impl Lab {
                 document.clone(),
             )),
             server: testbed.in_process_server(),
+            maas: administrator(&testbed),
+            maas_as_owner: maas,
             testbed,
             trace,
-            maas,
             folder,
         };
         lab.save_document(document);
@@ -183,7 +187,7 @@ impl Lab {
             .decode_utf8_lossy()
             .replace("palette-maas.", "");
         let request = match write.kind {
-            Kind::Palette => write.target.clone(),
+            Kind::Palette | Kind::File => write.target.clone(),
             Kind::Tag | Kind::Address | Kind::Unknown => format!("{} {body}", write.target),
             Kind::Annotate
             | Kind::PatchNode

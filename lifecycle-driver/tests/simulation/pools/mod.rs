@@ -56,6 +56,7 @@ impl Scenario for MachinePools {
     async fn run(history: &HistoryOf<Self>, trace: Arc<Trace>) {
         let start = &history.start;
         let lab = Lab::start(history.seed, start, trace.clone()).await;
+        history.site.apply_to(&lab.testbed).await;
         let mut users = Users::new(lab.clone());
         for origin in start.running.iter().filter(|_| start.adopted) {
             // A VM is the last machine, and its host stays outside the pools.

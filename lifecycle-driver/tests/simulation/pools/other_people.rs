@@ -117,7 +117,13 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
         PowerOff(_) => lab.region.press_power_button(host?.name(), false).unwrap(),
         PowerOn(_) => lab.region.press_power_button(host?.name(), true).unwrap(),
         TagForMaintenance(_) => add_tag(lab, host?, MAINTENANCE).await?,
-        MarkBroken(_) => drop(machine()?.mark_broken(Some("a fan is noisy")).await.ok()?),
+        MarkBroken(_) => drop(
+            lab.maas_as_owner
+                .machine(host?.id())
+                .mark_broken(Some("a fan is noisy"))
+                .await
+                .ok()?,
+        ),
         MarkFixed(_) => drop(machine()?.mark_fixed(None).await.ok()?),
         DeleteTag(index) => {
             let tags = lab.maas.tags().list().await.unwrap().into_iter();

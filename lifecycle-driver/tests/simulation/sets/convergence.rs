@@ -9,6 +9,7 @@ use super::steps::{Apply, Command, OtherAction};
 use crate::checks::Check;
 use crate::edits::Edit;
 use crate::processes::MINUTE;
+use crate::site::grant_all_rights;
 
 const APPLY: Command = Command::Apply(Apply {
     max_lost: Some(100),
@@ -30,6 +31,7 @@ pub(super) async fn check(lab: &Lab, user: &mut User) {
     tokio::time::sleep(120 * MINUTE).await;
 
     lab.stop_erasing().await;
+    grant_all_rights(&lab.testbed);
     lab.edit(&Edit::new("omit", Value::Null));
     let result = user.run(APPLY).await.unwrap();
     let is_blocked = lab.checker().is_last_plan_blocked();

@@ -21,10 +21,11 @@ use crate::edits::Edit;
 use crate::forgery::Forgery;
 use crate::history::name_of;
 use crate::network::{
-    Call, DirectConnection, Failure, Network, START_TIME, Servers, maas_client, palette_client,
-    respond, start_servers,
+    Call, DirectConnection, Failure, Network, START_TIME, Servers, palette_client, respond,
+    start_servers,
 };
 use crate::requests::Write;
+use crate::site::administrator;
 use crate::spare_machines::gather_spare_machines;
 use crate::trace::Trace;
 
@@ -56,7 +57,7 @@ impl Lab {
         timings.quick_erase = timings.erase;
         let testbed = start_servers(seed, timings, START_TIME).await;
         let connection = Arc::new(DirectConnection(testbed.in_process_server()));
-        let maas = maas_client(&testbed, testbed.maas_url(), connection.clone());
+        let maas = administrator(&testbed);
 
         gather_spare_machines(&testbed, &maas).await;
         keep_alike_machines(&testbed, start.machines.unwrap_or(usize::MAX));

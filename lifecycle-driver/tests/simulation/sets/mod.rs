@@ -50,6 +50,7 @@ impl Scenario for DocumentSets {
 
     async fn run(history: &HistoryOf<Self>, trace: Arc<Trace>) {
         let lab = Lab::start(history.seed, &history.start, trace.clone()).await;
+        history.site.apply_to(&lab.testbed).await;
         let mut user = User::new(lab.clone());
         if !history.start.empty {
             user.run(Command::Apply(Apply::default())).await;

@@ -7,6 +7,7 @@ use crate::checks::{Check, Verdict};
 use crate::pools::document::Document;
 use crate::pools::host::{Holder, Host};
 use crate::pools::other_people::is_cordoned_or_tainted;
+use crate::site::Version;
 
 impl Checker {
     /// Whether a member is in a state that only a person can end.
@@ -60,6 +61,10 @@ impl Checker {
                 .iter()
                 .filter_map(Host::pool)
                 .any(|pool| document.pool(pool).is_none()),
+            "FORBIDDEN" if self.trace.site.lacks_right_named_in(&text) => true,
+            "E_UNSUPPORTED" if text.contains("`in_memory`") => {
+                self.trace.site.maas == Version::V3_4
+            }
             "E_UNSUPPORTED" => self.erases_on_release && text.contains("erase"),
             "E_CAPACITY" | "E_NO_SPARE" => self.may_lack_machines(document),
             "E_CONTRACT_WOULD_LOSE_CAPACITY" => {
