@@ -591,7 +591,12 @@ fn drain_outdated_nodes(
 
     // W-a would cancel the drain immediately, so wait for the new node first.
     let short = pool.avail < pool.floor && pool.nodes.iter().any(|node| node.phase.is_creating());
-    let floor = pool.size.saturating_sub(unavailable.max(pool.absent));
+    // If absent nodes alone fill the pool, nothing would replace its last working node.
+    let needs_last_node = (1..=pool.absent).contains(&pool.size);
+    let floor = pool
+        .size
+        .saturating_sub(unavailable.max(pool.absent))
+        .max(needs_last_node.into());
     for (node, comes_back) in victims.into_iter().zip(replaced) {
         if short && node.ready().is_true() {
             continue;

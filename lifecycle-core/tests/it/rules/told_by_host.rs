@@ -6,7 +6,7 @@ use lifecycle_core::{
 };
 
 use super::{start_rollout, worker_world};
-use crate::common::scopes::EXPAND;
+use crate::common::scopes::{CONTRACT, EXPAND};
 use crate::common::trace::{add_joined_node, node_mut};
 use crate::common::{T0, add_running_cluster, machine_mut, pool_mut};
 
@@ -229,5 +229,25 @@ fn resumed_cluster_opens_no_circuit_breaker_for_nodes_that_cannot_boot() {
             is_open,
             "{decision}"
         );
+    }
+}
+
+#[test]
+fn update_with_a_scale_down_keeps_the_last_working_node() {
+    for strategy in [EXPAND, CONTRACT] {
+        for is_absent in [false, true] {
+            let mut world = worker_world(2, 1);
+            start_rollout(&mut world, "w", strategy);
+            pool_mut(&mut world, "c", "w").size = 1;
+            node_mut(&mut world, "c", "w-1").out_of_service =
+                is_absent.then(|| "being restarted".into());
+
+            let decision = decide(&world);
+            let drains = decision
+                .actions
+                .iter()
+                .any(|action| matches!(action.verb, Verb::Drain { .. }));
+            assert_eq!(drains, !is_absent, "{decision}");
+        }
     }
 }
