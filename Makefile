@@ -21,8 +21,10 @@ demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only
 	@echo 'Building the demo. The first build takes a few minutes.'
 	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
 
+# The suites run side by side, so a failure can be far from the end of the output.
 test: lint-scripts lint ## Run the linters and the test suites of all languages.
-	@$(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node docs manual
+	@set -o pipefail; $(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node docs manual 2>&1 \
+		| tee $(programs)/test.log || { echo 'Failed suites:'; grep -a -B40 '\*\*\* \[' $(programs)/test.log; exit 2; }
 
 test-long: rust-long python-hosts ## Run the long searches, the exhaustive tables and the Python host programs, which `make test` leaves out.
 
