@@ -372,7 +372,10 @@ impl Client {
                 .unwrap_or(false);
         let requests = if must_split {
             // An error names the position of an invalid value among all values.
-            NameResolver::new(self, definition, given.clone()).await?;
+            let mut resolver = NameResolver::new(self, definition, given.clone()).await?;
+            if let Some(operation) = &definition.operation {
+                definition.request(operation, resolver.take())?;
+            }
             compatibility::split_filters(&given)
         } else {
             vec![given]

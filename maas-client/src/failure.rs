@@ -288,7 +288,9 @@ fn classify_forbidden(call: &Call, body: &ErrorBody) -> Failure {
             failure,
             "ask a MAAS administrator to grant this entitlement to one of your groups",
         ),
-        ErrorBody::Text(text) if text.contains("reserved for admin") => {
+        ErrorBody::Text(text)
+            if text.contains("reserved for admin") || text.contains("Must be a superuser") =>
+        {
             with_hint(failure, ADMINISTRATOR_HINT)
         }
         _ => failure,

@@ -502,6 +502,9 @@ fn parse_api_call_arguments(
                 (Type::Wait, Value::Object(parts)) => given.extend(parts),
                 (_, value) => drop(given.insert(field.name.to_owned(), value)),
             }
+        } else if matches!(field.kind, Type::Record(record) if record().input.is_some()) {
+            // An omitted group of options has its defaults.
+            given.entry(field.name).or_insert_with(|| Map::new().into());
         }
     }
     Ok(given)

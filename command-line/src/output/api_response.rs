@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
-use sdk_transport::text::one_line;
 use serde_json::Value;
 
 use crate::api::RowFilter;
@@ -141,8 +140,8 @@ impl<'a> ResponsePrinter<'a> {
             (Some(Format::Yaml), value) => self.output.print_serialized(Format::Yaml, value),
             (_, Value::String(text)) => self.output.print_text(text),
             (Some(Format::Name), value) => {
-                let names = reusable_names(&self.row, std::slice::from_ref(value));
-                self.output.print_text(&one_line(&names.concat()))
+                let names = reusable_names(&self.row, named_objects(value));
+                self.output.print_lines(names.into_iter())
             }
             (Some(Format::Wide | Format::Csv | Format::CustomColumns), Value::Object(_)) => self
                 .output
@@ -301,6 +300,16 @@ fn drop_nulls_and_collapse_nested_objects(kind: &Type, value: Value) -> Value {
             .map(|item| drop_nulls_and_collapse_nested_objects(kind, item))
             .collect(),
         (_, value) => value,
+    }
+}
+
+/// Returns the machines of a result that has no name of its own, such as a deployment's, or else the result itself.
+fn named_objects(result: &Value) -> &[Value] {
+    match (&result["machine"], &result["machines"]) {
+        _ if extract_object_name(result).is_some() => std::slice::from_ref(result),
+        (machine @ Value::Object(_), _) => std::slice::from_ref(machine),
+        (_, Value::Array(machines)) => machines,
+        _ => std::slice::from_ref(result),
     }
 }
 

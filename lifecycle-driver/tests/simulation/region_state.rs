@@ -157,6 +157,9 @@ pub(crate) fn is_named(write: &Write, difference: &Difference, maintained: Optio
         (Kind::Tag, ["tags", tag, _]) => {
             is_our_name(tag) && (keeps_own_text(difference) || difference.after.is_null())
         }
+        (Kind::File, ["files", uri, _]) => uri
+            .split_once("/files/")
+            .is_some_and(|(_, name)| is_our_name(name)),
         (Kind::Address, ["ipaddresses", ..]) => true,
         (kind, ["machines", id, field, ..]) => {
             is_target(id) && fields_changed_by(kind).iter().any(|it| it.contains(field))

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-use super::warn_of_ignored_option;
+use super::{NOT_ERASED_WHEN_READY, warn_of_ignored_option};
 use crate::Client;
 use crate::compatibility::Feature;
 
@@ -23,6 +23,8 @@ const IGNORED_WHEN_COMPOSING: &[&str] = &[
     "dry_run",
 ];
 
+const ERASE_OPTIONS: &[&str] = &["erase", "quick_erase", "secure_erase"];
+
 /// Returns the options of a call that must be compared with its response.
 pub(crate) fn options_to_verify(
     call: &str,
@@ -32,6 +34,7 @@ pub(crate) fn options_to_verify(
         "boot_resource.create" => &["base_image"],
         "machine.allocate" if !given.contains_key("system_id") => IGNORED_WHEN_COMPOSING,
         "machine.power_off" | "rack_controller.power_off" => &["stop_mode"],
+        "machine.release" => ERASE_OPTIONS,
         _ => &[],
     };
     let options = names
@@ -61,6 +64,10 @@ pub(crate) async fn verify(client: &Client, options: &[(&str, Value)], response:
                         .as_str()
                         .is_some_and(|power_type| power_type != "ipmi"),
                 "unless the power type is ipmi, and cuts the power",
+            ),
+            _ if ERASE_OPTIONS.contains(name) => (
+                value == true && object["status_name"] == "Ready",
+                NOT_ERASED_WHEN_READY,
             ),
             _ => (
                 may_be_composed && value != false && object[name] != *value,

@@ -11,6 +11,9 @@ pub(crate) mod by_state;
 
 use sdk_transport::{Error, Suggestion, message};
 
+pub(crate) const NOT_ERASED_WHEN_READY: &str =
+    "for a machine that is Ready; to erase its disks, allocate it first";
+
 /// Builds the error for an option that MAAS would ignore. `circumstance` completes the sentence.
 pub(crate) fn ignored_option_error(option: &str, circumstance: &str) -> Error {
     Error::invalid_input(message![
@@ -21,6 +24,6 @@ pub(crate) fn ignored_option_error(option: &str, circumstance: &str) -> Error {
     .with_hint(message!["omit ", Suggestion::argument(option)])
 }
 
-fn warn_of_ignored_option(option: &str, circumstance: &str) {
+pub(crate) fn warn_of_ignored_option(option: &str, circumstance: &str) {
     sdk_transport::warning::warn(&format!("MAAS ignores `{option}` {circumstance}"));
 }

@@ -28,6 +28,9 @@ impl MachineHandle {
             );
             return Err(Error::new(ErrorKind::StateConflict, message));
         }
+
+        // Before 3.5, MAAS accepts a power action that the BMC never carries out.
+        self.query_power_state().await?;
         if self.power_off(options).await?.is_none() {
             let message = format!(
                 "cannot power-cycle {}: its power type is `manual`",

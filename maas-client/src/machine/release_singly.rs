@@ -7,6 +7,7 @@ use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
 use super::{Machine, Machines, NodeStatus, ReleaseOptions};
+use crate::ignored_options::{NOT_ERASED_WHEN_READY, warn_of_ignored_option};
 
 /// The statuses from which MAAS starts a release.
 const RELEASABLE_STATUSES: &[NodeStatus] = &[
@@ -52,9 +53,14 @@ pub(super) async fn release(
         wait: None,
         ..options.clone()
     };
+    let erases = [options.erase, options.quick_erase, options.secure_erase].contains(&Some(true));
     let mut released: Vec<&Machine> = Vec::new();
     for machine in &machines {
         if machine.status == NodeStatus::Ready {
+            if erases {
+                let circumstance = format!("{NOT_ERASED_WHEN_READY} ({})", machine.hostname);
+                warn_of_ignored_option("erase", &circumstance);
+            }
             continue;
         }
         let handle = api.client.machine(&machine.system_id);

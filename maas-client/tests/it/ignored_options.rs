@@ -522,3 +522,31 @@ async fn inapplicable_option_gives_a_warning() {
         );
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn only_the_erasure_of_a_ready_machine_gives_a_warning() {
+    let (_testbed, maas) = start_testbed().await;
+    let deploy = DeployOptions::new().wait(true);
+    maas.machine("node09").deploy(&deploy).await.unwrap();
+    let erase = ReleaseOptions::new().quick_erase(true);
+
+    let (sender, warnings) = std::sync::mpsc::channel();
+    let listener = move |warning: &str| sender.send(warning.to_owned()).unwrap();
+    let releases = async {
+        maas.machine("node09").release(&erase).await.unwrap();
+        maas.machine("node19").release(&erase).await.unwrap();
+        maas.machines()
+            .release_many(["node19"], &erase)
+            .await
+            .unwrap();
+    };
+    sdk_transport::warning::heard(listener, Box::pin(releases)).await;
+
+    let warnings: Vec<String> = warnings.try_iter().collect();
+    assert_eq!(warnings.len(), 2, "{warnings:?}");
+    assert!(
+        warnings
+            .iter()
+            .all(|warning| warning.contains("allocate it first"))
+    );
+}

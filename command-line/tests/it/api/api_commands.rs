@@ -415,3 +415,20 @@ async fn help_for_files_read_describes_the_download() {
         assert!(out.starts_with("Download the content of a file"), "{out}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn deploy_commands_need_no_options_and_print_hostnames() {
+    let testbed = testbed_builder().healthy(true).start().await.unwrap();
+    let folder = tempfile::tempdir().unwrap();
+    for (command, count) in [(&["deploy-any"][..], 1), (&["deploy", "2"], 2)] {
+        let words = [&["maas", "machines"], command, &["-o", "name"]].concat();
+        let (code, out, err) = run(cli_for(&testbed, folder.path(), &words)).await;
+        assert_eq!(code, 0, "{err}");
+
+        let machines = testbed.region().machines();
+        let hostnames = out
+            .lines()
+            .filter(|line| machines.iter().any(|machine| machine.hostname == *line));
+        assert_eq!(hostnames.count(), count, "{out}");
+    }
+}

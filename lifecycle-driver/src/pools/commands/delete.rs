@@ -68,7 +68,7 @@ impl fmt::Display for ReleasedPools {
         if machines.is_empty() {
             return write_escaped!(
                 f,
-                "{name}: removed leftover tags; all machines were already released"
+                "{name}: removed leftover tags; the pools had no machines"
             );
         }
         let count = format_count(self.machines.len(), "machine");

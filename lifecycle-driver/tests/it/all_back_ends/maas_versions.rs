@@ -289,3 +289,25 @@ async fn member_that_has_lost_its_owner_is_named_with_a_remedy() {
             .contains("has no owner")
     );
 }
+
+#[tokio::test]
+async fn power_cycle_with_a_dead_bmc_fails_before_the_first_write() {
+    for version in VERSIONS {
+        let PoolsFixture { testbed, maas, .. } = start(version).await;
+        let machine = maas.machine("node02");
+        machine
+            .deploy(&DeployOptions::new().wait(true))
+            .await
+            .unwrap();
+        testbed.region().fail_power_actions("node02", true);
+
+        let error = machine
+            .power_cycle(&PowerOffOptions::new())
+            .await
+            .unwrap_err();
+        assert!(
+            error.to_string().contains("query_power_state"),
+            "{version}: {error}"
+        );
+    }
+}
