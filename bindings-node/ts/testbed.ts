@@ -95,6 +95,7 @@ export interface Fault {
     | 'failed_deployments'
     | 'silent_agent'
     | 'failed_pack'
+    | 'slow_packs'
     | 'expired_credentials'
     | 'gateway_down'
     | 'gateway_restarting';

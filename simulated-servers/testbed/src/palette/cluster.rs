@@ -10,6 +10,8 @@ use super::event::Event;
 use super::health_check::HealthCheck;
 use super::import::Import;
 use super::job::Job;
+use super::node::Node;
+use super::pack_status::PackUpdate;
 use super::pool::Pool;
 use super::profile::Profile;
 use super::repave::Repave;
@@ -68,6 +70,10 @@ pub(crate) struct Cluster {
     pub(crate) certificates_ms: Option<i64>,
     pub(crate) troubles: Vec<ActiveTrouble>,
     pub(crate) repave: Repave,
+    /// The last node that has left each pool after it had joined.
+    pub(crate) last_removed_nodes: BTreeMap<String, Node>,
+    /// The last change of each pack, by its name.
+    pub(crate) pack_updates: BTreeMap<String, PackUpdate>,
     /// When the agent receives the latest change that replaces all nodes.
     pub(crate) agent_sync_ms: i64,
     pub(crate) api_server: ApiServer,
@@ -383,62 +389,6 @@ impl Cluster {
         } else {
             json!([])
         }
-    }
-
-    /// `v1ClusterPackStatus` of every pack.
-    pub(crate) fn packs_json(&self, state: &State) -> Vec<Value> {
-        let ready_ms = self
-            .provisioned_ms
-            .map(|at| at + ADD_ON_DEPLOY_MS)
-            .filter(|at| *at <= state.now_ms);
-
-        let mut packs = Vec::new();
-        for profile in &self.profiles {
-            for pack in &profile.packs {
-                let has_failed = self.failed_pack(state.now_ms) == Some(&pack.name);
-                let done_ms = if has_failed { None } else { ready_ms };
-                let reason = match done_ms {
-                    Some(_) => "Deployed",
-                    None if has_failed => "Failed",
-                    None => "Pending",
-                };
-                let message = if has_failed {
-                    "the pack's pods are not ready: CrashLoopBackOff"
-                } else {
-                    ""
-                };
-
-                let mut json = json!({
-                    "name": pack.name, "version": pack.tag, "profileUid": profile.uid, "type": "spectro", "manifests": [], "services": [],
-                    "condition": {
-                        "type": if has_failed { "Error" } else { "Ready" },
-                        "status": if done_ms.is_some() || has_failed { "True" } else { "False" },
-                        "reason": reason, "message": message,
-                    },
-                    "startTime": format_time(self.created_ms),
-                });
-                if let Some(done_ms) = done_ms {
-                    json["endTime"] = format_time(done_ms).into();
-                }
-                packs.push(json);
-            }
-        }
-
-        packs
-    }
-
-    /// Returns the pack that an injected `FailedPack` fault affects, which is the last pack.
-    pub(crate) fn failed_pack(&self, now_ms: i64) -> Option<&String> {
-        if !self.has_trouble(Trouble::FailedPack, now_ms) {
-            return None;
-        }
-
-        let pack = self
-            .profiles
-            .iter()
-            .flat_map(|profile| &profile.packs)
-            .next_back();
-        pack.map(|pack| &pack.name)
     }
 
     fn status_json(&self, state: &State) -> Value {

@@ -135,6 +135,24 @@ impl Pool<'_> {
 }
 
 impl<'s> Controllers<'s> {
+    /// Whether the pool has outdated nodes, or still lacks the successor of one.
+    fn is_rolling(&self, cluster: &Cluster, pool: &Pool<'_>) -> bool {
+        let is_replaced = |node: &Node| {
+            node.cluster == cluster.uid
+                && node.pool == pool.spec.id
+                && pool.is_outdated(node)
+                && node
+                    .gone_ms
+                    .is_none_or(|gone_ms| gone_ms >= cluster.agent_sync_ms)
+        };
+        let mut nodes = self
+            .state
+            .nodes
+            .iter()
+            .chain(cluster.last_removed_nodes.values());
+        !pool.is_rollout_complete() && nodes.any(is_replaced)
+    }
+
     fn reconcile_cluster(&mut self, cluster: &'s Cluster) {
         let nodes: Vec<&Node> = self
             .state
@@ -195,9 +213,15 @@ impl<'s> Controllers<'s> {
             Some(_) => control_plane.iter().all(Pool::is_rollout_complete),
             None => cluster.is_initialized,
         };
+        let is_serial = cluster.cluster_config["updateWorkerPoolsInParallel"] != true;
+        let mut has_rolling_pool = false;
         for pool in &workers {
+            let is_rolling = self.is_rolling(cluster, pool);
+            let is_queued = is_serial && is_rolling && has_rolling_pool;
+            has_rolling_pool |= is_rolling;
+
             self.remediate_unhealthy_workers(cluster, pool);
-            self.reconcile_workers(cluster, pool, is_ready);
+            self.reconcile_workers(cluster, pool, is_ready && !is_queued);
         }
 
         let is_known = |node: &Node| cluster.pools.iter().any(|pool| pool.name == node.pool);

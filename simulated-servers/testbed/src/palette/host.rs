@@ -297,7 +297,19 @@ impl State {
             }
         }
 
-        self.nodes.retain(|node| !node.is_fully_removed(now_ms));
+        for node in self
+            .nodes
+            .extract_if(.., |node| node.is_fully_removed(now_ms))
+        {
+            let cluster = self
+                .clusters
+                .iter_mut()
+                .find(|cluster| cluster.uid == node.cluster);
+            if let Some(cluster) = cluster.filter(|_| node.joined_ms.is_some()) {
+                cluster.last_removed_nodes.insert(node.pool.clone(), node);
+            }
+        }
+
         for cluster in &self.clusters {
             node::elect_etcd_leader(&mut self.nodes, &cluster.uid);
         }

@@ -57,6 +57,7 @@ mod node_revision;
 mod object;
 mod pack;
 mod pack_constraints;
+mod pack_status;
 mod pool;
 mod profile;
 mod profile_call;

@@ -153,6 +153,7 @@ impl Cluster {
             pool.pin_if_skipping_upgrades(&held.workers, version);
         }
 
+        self.record_pack_updates(&profiles, now_ms);
         self.profiles = profiles;
         self.modified_ms = now_ms;
         let fresh = revision_of(self);

@@ -25,6 +25,8 @@ pub enum Trouble {
     GatewayDown,
     /// The gateway is restarting.
     GatewayRestarting,
+    /// A changed pack takes four minutes to install, and shows its earlier status meanwhile.
+    SlowPacks,
 }
 
 /// A failure that a request triggers.

@@ -11,6 +11,7 @@ mod description;
 mod gateway;
 mod health_check;
 mod lifecycle;
+mod lifecycle_rules;
 mod requests;
 mod sdks;
 mod second_day;
