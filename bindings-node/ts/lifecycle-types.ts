@@ -292,8 +292,8 @@ export interface BackupPolicy {
   prefix?: string | null;
   /** Cron schedule for the backups. */
   schedule: Schedule;
-  /** Retention period of each backup, in hours. The minimum is 1 hour. */
-  ttl_hours: number;
+  /** Retention period of each backup, in hours. The minimum is 1 hour. Default: Palette's own retention period. */
+  ttl_hours?: number;
 }
 
 /** A user, group or service account in a role binding. */
@@ -2502,6 +2502,8 @@ export interface Policy {
   quarantine_max_s?: number;
   /** Delay cluster creations and deletions while their gateway is being resized. Default: `true`. */
   queue_while_resizing?: boolean;
+  /** How the MAAS region erases every released machine. Only time estimates use this. Default: `none`. */
+  region_erase?: Erase;
   /** Automatically power on, power-cycle and replace unhealthy nodes. Default: `true`. */
   remediation?: boolean;
   /** Time that a new node must stay Ready before it counts as joined, in seconds. Default: 60. */
@@ -3424,12 +3426,16 @@ export interface SetOutcome {
 
 /** The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON. */
 export interface SetPreview {
+  /** The clusters that must succeed before others get the same change. Empty without `fail_fast`. */
+  canaries: string[];
   /** The plan of each document, in the order of the run. */
   documents: DocumentPreview[];
   /** The estimated time of the whole run in seconds, if every step takes its median time. */
   duration_p50_s: number;
   /** The estimated time of the whole run in seconds, if every step takes its 90th-percentile time. */
   duration_p90_s: number;
+  /** Whether the plan was made with `fail_fast`. Applying the saved plan then uses that option too. */
+  fail_fast: boolean;
   /** Whether the run can start, which means that no document has a blocker. */
   feasible: boolean;
   /** Whether the run has anything to do. */

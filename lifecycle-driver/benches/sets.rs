@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, missing_docs)]
 
 #[path = "../tests/it/support/fleet.rs"]
+#[expect(dead_code, reason = "the tests use the rest")]
 mod fleet;
 #[path = "../tests/it/support/virtual_network.rs"]
 #[expect(dead_code, reason = "the tests use the rest")]
@@ -34,5 +35,11 @@ async fn main() {
         "that is {}% of the serial time, target 30%, and {}% of the estimate, target 80% to 120%",
         100 * concurrent / serial,
         100 * concurrent / estimate
+    );
+
+    let (_, seconds) = Box::pin(fleet::upgrade_with_failing_canary()).await;
+    println!(
+        "a canary whose deployments fail is reported after {}, target 1h30m",
+        duration_text(seconds)
     );
 }

@@ -11,6 +11,7 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message, write_escaped}
 
 use crate::gate::{Effect, Progress, Proposal};
 use crate::inventory::is_being_released;
+use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
@@ -24,9 +25,6 @@ use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions}
 /// Maximum wait for machines after the cluster is deleted. It does not apply while MAAS is releasing a machine, because
 /// erasing disks can take a day.
 const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
-
-/// The MAAS setting that erases the disks of every released machine.
-pub(crate) const ERASE_ON_RELEASE_SETTING: &str = "enable_disk_erasing_on_release";
 
 /// The effects of deleting a cluster, a gateway or machine pools.
 #[data]

@@ -482,8 +482,8 @@ class BackupPolicy(Data):
     """Prefix for backup names."""
     schedule: Schedule
     """Cron schedule for the backups."""
-    ttl_hours: int
-    """Retention period of each backup, in hours. The minimum is 1 hour."""
+    ttl_hours: int | None = None
+    """Retention period of each backup, in hours. The minimum is 1 hour. Default: Palette's own retention period."""
 
 
 class BindingSubject(Data):
@@ -2862,6 +2862,8 @@ class Policy(TypedDict):
     """Maximum time for which the engine avoids allocating a machine that failed, in seconds. Default: 86400."""
     queue_while_resizing: NotRequired[bool]
     """Delay cluster creations and deletions while their gateway is being resized. Default: `true`."""
+    region_erase: NotRequired[Erase]
+    """How the MAAS region erases every released machine. Only time estimates use this. Default: `none`."""
     remediation: NotRequired[bool]
     """Automatically power on, power-cycle and replace unhealthy nodes. Default: `true`."""
     settle_s: NotRequired[int]
@@ -3847,12 +3849,16 @@ class SetOutcome(Data):
 class SetPreview(Data):
     """The plan for a set of documents. Pass it to the run as its saved plan, or store it as JSON."""
 
+    canaries: list[str]
+    """The clusters that must succeed before others get the same change. Empty without `fail_fast`."""
     documents: list[DocumentPreview]
     """The plan of each document, in the order of the run."""
     duration_p50_s: int
     """The estimated time of the whole run in seconds, if every step takes its median time."""
     duration_p90_s: int
     """The estimated time of the whole run in seconds, if every step takes its 90th-percentile time."""
+    fail_fast: bool
+    """Whether the plan was made with `fail_fast`. Applying the saved plan then uses that option too."""
     feasible: bool
     """Whether the run can start, which means that no document has a blocker."""
     has_changes: bool

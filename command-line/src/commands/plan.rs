@@ -21,7 +21,7 @@ use crate::input::schedule::ScheduleArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::{self, DocumentResult, is_human_readable_format};
 use crate::output::format::Format;
-use crate::output::html_report::{Section, Timeline, render_page};
+use crate::output::html_report::{Section, Timeline, render_page, schedule_sections};
 use crate::output::plan_text::Layout;
 use crate::output::plans::{print_plans_with_estimate, shows_all};
 use lifecycle_driver::stepwise::PlanFile;
@@ -200,7 +200,9 @@ pub(crate) async fn run(
 
     match invocation.output.format {
         Some(Format::Html) if previews().all(|result| result.is_ok()) => {
-            let totals = Layout::default().format(&PlanView::totals_of_set(&views, 0, estimate));
+            schedule_sections(&mut sections, estimate.as_ref());
+            let totals =
+                Layout::default().format(&PlanView::totals_of_set(&views, 0, estimate.as_ref()));
             document_results::combine_print_result_with_exit_code(
                 invocation
                     .output
@@ -208,7 +210,7 @@ pub(crate) async fn run(
                 code,
             )
         }
-        _ => print_plans_with_estimate(invocation, planned, &views, estimate, code),
+        _ => print_plans_with_estimate(invocation, planned, &views, estimate.as_ref(), code),
     }
 }
 
@@ -276,7 +278,7 @@ async fn plan_offline(
         invocation,
         planned,
         &views,
-        estimate,
+        estimate.as_ref(),
         exit_code(is_feasible, arguments.detailed_exitcode && has_work),
     )
 }

@@ -8,7 +8,7 @@ use lifecycle_driver::PoolDriver;
 use lifecycle_driver::Status;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::progress::Detail;
-use palette_client::{ClusterFilter, ClusterSummary};
+use palette_client::{Cluster, ClusterFilter, ClusterState, ClusterSummary, RepaveState};
 use sdk_transport::Error;
 use serde::Serialize;
 use serde_json::json;
@@ -119,6 +119,8 @@ struct ClusterRow {
     state: Option<String>,
     health: Option<String>,
     kubernetes_version: Option<String>,
+    /// Whether nodes may still run an earlier version.
+    update_unfinished: bool,
     nodes: u32,
     healthy_nodes: u32,
     created: Option<Timestamp>,
@@ -147,12 +149,14 @@ async fn list_clusters(
     let clusters = async || {
         let clusters = palette.clusters().list(&ClusterFilter::default());
         let clusters = clusters.collect_all().await?.complete()?;
-        Ok::<Vec<ClusterRow>, Error>(
-            clusters
-                .iter()
-                .map(ClusterRow::from_palette_cluster_summary)
-                .collect(),
-        )
+        let mut rows = Vec::new();
+        for cluster in &clusters {
+            rows.push(ClusterRow::new(
+                cluster,
+                is_update_unfinished(&palette, cluster).await,
+            ));
+        }
+        Ok::<_, Error>(rows)
     };
 
     if watch {
@@ -166,9 +170,17 @@ async fn list_clusters(
         return watch_list_until_stdout_closes(invocation, palette.clock(), lines).await;
     }
 
-    let rows: Vec<ClusterRow> = clusters().await?;
+    let mut rows: Vec<ClusterRow> = clusters().await?;
     let output = &invocation.output;
     let is_for_people = is_human_readable_format(invocation);
+    for row in rows
+        .iter_mut()
+        .filter(|row| is_for_people && row.update_unfinished)
+    {
+        row.kubernetes_version
+            .get_or_insert_default()
+            .push_str(" (update unfinished)");
+    }
     if !rows.is_empty() || !is_for_people {
         output.print_table(COLUMNS, rows.iter().map(|row| json!(row)).collect())?;
     }
@@ -200,8 +212,34 @@ async fn list_clusters(
     Ok(())
 }
 
+/// Palette's list shows the target version as soon as it is requested. Only the cluster's conditions show the progress.
+async fn is_update_unfinished(palette: &palette_client::Client, summary: &ClusterSummary) -> bool {
+    let repave = summary
+        .status
+        .repave
+        .as_ref()
+        .and_then(|repave| repave.state.as_ref());
+    if repave != Some(&RepaveState::Approved) || summary.status.state != Some(ClusterState::Running)
+    {
+        return repave == Some(&RepaveState::Pending);
+    }
+
+    let scoped = match summary.metadata.project_uid() {
+        Some(project) => palette.project(project),
+        None => palette.clone(),
+    };
+    let cluster = scoped.cluster(&summary.metadata.uid).get().await;
+    let mut conditions = cluster.iter().flat_map(Cluster::conditions);
+    conditions.any(|condition| {
+        let is_about_nodes = ["NodeAdditionDone", "NodeDeletionDone"]
+            .iter()
+            .any(|suffix| condition.kind.ends_with(suffix));
+        is_about_nodes && !condition.is_true()
+    })
+}
+
 impl ClusterRow {
-    fn from_palette_cluster_summary(cluster: &ClusterSummary) -> Self {
+    fn new(cluster: &ClusterSummary, update_unfinished: bool) -> Self {
         let spec = &cluster.spec;
         let status = &cluster.status;
         let pools = spec
@@ -219,6 +257,7 @@ impl ClusterRow {
             kubernetes_version: cluster.kubernetes_version().map(str::to_owned),
             nodes,
             healthy_nodes,
+            update_unfinished,
             created: cluster.metadata.creation_timestamp,
             project: spec.project_meta.clone().unwrap_or_default().name,
         }
@@ -229,6 +268,15 @@ impl ClusterRow {
         let health = self.health.iter().map(|health| format!(", {health}"));
         let health: String = health.collect();
         let nodes = format!("{}/{} nodes healthy", self.healthy_nodes, self.nodes);
-        WatchLine::new(&self.name, format!("{state}{health}, {nodes}"), self)
+        let update = if self.update_unfinished {
+            ", update unfinished"
+        } else {
+            ""
+        };
+        WatchLine::new(
+            &self.name,
+            format!("{state}{health}, {nodes}{update}"),
+            self,
+        )
     }
 }

@@ -5,6 +5,7 @@ use std::fmt::Write;
 use jiff::{Timestamp, tz::TimeZone};
 use lifecycle_core::{Millis, Plan, Verb, duration_text};
 use lifecycle_driver::progress::{Detail, ProgressLog};
+use lifecycle_driver::stepwise::RunEstimate;
 use lifecycle_driver::{Event, EventKind, NodeEventState, Status};
 
 /// Minimum time for which a number of ready nodes must last to appear in the graph.
@@ -341,6 +342,16 @@ impl Section {
             start.strftime("%Y-%m-%d %H:%M:%S %:z"),
             steps.join("\n"),
         )
+    }
+}
+
+/// Moves each plan to the time at which its document starts. Without an estimate, they follow each other.
+pub(crate) fn schedule_sections(sections: &mut [Section], estimate: Option<&RunEstimate>) {
+    let mut serial_ms = 0;
+    for (index, section) in sections.iter_mut().enumerate() {
+        let start_s = estimate.and_then(|estimate| estimate.start_s(index));
+        section.timeline.start_ms += start_s.map_or(serial_ms, lifecycle_core::ms_of);
+        serial_ms += (section.timeline.end * 1000.0) as Millis;
     }
 }
 

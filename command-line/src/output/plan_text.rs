@@ -70,7 +70,7 @@ pub(crate) fn log_plan(view: &PlanView) {
 }
 
 /// Writes the totals of several plans to standard error. `failed` documents have no plan.
-pub(crate) fn log_totals(views: &[PlanView], failed: usize, estimate: Option<RunEstimate>) {
+pub(crate) fn log_totals(views: &[PlanView], failed: usize, estimate: Option<&RunEstimate>) {
     let lines = PlanView::totals_of_set(views, failed, estimate);
     if lines.is_empty() {
         return;

@@ -32,7 +32,7 @@ pub(crate) fn print_plans_with_estimate<T: Serialize + Display>(
     invocation: &Invocation,
     previews: Vec<DocumentResult<T>>,
     views: &[PlanView],
-    estimate: Option<RunEstimate>,
+    estimate: Option<&RunEstimate>,
     code: u8,
 ) -> Result<(), ExitReason> {
     let is_markdown = invocation.output.format == Some(Format::Markdown);

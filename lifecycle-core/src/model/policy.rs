@@ -20,6 +20,9 @@ pub struct Policy {
     pub cancel_hold_s: u32,
     /// Maximum number of worker pools per cluster that are updated at the same time. Default: 1.
     pub max_pools_rolling: u32,
+    /// How the MAAS region erases every released machine. Only time estimates use this. Default: `none`.
+    #[or_default]
+    pub region_erase: Erase,
     /// Maximum number of clusters that are provisioned at the same time. Default: 5.
     pub max_concurrent_provisions: u32,
     /// Maximum number of machines that are deployed at the same time, across all clusters. Default: 10.
@@ -83,6 +86,7 @@ impl Default for Policy {
             bad_drain_s: 60,
             cancel_hold_s: 600,
             max_pools_rolling: 1,
+            region_erase: Erase::None,
             max_concurrent_provisions: 5,
             max_concurrent_deploys: 10,
             failure_limit: 2,

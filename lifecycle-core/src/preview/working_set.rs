@@ -453,7 +453,9 @@ fn group_if_idle(
         revision: node.revision.clone(),
         version: node.k8s_version,
         up_to_date: view.up_to_date,
-        erased_gb: (spec.erase == Erase::Secure).then(|| total_disk_gb(machine)),
+        erased_gb: [spec.erase, fleet.index.policy.region_erase]
+            .contains(&Erase::Secure)
+            .then(|| total_disk_gb(machine)),
         machine: group,
     })
 }

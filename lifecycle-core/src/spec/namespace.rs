@@ -30,9 +30,13 @@ impl NamespaceDocument {
     /// Returns whether `name` is a regular expression.
     #[must_use]
     pub fn is_pattern(&self) -> bool {
-        let pattern = self.name.strip_prefix('~').unwrap_or(&self.name);
-        pattern.len() > 2 && pattern.starts_with('/') && pattern.ends_with('/')
+        is_namespace_pattern(&self.name)
     }
+}
+
+pub(super) fn is_namespace_pattern(name: &str) -> bool {
+    let pattern = name.strip_prefix('~').unwrap_or(name);
+    pattern.len() > 2 && pattern.starts_with('/') && pattern.ends_with('/')
 }
 
 /// A number of CPU cores, with up to three decimal places.

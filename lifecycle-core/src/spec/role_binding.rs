@@ -1,6 +1,6 @@
 //! The Kubernetes role bindings that Palette creates in a cluster.
 
-use super::namespace::{invalid_namespace_name, is_namespace_name};
+use super::namespace::{invalid_namespace_name, is_namespace_name, is_namespace_pattern};
 use super::reader::{Fields, New, Read, Reader};
 use super::tree::Node;
 use crate::prelude::*;
@@ -116,7 +116,7 @@ impl RoleBindingDocument {
         }
 
         match &self.namespace {
-            Some(name) if !is_namespace_name(name) => {
+            Some(name) if !is_namespace_name(name) && !is_namespace_pattern(name) => {
                 Some(invalid_namespace_name(format!("{path}/namespace")))
             }
             None if self.role_kind == BoundRoleKind::Role => missing(

@@ -10,8 +10,8 @@ use super::rollout_stages::StagedChanges;
 use super::scaling::{OwnerSize, autoscaler_bounds};
 use crate::gate::{Cause, Effect, PoolChange, Progress, Proposal, Repave, Target};
 use crate::plan::approval::ReplacementTargets;
-use crate::plan::loss_limit::PoolSize;
-use crate::plan::settings::repeated_replacement_path;
+use crate::plan::loss_limit::{PoolSize, group_by_pool};
+use crate::plan::settings::{max_replaced_path, repeated_replacement_path};
 use crate::status::count;
 use crate::{Endpoints, ObservedNode};
 
@@ -63,6 +63,15 @@ impl StagedChanges {
             effect.add_repeated_replacements(&owner.pool, repeats);
             if repeats > 0 {
                 settings.set(repeated_replacement_path(&owner.pool), "repeated");
+            }
+        }
+        for (pool, zones) in group_by_pool(&self.pool_sizes()) {
+            let limits = zones.iter().map(|zone| {
+                zone.max_size
+                    .filter(|_| zone.is_replaced && !zone.is_deleted)
+            });
+            if let Some(max_size) = limits.sum::<Option<u32>>() {
+                settings.set(max_replaced_path(pool), max_size.to_string());
             }
         }
         effect.settings = settings;

@@ -14,6 +14,7 @@ use super::preflight;
 use super::rollout_stages::{StagedChanges, is_capacity_problem};
 use super::stall_detection::find_pauses;
 use crate::gate::Assessment;
+use crate::inventory::region_erasure::expected_erasure;
 use crate::inventory::usage::Usage;
 use crate::inventory::{list_candidate_machines, list_subnets};
 use crate::plan::plan_update;
@@ -46,7 +47,7 @@ pub(super) fn assess_apply<'a>(
             let missing = missing.map(Problem::into_warning);
             preview.warnings = missing.filter(is_capacity_problem).collect();
             preview.plan = Some(plan).filter(|plan| plan.feasible).unwrap_or_default();
-            preview.without_workers_s = workload_downtime_s(document, &preview.plan);
+            preview.without_workers_s = workload_downtime_s(document, &preview.plan, u32::MAX);
         }
 
         let observed = &staged.observed;
@@ -126,6 +127,9 @@ pub(super) async fn simulate_rollout(
         ..EngineInput::default()
     };
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
+    if !staged.replaced_pools().is_empty() {
+        world.policy.region_erase = expected_erasure(&ctx.maas).await;
+    }
 
     let outdated = observed.outdated_nodes();
     let by_name: BTreeMap<_, _> = status.nodes.iter().map(|node| (&node.name, node)).collect();

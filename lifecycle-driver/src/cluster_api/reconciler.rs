@@ -30,6 +30,7 @@ use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::status::Status;
+use crate::status::node_attempts::NodeAttempts;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
@@ -39,6 +40,7 @@ struct ApplyReconciler<'a> {
     ctx: &'a Context,
     source: DocumentRef<'a>,
     watch: ClusterWatcher<'a>,
+    attempts: NodeAttempts,
     /// The observation from planning, which the first iteration reuses.
     first: Option<Snapshot>,
     /// The remaining changes, if this iteration has computed them.
@@ -84,6 +86,7 @@ impl<'a> ApplyReconciler<'a> {
 
         let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
+            attempts: NodeAttempts::new(&ctx.maas, &watch.last),
             uid: uid.to_owned(),
             ctx,
             source,
@@ -225,7 +228,17 @@ impl Reconciler for ApplyReconciler<'_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
         let observed = match self.first.take() {
             Some(observed) => observed,
-            None => self.watch.poll(report).await?,
+            None => {
+                let observed = self.watch.poll(report).await?;
+                self.attempts.observe(&self.watch.last).await;
+                self.attempts.check(
+                    self.source.name(),
+                    "Cluster API",
+                    self.ctx.limits.fails_fast,
+                    report,
+                )?;
+                observed
+            }
         };
         let is_settled = self.awaited.is_reached(&observed);
         let polls = self.settled_polls + 1;

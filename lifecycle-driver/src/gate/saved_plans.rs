@@ -65,6 +65,7 @@ impl Effect {
         let mut needed = self.build_plan(settings, key, is_bound_by_name);
         subtract(&mut needed.chosen, &self.unrequested.removals);
         subtract(&mut needed.taken, &self.unrequested.allocations);
+        saved.discount_autoscaled_nodes(&mut needed);
 
         if self.former_fingerprint.as_ref() == Some(&saved.document) {
             needed.document.clone_from(&saved.document);

@@ -5,6 +5,7 @@ pub(crate) mod cluster_moves;
 mod conversion;
 pub(crate) mod events;
 pub(crate) mod forecast;
+pub(crate) mod region_erasure;
 pub(crate) mod reservations;
 pub(crate) mod usage;
 pub(crate) mod vm_hosts;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Machine, PoolSpec};
+use lifecycle_core::{Machine, Plan, PoolSpec};
 
 use crate::ObservedNode;
 
@@ -12,10 +12,12 @@ pub(crate) struct Usage {
     pub(crate) pools: Option<Vec<PoolSpec>>,
     /// The pool of each of its machines, by system ID.
     pub(crate) machines: BTreeMap<String, String>,
-    /// The profile versions that an existing cluster does not have yet.
+    /// The profile versions and pack values that an existing cluster does not have yet.
     pub(crate) moves_to: BTreeSet<String>,
-    /// The profile versions of a cluster that has failed or is still rolling out.
+    /// The profile versions and pack values of a cluster that has failed or is still rolling out.
     pub(crate) unproven: BTreeSet<String>,
+    /// The plan with the highest use of machines and addresses, if that is not the expected plan.
+    pub(crate) peak_plan: Option<Box<Plan>>,
     /// The name of the cloud account that it creates.
     pub(crate) new_cloud_account: Option<String>,
 }

@@ -32,6 +32,7 @@ use crate::Change;
 use crate::gate::{Assessment, Consent, Permit, Proposal};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
+use crate::reconcile::is_transient;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::reconcile::{Awaited, Reporter, Wait, retry};
@@ -287,7 +288,12 @@ pub(crate) async fn submit_new_cluster(
         report.warn(problem.clone());
     }
 
-    if creation.planned.is_err() {
+    // A run of several documents must be able to recognize an outage.
+    if creation
+        .planned
+        .as_ref()
+        .is_err_and(|error| context.limits.opening_plan.is_none() || !is_transient(error))
+    {
         // The preflight check explains better why a server cannot be read.
         creation.preflight.clone().into_result()?;
     }

@@ -25,10 +25,11 @@ use super::stored_cluster::{
 use super::watch::ClusterWatch;
 use crate::deletion::with_erasure_if_planned;
 use crate::deletion::{
-    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, ERASE_ON_RELEASE_SETTING,
-    Leftover, leftover_dns_names,
+    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
+    leftover_dns_names,
 };
 use crate::gate::{Consent, Permit, Progress, Proposal};
+use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};

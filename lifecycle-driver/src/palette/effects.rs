@@ -14,7 +14,7 @@ use super::sections::node_pool_spec::autoscaling_bounds;
 use super::stored_cluster::{ClusterState, StoredCluster, is_deletion_started};
 use crate::gate::{Cause, Effect, PoolChange, Target};
 use crate::plan::digest::DigestKey;
-use crate::plan::settings::{ADDED, PlannedSettings};
+use crate::plan::settings::{ADDED, PlannedSettings, max_replaced_path};
 use crate::{AffectedResource, Purpose, Resource, SavedPlan, Status};
 
 /// Returns the allocations of a new cluster or gateway.
@@ -84,12 +84,12 @@ impl Update<'_> {
         let is_being_created = ClusterState::from_status(self.status) == ClusterState::Creating;
         for pool in self.target.pools() {
             effect.add_pool(&self.pool_change(&pool.id, pool.size));
-            if self
-                .stored
-                .pool(&pool.id)
-                .and_then(autoscaling_bounds)
-                .is_some()
-            {
+            if let Some((_, max_size)) = self.stored.pool(&pool.id).and_then(autoscaling_bounds) {
+                if effect.replaces_nodes_of(&pool.id) {
+                    effect
+                        .settings
+                        .set(max_replaced_path(&pool.id), max_size.to_string());
+                }
                 effect
                     .settings
                     .mark_as_autoscaled(&format!("pools/{}/size", pool.id));

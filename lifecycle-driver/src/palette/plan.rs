@@ -41,6 +41,7 @@ use super::validation::overridable;
 use super::watch::poll_status_once;
 use super::zones::missing_zones_warnings;
 use crate::gate::Protections;
+use crate::inventory::region_erasure::expected_erasure;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
 use crate::inventory::{MaasInventory, system_ids_in_maintenance};
@@ -88,7 +89,11 @@ pub(crate) async fn build_update_plan(
         // Boxed because the future is too large for a small stack.
         let observed = Box::pin(observe_cluster(context, document, uid)).await?;
         let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
-        let diff = diff_cluster(context, observed, document);
+        let mut diff = diff_cluster(context, observed, document);
+        if diff.effect.replaces_nodes() {
+            diff.world.policy.region_erase = expected_erasure(&context.maas).await;
+        }
+
         let (outcome, shortage) = match validate_update(&diff, source) {
             Ok((preview, shortage)) => (Ok(preview), shortage),
             Err(error) => (Err(error), None),
@@ -297,7 +302,11 @@ async fn observe_cluster(
     if document.namespaces.is_some() {
         details.namespaces = Box::pin(fetch_namespaces(&context.palette, &stored)).await?;
     }
-    if document.role_bindings.is_some() {
+    let has_granted_roles = stored
+        .added_bindings
+        .as_ref()
+        .is_some_and(|record| !record.0.is_empty());
+    if document.role_bindings.is_some() || has_granted_roles {
         details.role_bindings = Box::pin(fetch_role_bindings(&context.palette, &stored)).await?;
     }
     if document
@@ -450,13 +459,18 @@ fn diff_cluster(
     // The cluster uses addresses only from its own subnet.
     let mut subnets = observed.subnets;
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
-    let world = context.build_planning_input(EngineInput {
+    let mut world = context.build_planning_input(EngineInput {
         spec: Some(&spec),
         status: Some(&status),
         machines: Some(observed.machines),
         subnets,
         gateways: &observed.gateways,
     });
+    world.policy.max_pools_rolling = if stored.settings.update_worker_pools_in_parallel {
+        u32::MAX
+    } else {
+        1
+    };
 
     let bounds = scaled.workers.iter().filter_map(|pool| {
         let bounds = match stored.pool(&pool.name) {

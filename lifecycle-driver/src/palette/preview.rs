@@ -7,17 +7,20 @@ use sdk_transport::Error;
 use super::context::Context;
 use super::create::plan_creation;
 use super::diff::ClusterDiff;
+use super::gateway::is_gateway_cluster;
 use super::plan::{blockers_with_source_positions, build_update_plan};
 use super::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use super::sections::cluster_settings::reject_other_back_end;
-use super::stored_cluster::ClusterState;
-use super::update_goal::{UpdateGoal, is_adding_nodes};
+use super::sections::node_pool_spec::autoscaling_bounds;
+use super::stored_cluster::{ClusterState, StoredCluster};
+use super::update_goal::UpdateGoal;
 use super::update_proposal::ProposedUpdate;
-use super::watch::{failed_packs_error, is_ready_and_staying};
+use super::usage::describe_usage;
+use super::watch::failed_packs_error;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::Assessment;
 use crate::inventory::cluster_moves::predict_moves;
-use crate::inventory::usage::Usage;
+use crate::plan::kept_fields::KeptField;
 use crate::plan::preview::workload_downtime_s;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
 
@@ -96,11 +99,18 @@ pub(crate) async fn assess_existing_cluster(
     }
 
     result.warnings.extend(key_warning);
+    result
+        .warnings
+        .extend(kept_field_warnings(source, &diff.stored));
     let failed_packs = failed_packs_error(source.name(), &diff.status);
     result
         .warnings
         .extend(failed_packs.map(|error| Problem::from_error(&error).into_warning()));
-    result.without_workers_s = workload_downtime_s(source.document, &result.plan);
+    result.without_workers_s = workload_downtime_s(
+        source.document,
+        &result.plan,
+        diff.world.policy.max_pools_rolling,
+    );
 
     context.forecast.propose(|| {
         let required = diff.effect.to_saved_plan();
@@ -121,6 +131,29 @@ pub(crate) async fn assess_existing_cluster(
     Ok(assessed)
 }
 
+/// The comparison of the role bindings has its own warning, which names the roles.
+fn kept_field_warnings(source: DocumentRef<'_>, stored: &StoredCluster) -> Vec<Problem> {
+    let settings = &stored.settings;
+    let has_value =
+        |field: &&KeptField<'_>| match (field.key, field.pool.and_then(|pool| stored.pool(pool))) {
+            _ if is_gateway_cluster(source.document) => false,
+            ("time_zone", _) => !settings.timezone.is_empty(),
+            ("namespaces", _) => settings
+                .resources
+                .iter()
+                .any(|resources| !resources.namespaces.is_empty()),
+            ("annotations", Some(pool)) => !pool.additional_annotations.is_empty(),
+            ("max_size", Some(pool)) => autoscaling_bounds(pool).is_some(),
+            _ => false,
+        };
+    let fields = KeptField::omitted_by(source.document);
+    fields
+        .iter()
+        .filter(has_value)
+        .map(|field| field.to_warning().with_position(source.positions))
+        .collect()
+}
+
 fn find_unfinished(diff: &ClusterDiff) -> Option<Unfinished> {
     if diff.is_being_created() {
         return Some(Unfinished::Creation);
@@ -135,33 +168,12 @@ fn find_unfinished(diff: &ClusterDiff) -> Option<Unfinished> {
     for node in &mut recovered.nodes {
         node.ready |= node.has_joined();
     }
-    let is_only_sick = goal.is_reached(&recovered) && !is_adding_nodes(&diff.status);
+    let is_only_sick = goal.is_reached(&recovered) && !diff.status.is_adding_nodes();
     Some(if is_only_sick {
         Unfinished::Recovery
     } else {
         Unfinished::Change
     })
-}
-
-fn describe_usage(diff: &ClusterDiff, unfinished: Option<Unfinished>) -> Usage {
-    let status = &diff.status;
-    let is_at_rest = unfinished.is_none()
-        && status.is_running_and_healthy()
-        && status.unready_packs.is_empty()
-        && !is_adding_nodes(status)
-        && status.nodes.iter().all(is_ready_and_staying);
-
-    let mut usage = Usage::of_nodes(&status.nodes, &diff.world.observed.machines);
-    for resolved in &diff.profiles.resolved {
-        let profile = &resolved.profile;
-        let version = format!("{}:{}", profile.metadata.name, profile.spec.version);
-        if !resolved.is_attached() {
-            usage.moves_to.insert(version);
-        } else if !is_at_rest && !diff.is_being_created() {
-            usage.unproven.insert(version);
-        }
-    }
-    usage
 }
 
 pub(crate) fn preflight_document<'a>(

@@ -30,6 +30,8 @@ use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::Status;
+use crate::status::canary::CanaryWatch;
+use crate::status::node_attempts::NodeAttempts;
 use crate::{Change, DocumentRef, Problem};
 
 /// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
@@ -61,6 +63,8 @@ pub(crate) struct UpdateReconciler<'a> {
     pub(crate) watch: ClusterWatch<'a>,
     pub(crate) recorder: FiguresRecorder,
     goal: UpdateGoal,
+    attempts: NodeAttempts,
+    canary: CanaryWatch,
     /// The fingerprints of the requests that were sent.
     sent: Vec<UpdateRequest>,
     /// The fingerprints of the requests whose response was lost. Each is sent again if the next diff still needs it.
@@ -200,6 +204,8 @@ impl<'a> UpdateReconciler<'a> {
             approval: Approval::default(),
             watch,
             goal,
+            attempts: NodeAttempts::new(&context.maas, status),
+            canary: CanaryWatch::default(),
             sent: Vec::new(),
             unconfirmed: Vec::new(),
             permit,
@@ -228,11 +234,22 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     pub(crate) fn is_complete(&self, status: &Status) -> bool {
-        self.goal.is_reached(status)
+        self.goal.is_reached(status) && !self.awaits_canary(status)
+    }
+
+    /// A failed pack ends the wait, and then fails the operation.
+    fn awaits_canary(&self, status: &Status) -> bool {
+        self.context.limits.is_canary
+            && !self.canary.has_succeeded(status.at_ms)
+            && status.unready_packs.iter().all(|pack| !pack.failed)
     }
 
     /// Returns whether to wait for packs: always while the document's add-on profiles install, and briefly for others.
     fn awaits_packs(&self, status: &Status) -> bool {
+        if self.watch.packs.has_stale_status(status.at_ms) {
+            return true;
+        }
+
         let is_recent =
             |write_ms: Millis| status.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
         if self.last_write_ms.is_some_and(is_recent) {
@@ -377,6 +394,19 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     fn describe_wait(&self) -> Awaited {
+        let status = &self.watch.last;
+        let is_watching =
+            self.watch.packs.has_stale_status(status.at_ms) || self.awaits_canary(status);
+        if is_watching && self.goal.is_reached(status) && status.unready_packs.is_empty() {
+            let cluster = format!("cluster \"{}\"", self.source.name());
+            return Awaited::new(
+                "status",
+                &cluster,
+                "stay healthy for five minutes after the change",
+                "keep waiting",
+            );
+        }
+
         let awaited = self.goal.awaited(self.source.name(), &self.watch.last);
         awaited.caused_by(self.watch.rejected_key.as_ref())
     }
@@ -464,6 +494,14 @@ impl<'a> UpdateReconciler<'a> {
                 return Err(error);
             }
             self.sent.push(identity);
+            if matches!(
+                step.request,
+                UpdateRequest::Variables | UpdateRequest::AddonVariables(_)
+            ) {
+                self.watch
+                    .packs
+                    .record_changed_variables(self.context.now_ms());
+            }
             if let Change::NewPool { pool, .. } = &step.change {
                 self.read_back.record_new_pool(pool);
             }
@@ -507,6 +545,26 @@ impl Reconciler for UpdateReconciler<'_> {
         let status = self.watch.poll(Some(report)).await?;
         self.recorder.record_machine_counts(&status);
         self.goal.track_node_changes(&status);
+
+        let had_begun = self.canary.has_begun();
+        self.canary.observe(
+            self.goal.is_reached(&status) && !self.awaits_packs(&status),
+            status.at_ms,
+        );
+        self.has_reported_waiting &=
+            !self.context.limits.is_canary || had_begun == self.canary.has_begun();
+
+        self.attempts.observe(&status).await;
+        // A change that is still to be sent may correct the cause.
+        if !self.needs_replan {
+            self.attempts.check(
+                self.source.name(),
+                "Palette",
+                self.context.limits.fails_fast,
+                report,
+            )?;
+        }
+
         Ok(UpdateObservation {
             is_drift_check_due: status.at_ms >= self.next_drift_check_ms,
             status,
@@ -538,7 +596,7 @@ impl Reconciler for UpdateReconciler<'_> {
         let is_due = self.needs_replan
             || observation.is_drift_check_due
             || has_unhandled_repave
-            || (is_reached && !self.awaits_packs(status));
+            || (is_reached && !self.awaits_packs(status) && !self.awaits_canary(status));
 
         if is_due && !has_ended {
             self.relist_machines_if_blocked(status).await;
@@ -637,7 +695,7 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         if final_diff.changes.removed_pools().is_empty() {
-            return Ok(if self.awaits_packs(status) {
+            return Ok(if self.awaits_packs(status) || self.awaits_canary(status) {
                 Next::Wait
             } else {
                 Next::Done
@@ -699,6 +757,8 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         self.last_write_ms = Some(self.context.now_ms());
+        self.canary = CanaryWatch::default();
+        self.attempts.forget_failures(observed_ms);
         Ok(Requeue::Now)
     }
 
@@ -715,6 +775,8 @@ impl Reconciler for UpdateReconciler<'_> {
         let name = self.source.name();
         report.report_step(if self.is_created {
             format!("{name} (cluster): waiting until it is running and healthy")
+        } else if self.context.limits.is_canary && self.canary.has_begun() {
+            format!("{name} (cluster): checking that the canary stays healthy for five minutes")
         } else {
             format!("{name} (cluster): waiting for the update to finish")
         });

@@ -134,6 +134,7 @@ pub(crate) struct StoredCluster {
     /// The cluster template that manages the profiles, if there is one.
     pub(crate) template_uid: Option<String>,
     pub(crate) created_ms: Option<i64>,
+    pub(crate) modified_ms: Option<i64>,
     pub(crate) pools: Vec<NodePool>,
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
@@ -202,6 +203,9 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         stored_forms: context.stored_forms.get_or_read(&metadata.annotations),
         created_ms: metadata
             .creation_timestamp
+            .map(jiff::Timestamp::as_millisecond),
+        modified_ms: metadata
+            .last_modified_timestamp
             .map(jiff::Timestamp::as_millisecond),
         template_uid: cluster
             .spec

@@ -38,7 +38,7 @@ impl UpdateGoal {
         let mut goal = Self::new(status);
         goal.set_pool_sizes(&diff.target);
         goal.autoscaled.clone_from(&diff.autoscaled);
-        goal.follows_unfinished_replacement = is_adding_nodes(status);
+        goal.follows_unfinished_replacement = status.is_adding_nodes();
         if diff.changes.steps.is_empty() {
             // An earlier change may still be in progress.
             goal.set_expected_changes(diff);
@@ -110,7 +110,7 @@ impl UpdateGoal {
         let is_outdated = |node: &&ObservedNode| {
             self.outdated.contains(&node.uid)
                 || self.removed_pools.contains(&node.pool)
-                || (is_adding_nodes(status) && self.possibly_outdated.contains(&node.uid))
+                || (status.is_adding_nodes() && self.possibly_outdated.contains(&node.uid))
         };
         let expectation = Expectation {
             cluster,
@@ -144,7 +144,7 @@ impl UpdateGoal {
         let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
         let mut possibly_outdated = status.nodes.iter().map(|node| &node.uid);
         let is_quiet = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS;
-        let settled = (is_quiet && !is_adding_nodes(status))
+        let settled = (is_quiet && !status.is_adding_nodes())
             || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
         status.is_running_and_healthy()
             && !status.repave_pending
@@ -166,12 +166,4 @@ impl UpdateGoal {
                 && !self.possibly_outdated.contains(&node.uid)
         })
     }
-}
-
-/// Returns whether Palette still wants a new node. It may list no node until it has found a machine.
-pub(super) fn is_adding_nodes(status: &Status) -> bool {
-    let mut conditions = status.conditions.iter();
-    conditions.any(|condition| {
-        condition.name.ends_with("NodeAdditionDone") && condition.status == "False"
-    })
 }

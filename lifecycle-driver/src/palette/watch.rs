@@ -13,6 +13,7 @@ use super::account_key::check_account_key;
 use super::context::Context;
 use super::event_feed::EventFeed;
 use super::optional_routes::none_if_unavailable;
+use super::pack_updates::PackUpdates;
 use super::project::find_cluster_or_fail;
 use super::readiness::{Omission, ReadinessEvidence, reported_readiness};
 use super::region::check_region;
@@ -51,6 +52,7 @@ pub(crate) struct ClusterWatch<'a> {
     /// The system IDs of machines whose annotations name another cluster.
     foreign: BTreeSet<String>,
     events: EventFeed,
+    pub(super) packs: PackUpdates,
     /// The optional field that Palette omits, and since when.
     omission: Option<(Omission, Millis)>,
     has_reported_omission: bool,
@@ -78,6 +80,7 @@ impl<'a> ClusterWatch<'a> {
             cluster_annotations: BTreeSet::new(),
             foreign: BTreeSet::new(),
             events: EventFeed::default(),
+            packs: PackUpdates::default(),
             omission: None,
             has_reported_omission: false,
             rejected_key: None,
@@ -117,6 +120,7 @@ impl<'a> ClusterWatch<'a> {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
                 }
+                self.packs.observe(cluster, at_ms);
                 cluster_to_status(cluster, at_ms)
             }
             None => Status {

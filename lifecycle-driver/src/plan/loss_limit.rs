@@ -43,7 +43,7 @@ impl PoolSize {
 }
 
 /// Cluster API has one entry for each zone of a pool.
-pub(super) fn group_by_pool<'a>(
+pub(crate) fn group_by_pool<'a>(
     zones: impl IntoIterator<Item = &'a PoolSize>,
 ) -> BTreeMap<&'a str, Vec<&'a PoolSize>> {
     let mut pools: BTreeMap<&str, Vec<&PoolSize>> = BTreeMap::new();

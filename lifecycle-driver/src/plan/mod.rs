@@ -1,10 +1,12 @@
 //! Plans and previews that all back ends share, and the engine's plan for a cluster update.
 
 pub(crate) mod approval;
+mod autoscaling;
 pub(crate) mod diff;
 pub(crate) mod digest;
 pub(crate) mod endpoints;
 pub(crate) mod initial_sizes;
+pub(crate) mod kept_fields;
 pub(crate) mod line;
 pub(crate) mod loss_limit;
 pub(crate) mod pace;

@@ -10,6 +10,7 @@ use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
 
 use super::format_count;
+use super::line::LineKind;
 use super::render::{PlanView, display_as_plan};
 use super::saved_plan::PoolTurnover;
 use super::steps::{describe_actions, timed_steps};
@@ -57,6 +58,16 @@ pub struct ClusterPreview {
 }
 
 impl ClusterPreview {
+    /// A rolling update adds a node before it removes one, which is no scale-down.
+    fn is_surplus_of_earlier_change(&self, name: &str, pool: &PoolTurnover) -> bool {
+        let may_resize = |change: &Change| match change {
+            Change::Pool { pool, .. } => pool == name,
+            Change::Settings { .. } | Change::Profile { .. } | Change::AddonProfile { .. } => false,
+            _ => true,
+        };
+        pool.joining == 0 && pool.names.is_empty() && !self.changes.iter().any(may_resize)
+    }
+
     /// Returns whether `apply` has anything to do.
     #[must_use]
     pub fn has_changes(&self) -> bool {
@@ -163,6 +174,19 @@ impl ClusterPreview {
         }
 
         let in_place = format_count(view.rows.len(), "change");
+        pools.retain(|name, pool| {
+            let is_unfinished = self.is_surplus_of_earlier_change(name, pool);
+            if is_unfinished {
+                let nodes = format_count(pool.leaving, "node");
+                view.add_pool_row(
+                    LineKind::Update,
+                    name,
+                    format!("unfinished update, {nodes} above its size"),
+                );
+            }
+            !is_unfinished
+        });
+
         view.add_pack_values(self.plan.pack_values.as_deref().unwrap_or_default());
         view.add_turnover(&pools, &self.plan, "node");
         if pools.is_empty() {
@@ -193,6 +217,11 @@ impl ClusterPreview {
         if self.feasible {
             view.notes.extend(self.plan.notes.iter().cloned());
         }
+        let autoscaled = self.agreement.iter().flat_map(SavedPlan::autoscaled_pools);
+        view.notes.extend(autoscaled.map(|(pool, most)| {
+            format!("Pool \"{pool}\" is autoscaled, so the plan covers up to {most} of its nodes.")
+        }));
+
         let has_worker_outage = self.without_workers_s > 0 && !self.replaces.is_empty();
         if self.feasible && has_worker_outage {
             let time = duration_text(self.without_workers_s);
@@ -249,7 +278,11 @@ pub(crate) fn format_palette_project_scope(project: &str) -> String {
 }
 
 /// Returns the longest time in which no node can run workloads, which is at most the shortest outage of any such pool.
-pub(crate) fn workload_downtime_s(document: &ClusterDocument, plan: &Plan) -> u32 {
+pub(crate) fn workload_downtime_s(
+    document: &ClusterDocument,
+    plan: &Plan,
+    max_pools_rolling: u32,
+) -> u32 {
     let control_plane = &document.control_plane;
     let workers = document.workers.iter().map(|pool| &pool.name);
     let takes_workloads =
@@ -263,7 +296,9 @@ pub(crate) fn workload_downtime_s(document: &ClusterDocument, plan: &Plan) -> u3
         let seconds = risks.filter_map(|risk| risk.args.read(arg::SECONDS));
         u32::try_from(seconds.max()?).ok()
     });
-    outages.min().unwrap_or(0)
+
+    let can_overlap = outages.clone().count() <= max_pools_rolling as usize;
+    outages.min().filter(|_| can_overlap).unwrap_or(0)
 }
 
 /// The error code of [`Driver::apply`](crate::Driver::apply) for a change that replaces nodes without approval.

@@ -28,7 +28,12 @@ impl PoolSize {
         let taken = taken - repeated;
         let chosen = chosen - repeated;
         let (removed, allowed) = if self.is_replaced {
-            (self.current, named.max(taken))
+            (
+                self.current,
+                named
+                    .max(taken)
+                    .max(approved.max_replaced(name).unwrap_or(0)),
+            )
         } else {
             (
                 self.current.saturating_sub(self.desired),
@@ -129,6 +134,10 @@ pub(crate) struct OperationLimits {
     pub(crate) versions: PinnedVersions,
     /// The timeout that was passed to this call. Unlike the driver's timeout, it also ends a continuous reconciliation.
     pub(crate) call_timeout: Option<std::time::Duration>,
+    /// Whether repeated failures to add a node end the operation.
+    pub(crate) fails_fast: bool,
+    /// Whether another document waits until this cluster has stayed healthy.
+    pub(crate) is_canary: bool,
 }
 
 impl OperationLimits {

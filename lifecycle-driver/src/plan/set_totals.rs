@@ -15,7 +15,7 @@ impl PlanView {
     pub fn totals_of_set(
         views: &[Self],
         failed: usize,
-        estimate: Option<RunEstimate>,
+        estimate: Option<&RunEstimate>,
     ) -> Vec<Line> {
         let documents = views.len() + failed;
         if documents < 2 {
@@ -54,7 +54,7 @@ impl PlanView {
             } else {
                 ""
             };
-            let overlap = match estimate.map(|estimate| estimate.most_at_once) {
+            let overlap = match estimate.and_then(|estimate| estimate.most_at_once) {
                 Some(most @ 2..) => format!(", with up to {most} documents at once"),
                 Some(_) if changed > 1 => {
                     ", with one document at a time, because no two may overlap".to_owned()
@@ -63,6 +63,12 @@ impl PlanView {
             };
             lines.push(Line::plain(&format!(
                 "Estimated time: {median} (90th percentile: {slow}){overlap}{windows}."
+            )));
+        }
+
+        for canary in estimate.iter().flat_map(|estimate| &estimate.canaries) {
+            lines.push(Line::plain(&format!(
+                "\"{canary}\" is a canary: clusters with the same change wait until it has succeeded."
             )));
         }
 

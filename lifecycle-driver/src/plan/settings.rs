@@ -29,6 +29,7 @@ pub(crate) const MANIFESTS: &str = "/manifests/content";
 /// The last parts of the paths of a machine pool's `erase`, and of its `min_size` and `max_size`.
 const ERASE: &str = "erase";
 const BOUNDS: &str = "bounds";
+const MAX_REPLACED: &str = "max_replaced";
 /// The path of the region's own erasure in the plan of a deletion: `true`, `false` or `unknown`.
 pub(crate) const REGION_ERASES: &str = "region_erases_disks";
 
@@ -301,7 +302,7 @@ fn to_text(value: &Value, if_absent: &str) -> String {
 }
 
 fn is_binding(path: &str) -> bool {
-    pool_of_preferred_machines(path).is_none()
+    pool_of_preferred_machines(path).is_none() && pool_of_max_replaced(path).is_none()
 }
 
 fn is_digest(path: &str) -> bool {
@@ -324,6 +325,16 @@ pub(crate) fn bounds_path(pool: &str) -> String {
 pub(crate) fn pool_of_erasure(path: &str) -> Option<&str> {
     let (pool, setting) = split_pool_path(path)?;
     (setting == ERASE).then_some(pool)
+}
+
+/// Returns the path of the most nodes that a plan may replace in an autoscaled pool.
+pub(crate) fn max_replaced_path(pool: &str) -> String {
+    format!("pools/{pool}/{MAX_REPLACED}")
+}
+
+pub(super) fn pool_of_max_replaced(path: &str) -> Option<&str> {
+    let (pool, setting) = split_pool_path(path)?;
+    (setting == MAX_REPLACED).then_some(pool)
 }
 
 /// Returns the pool and the rest of the path.

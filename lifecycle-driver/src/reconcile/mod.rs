@@ -7,6 +7,7 @@ pub(crate) mod denials;
 pub(crate) mod event;
 pub(crate) mod operation;
 pub(crate) mod options;
+pub(crate) mod outage;
 pub(crate) mod poll;
 pub(crate) mod stall;
 pub(crate) mod updates;
@@ -23,6 +24,7 @@ use sdk_transport::{Clock, Error, ErrorKind};
 use self::decision_log::log_decision;
 use self::denials::Denials;
 use self::options::WatchOptions;
+use self::outage::Outage;
 
 /// Maximum number of consecutive steps that may fail with a transient error or a conflict.
 pub(crate) const MAX_CONSECUTIVE_FAILURES: u32 = 5;
@@ -163,6 +165,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut has_started = false;
     let mut denials = Denials::default();
     let mut is_first_poll = true;
+    let mut outage = Outage::new(report.now_ms());
 
     loop {
         let planned = match run_observation_phases(reconciler, report).await {
@@ -182,6 +185,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
         if let Ok(next) = &planned {
             log_decision(next.name(), || reconciler.describe_decision(next));
             report.mark_first_poll_done();
+            outage = Outage::new(report.now_ms());
             // The state before the first step does not count as progress.
             has_started |= !matches!(next, Next::Execute(_));
             if has_started && let Some((percent, done, total)) = reconciler.progress() {
@@ -200,6 +204,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                 report.warn_if_stalled(|| reconciler.awaited());
             }
             Ok(Next::Execute(step)) => {
+                report.mark_executing();
                 let result = reconciler.execute(step, report).await;
                 let may_be_restarting = denials.tolerates(result.as_ref().err());
                 match result {
@@ -228,12 +233,15 @@ pub(crate) async fn reconcile<R: Reconciler>(
             }
             Err(error) if may_be_restarting || reconciler.is_transient(&error) => {
                 report.report_poll_failure(&error);
+                outage.record(error);
             }
             Err(error) => return Err(error),
         }
 
         if report.is_timed_out(options) {
-            return Err(reconciler.timeout_error());
+            return Err(outage
+                .timeout_error(report.now_ms())
+                .unwrap_or_else(|| reconciler.timeout_error()));
         }
         report.mark_waiting();
         reconciler.sleep(clock, options, report).await;

@@ -153,6 +153,10 @@ impl<T> Operation<T> {
         self.has_waited.load(Ordering::Relaxed)
     }
 
+    pub(crate) fn has_executed(&self) -> bool {
+        lock_remainder(&self.remainder).has_executed
+    }
+
     /// Returns the resources that the operation created, or may have created by a request with an unknown outcome.
     #[must_use]
     pub fn created(&self) -> Created {
@@ -223,6 +227,8 @@ impl<T> Operation<T> {
 #[derive(Default)]
 struct SharedRemainder {
     own: Remainder,
+    /// Whether a step may have changed something.
+    has_executed: bool,
     /// The names of the Kubernetes nodes that palette-maas has cordoned.
     cordoned: BTreeSet<String>,
     nested: Option<Box<dyn Fn() -> Remainder + Send>>,
@@ -448,6 +454,10 @@ impl Reporter {
         self.has_waited.store(true, Ordering::Relaxed);
     }
 
+    pub(super) fn mark_executing(&self) {
+        lock_remainder(&self.remainder).has_executed = true;
+    }
+
     pub(crate) fn emit(&self, kind: EventKind) {
         // A node that is ready in the first poll has not changed its state.
         let is_detail = matches!(kind, EventKind::Node { ready: true, .. })
@@ -584,6 +594,9 @@ impl Reporter {
             self.forward(event).await;
         }
 
+        if operation.has_executed() {
+            self.mark_executing();
+        }
         let created = operation.created();
         self.clear_nested_remainder();
         operation.finish().await.inspect_err(|_| {

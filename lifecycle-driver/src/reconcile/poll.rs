@@ -8,11 +8,9 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
 
 use super::operation::Reporter;
 use super::options::is_transient;
+use super::outage::MAX_UNREACHABLE_MS;
 use super::{Awaited, MAX_CONSECUTIVE_FAILURES, Next, Reconciler, Requeue, reconcile};
 use crate::WatchOptions;
-
-/// Maximum time to keep polling a server that does not respond.
-const MAX_UNREACHABLE_MS: Millis = 3_600_000;
 
 /// The reason why a poll is repeated.
 #[derive(Default)]

@@ -95,7 +95,10 @@ pub(super) async fn preview(
     for (document, preview) in set.documents().iter().zip(planned.into_previews()) {
         documents.push(DocumentPreview::apply(document, preview?));
     }
-    Ok(SetPreview::new(documents).with_estimate(estimate))
+    Ok(SetPreview {
+        fail_fast: options.fail_fast,
+        ..SetPreview::new(documents).with_estimate(estimate)
+    })
 }
 
 pub(super) async fn apply(

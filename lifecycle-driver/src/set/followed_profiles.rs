@@ -138,7 +138,7 @@ impl FollowedProfile<'_> {
         if !self.is_upgrade() {
             return preview
                 .warnings
-                .push(unwritten_version_warning(path, name, from, to, true));
+                .push(unwritten_version_warning(path, name, from, to));
         }
 
         let field = if self.entry.is_addon() {

@@ -40,7 +40,7 @@ impl PlannedMember<'_> {
         matches!(self.member.document.described, Described::Gateway(_))
     }
 
-    fn is_cluster(self) -> bool {
+    pub(super) fn is_cluster(self) -> bool {
         !matches!(self.member.driver, AnyDriver::Pools(_))
     }
 
@@ -134,7 +134,7 @@ impl PlannedMember<'_> {
             is_idle: self.is_idle(),
             is_rolling_out: self.is_rolling_out(),
             held: usage.machines.keys().cloned().collect(),
-            addresses: plan.peak_ips.clone(),
+            addresses: usage.peak_plan.as_deref().unwrap_or(plan).peak_ips.clone(),
             duration_s: [plan.duration_p50_s, plan.duration_p90_s],
             ..Footprint::default()
         };
@@ -266,7 +266,10 @@ impl PlannedMember<'_> {
             return count(pools.iter());
         }
 
-        let Assessment { proposal, .. } = self.assessment;
+        let Assessment {
+            proposal, usage, ..
+        } = self.assessment;
+        let plan = usage.peak_plan.as_deref().unwrap_or(plan);
         let taken: u32 = proposal.effect.base.taken.values().sum();
         let growth = taken.saturating_sub(proposal.effect.count_lost());
         plan.total_peak_machines

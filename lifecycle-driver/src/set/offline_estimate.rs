@@ -18,7 +18,7 @@ pub fn estimate_offline(
     spare_machines: Option<u32>,
     options: ScheduleOptions,
 ) -> Option<RunEstimate> {
-    if !options.is_concurrent() {
+    if options == ScheduleOptions::default() {
         return None;
     }
 
@@ -75,6 +75,7 @@ fn to_footprint(pair: &Versions, preview: &OfflinePreview) -> Footprint {
     let in_use = pair.earlier.as_ref().map_or(0, count_machines);
 
     let mut footprint = Footprint {
+        name: pair.document.name().to_owned(),
         is_idle: !preview.has_work(),
         allocations: growth + replacements,
         surge: plan
@@ -115,9 +116,7 @@ fn list_profile_moves(preview: &OfflinePreview) -> impl Iterator<Item = String> 
     preview.changes.iter().filter_map(|(field, change)| {
         let is_profile =
             field.starts_with("cluster_profile/") || field.starts_with("addon_profiles/");
-        let (_, version) = change
-            .rsplit_once('→')
-            .filter(|_| is_profile && field.ends_with("/version"))?;
-        Some(format!("{field}:{version}"))
+        let (_, value) = change.rsplit_once('→').unwrap_or(("", change));
+        is_profile.then(|| format!("{field}:{value}"))
     })
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use lifecycle_core::{Erase, Timings};
 use maas_client::region_may_erase;
 use sdk_transport::Error;
 
@@ -17,6 +18,7 @@ use super::verdict::refuse_all;
 use crate::any::{AnyDriver, AnyPreview};
 use crate::gate::{Assessment, Effect};
 use crate::inventory::forecast::Forecast;
+use crate::inventory::region_erasure::expected_erasure;
 use crate::progress::count_planned_replacements;
 use crate::{ApplyOptions, Problem};
 
@@ -104,7 +106,7 @@ impl PlannedSet {
 
     /// Estimates the time of a concurrent run. Returns `None` if the documents run one at a time, or cannot run.
     pub async fn estimate(&self, options: ScheduleOptions) -> Option<RunEstimate> {
-        let planned = self.planned_members().filter(|_| options.is_concurrent())?;
+        let planned = self.planned_members()?;
         if planned.len() < 2
             || planned
                 .iter()
@@ -113,7 +115,30 @@ impl PlannedSet {
             return None;
         }
 
-        let footprints = self.footprints(&planned).await;
+        // The plan of machine pools includes their last erasure.
+        let releases_nodes = |planned: &PlannedMember<'_>| planned.is_cluster() && planned.drains();
+        let erase = match planned.iter().position(releases_nodes) {
+            Some(index) => expected_erasure(self.planner.driver(index).maas_and_watch().0).await,
+            None => Erase::None,
+        };
+        if options == ScheduleOptions::default() && erase == Erase::None {
+            return None;
+        }
+
+        let mut footprints = self.footprints(&planned).await;
+        for (footprint, _) in footprints
+            .iter_mut()
+            .zip(&planned)
+            .filter(|(_, planned)| releases_nodes(planned))
+        {
+            let sizes = footprint
+                .leaving
+                .iter()
+                .map(|machine| machine.disk_gb.iter().sum::<u32>());
+            let time = Timings::default().erase(erase, sizes.max().unwrap_or(0));
+            footprint.erasure_s = [time.p50_s, time.p90_s];
+        }
+
         let mut surveyor = Surveyor::new(&self.planner.members, &footprints)?;
         // As in a run, nothing counts as free if MAAS cannot be read.
         let capacity = surveyor.survey(&[]).await.unwrap_or_default();

@@ -82,6 +82,14 @@ pub struct SetPreview {
     /// The largest number of documents that are expected to run at once. Present for a `concurrency` above 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub most_at_once: Option<u32>,
+    /// Whether the plan was made with `fail_fast`. Applying the saved plan then uses that option too.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub fail_fast: bool,
+    /// The clusters that must succeed before others get the same change. Empty without `fail_fast`.
+    #[serde(default)]
+    #[cfg_attr(feature = "schema", schemars(!default))]
+    pub canaries: Vec<String>,
     /// The plan of each document, in the order of the run.
     pub documents: Vec<DocumentPreview>,
 }
@@ -128,6 +136,8 @@ impl SetPreview {
             duration_p50_s,
             duration_p90_s,
             most_at_once: None,
+            fail_fast: false,
+            canaries: Vec::new(),
             needs_approval: clusters.any(|cluster| cluster.needs_approval),
             feasible: documents
                 .iter()
@@ -137,10 +147,11 @@ impl SetPreview {
         }
     }
 
-    pub(super) const fn with_estimate(mut self, estimate: Option<RunEstimate>) -> Self {
+    pub(super) fn with_estimate(mut self, estimate: Option<RunEstimate>) -> Self {
         if let Some(estimate) = estimate {
             [self.duration_p50_s, self.duration_p90_s] = estimate.duration_s;
-            self.most_at_once = Some(estimate.most_at_once);
+            self.most_at_once = estimate.most_at_once;
+            self.canaries = estimate.canaries;
         }
         self
     }
@@ -171,11 +182,13 @@ impl fmt::Display for SetPreview {
             .iter()
             .map(|document| document.view(f.alternate()))
             .collect();
-        let estimate = self.most_at_once.map(|most_at_once| RunEstimate {
+        let estimate = RunEstimate {
             duration_s: [self.duration_p50_s, self.duration_p90_s],
-            most_at_once,
-        });
-        let totals = PlanView::totals_of_set(&views, 0, estimate).into_iter();
+            most_at_once: self.most_at_once,
+            canaries: self.canaries.clone(),
+            starts_s: Vec::new(),
+        };
+        let totals = PlanView::totals_of_set(&views, 0, Some(&estimate)).into_iter();
         let totals: String = totals
             .map(|line| format!("{}{}{}\n", line.label, line.columns, line.text))
             .collect();

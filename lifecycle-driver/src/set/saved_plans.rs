@@ -61,6 +61,7 @@ impl SetPlan {
             previews: previews(value).iter().map(inner_preview).cloned().collect(),
             is_fail_fast: previews(value)
                 .iter()
+                .chain([value])
                 .any(|preview| preview[FAIL_FAST] == true),
             source: source.to_owned(),
         })

@@ -1,7 +1,9 @@
 //! Status snapshots of a cluster or machine pools, the events between two snapshots, and progress estimates.
 
+pub(crate) mod canary;
 pub(crate) mod created_resources;
 pub(crate) mod machine_tracking;
+pub(crate) mod node_attempts;
 pub(crate) mod node_machines;
 pub(crate) mod planning_input;
 pub(crate) mod repairs;
@@ -189,11 +191,21 @@ impl Status {
         }
         if self.repave_pending {
             text.push_str(", waiting for repave approval");
+        } else if self.is("Running") && self.is_adding_nodes() {
+            text.push_str(", update unfinished");
         }
         for pack in &self.unready_packs {
             text = format!("{text}, pack {} {}", pack.name, pack.state());
         }
         text
+    }
+
+    /// Whether Palette reports that a pool still lacks a node.
+    pub(crate) fn is_adding_nodes(&self) -> bool {
+        let mut conditions = self.conditions.iter();
+        conditions.any(|condition| {
+            condition.name.ends_with("NodeAdditionDone") && condition.status == "False"
+        })
     }
 
     /// Returns the changes since `before` as events.

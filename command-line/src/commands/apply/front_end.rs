@@ -40,7 +40,10 @@ impl ApplyReviewer for FrontEnd<'_> {
         previews: Vec<Result<AnyPreview, Error>>,
         estimate: Option<RunEstimate>,
     ) -> Result<ApplyApproval, ExitReason> {
-        let approval = self.review.show_and_approve(previews, estimate).await?;
+        let approval = self
+            .review
+            .show_and_approve(previews, estimate.as_ref())
+            .await?;
         if self.report.is_none() {
             self.report = Some(RunReport::create(self.review.arguments.report.clone())?);
         }

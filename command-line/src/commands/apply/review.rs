@@ -80,7 +80,7 @@ impl<'a> Review<'a> {
     pub(super) async fn show_and_approve(
         &mut self,
         previews: Previews,
-        estimate: Option<RunEstimate>,
+        estimate: Option<&RunEstimate>,
     ) -> Result<ApplyApproval, ExitReason> {
         let plans = previews.iter().enumerate().map(|(index, preview)| {
             let saved = self.saved.as_ref().map(|plans| &plans[index].saved);
@@ -118,7 +118,7 @@ impl<'a> Review<'a> {
         &self,
         plans: &[ReviewedPlan],
         current: &Previews,
-        estimate: Option<RunEstimate>,
+        estimate: Option<&RunEstimate>,
     ) -> Result<Vec<Problem>, Error> {
         let invocation = self.invocation;
         let backend = &self.arguments.backend;
@@ -194,7 +194,7 @@ impl<'a> Review<'a> {
     async fn show_plans(
         &self,
         previews: &Previews,
-        estimate: Option<RunEstimate>,
+        estimate: Option<&RunEstimate>,
     ) -> Result<Vec<Problem>, Error> {
         let arguments = self.arguments;
         let mut warnings = Vec::new();

@@ -198,8 +198,15 @@ async fn cluster_does_not_move_to_a_withdrawn_profile_version() {
     shell.succeed("apply main.yaml --yes").await;
     shell.succeed("apply withdrawn.yaml --yes").await;
 
-    let error = shell.fail("apply main.yaml --yes --fail-fast").await;
-    assert!(error.contains("would move to version 1.1.0"), "{error}");
+    shell.succeed("plan main.yaml --detailed-exitcode").await;
+
+    // The cluster has neither the version of the documents nor the highest one.
+    shell.write("main.yaml", &documents.replace("1.0.0", "1.0.1"));
+    let plan = shell.succeed("plan main.yaml").await;
+    assert!(
+        plan.contains("→ base 1.0.1") && !plan.contains("→ base 1.1.0"),
+        "{plan}"
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

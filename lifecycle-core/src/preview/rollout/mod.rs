@@ -30,6 +30,8 @@ struct Pool {
     spec: PoolSpec,
     is_removed: bool,
     is_control_plane: bool,
+    /// Whether it has outdated nodes at the start.
+    is_updated: bool,
     /// The manifests for Cluster API pass `max_parallel` on. Palette has no such setting.
     uses_max_parallel: bool,
     /// The target revision. `None` if no revision is approved.
@@ -47,6 +49,8 @@ struct Pool {
 struct Cluster {
     spec: ClusterSpec,
     pools: Vec<Pool>,
+    /// Palette limits how many worker pools are updated at once. Cluster API does not.
+    max_pools_rolling: Option<usize>,
     /// Number of nodes created so far, by pool name.
     created: BTreeMap<String, u32>,
     has_api: bool,
@@ -71,6 +75,7 @@ struct UnusedMachines {
     /// Machines that MAAS is releasing, each with the time at which it becomes free.
     returning: Vec<(Millis, Machine)>,
     timings: Timings,
+    region_erase: Erase,
     pace: Pace,
 }
 
@@ -78,9 +83,9 @@ impl UnusedMachines {
     /// Schedules a released machine to become free. The 90th-percentile run adds a secure erase: the MAAS region may
     /// require one, and the vendor's provider has requested one since its pull request 390.
     fn schedule_release(&mut self, released_ms: Millis, machine: Machine) {
-        let erase = match self.pace {
-            Pace::P50 => Erase::None,
-            Pace::P90 => Erase::Secure,
+        let erase = match (self.region_erase, self.pace) {
+            (Erase::None, Pace::P90) => Erase::Secure,
+            (known, _) => known,
         };
         let erasure = self.timings.erase(erase, total_disk_gb(&machine));
         let due_ms = released_ms.saturating_add(self.pace.duration_ms(erasure));
@@ -134,6 +139,7 @@ impl Pool {
         let control_plane = cluster.control_plane.as_ref();
         Self {
             had: nodes.count(|_| true),
+            is_updated: nodes.count(|node| node.is_old) > 0,
             next_free: 0,
             uses_max_parallel: cluster.managed_by == ManagedBy::ClusterApi,
             is_control_plane: control_plane.is_some_and(|cp| cp.id == spec.id),
@@ -313,6 +319,8 @@ impl Cluster {
             pools: pools
                 .map(|pool| Pool::new(world, spec, pool, times))
                 .collect(),
+            max_pools_rolling: (spec.managed_by == ManagedBy::Palette)
+                .then(|| to_usize(world.policy.max_pools_rolling.max(1))),
             created: BTreeMap::new(),
             // Workers without a control plane do not wait for an API server.
             has_api: runs
@@ -408,6 +416,7 @@ impl Cluster {
         };
         let names_machines = !self.spec.managed_by.follows_cluster_api();
 
+        let mut rolling = 0;
         let mut actions = Vec::new();
         for at in 0..self.pools.len() {
             if self.is_removal_deferred(&self.pools[at]) {
@@ -415,10 +424,18 @@ impl Cluster {
             }
             let has_turn = self.are_earlier_pools_done(&self.pools[at]);
             let pool = &mut self.pools[at];
+            let is_rolling = has_turn
+                && pool.is_updated
+                && !pool.is_control_plane
+                && !pool.is_removed
+                && !pool.is_settled();
+            rolling += usize::from(is_rolling);
+            let is_queued = is_rolling && self.max_pools_rolling.is_some_and(|most| rolling > most);
+
             let (missing, leaving) = if pool.is_control_plane {
                 pool.plan_control_plane_step()
             } else {
-                pool.plan_worker_step(may_change, has_turn)
+                pool.plan_worker_step(may_change && !is_queued, has_turn)
             };
 
             for index in leaving {
@@ -747,6 +764,7 @@ impl Rollout {
                 free: free.into_iter().map(Some).collect(),
                 returning: Vec::new(),
                 timings: step_times.clone(),
+                region_erase: world.policy.region_erase,
                 pace,
             },
             times,
@@ -855,7 +873,11 @@ impl Rollout {
             plan.risks.extend(cluster.maintenance_warnings(&self.world));
         }
         if plan.feasible && self.machines.has_reused_a_machine() {
-            let note = "The 90th percentile assumes that a released machine's disks are erased before it is used again.";
+            let note = if self.machines.region_erase == Erase::None {
+                "The 90th percentile assumes that a released machine's disks are erased before it is used again."
+            } else {
+                "The estimate includes the region's erasure of machines that are used again."
+            };
             plan.notes.push(note.to_owned());
         }
         for cluster in &self.clusters {

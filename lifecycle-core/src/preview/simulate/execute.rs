@@ -183,6 +183,10 @@ impl Simulation {
 
         let timings = &self.world.policy.timings;
         let release = self.step_duration_ms(timings.release);
+        let erase = match erase {
+            Erase::None => self.world.policy.region_erase,
+            requested => requested,
+        };
         let wipe = self.step_duration_ms(timings.erase(erase, total));
         if wipe > 0 {
             self.schedule_after(release, Effect::Erasing(system_id.to_owned()));

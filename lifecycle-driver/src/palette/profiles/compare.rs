@@ -20,6 +20,7 @@ use crate::palette::sections::packs::{
     describe_pack, desired_pack_values, pack_uses_variable, published_packs, same_pack_values,
 };
 use crate::palette::stored_cluster::{Variable, build_warning};
+use crate::plan::kept_fields::kept_secret_warning;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{NOT_SET, PlannedSettings, REMOVED};
 use crate::problem::{Problem, did_you_mean_hint};
@@ -533,6 +534,11 @@ impl<'a> ProfileComparison<'a> {
         let is_managed =
             !entry.is_addon() || applied.is_some_and(|applied| applied.variables.contains(name));
         let is_secret = applied.is_some_and(|applied| applied.secrets.contains_key(name));
+
+        if is_secret && current.is_some() {
+            let field = format!("{}/{}", entry.path, entry.secrets_field());
+            self.problems.push(kept_secret_warning(&field, name));
+        }
 
         let message = match current {
             // Palette stores a default as the cluster's value and masks both, so the user may be unable to supply it.

@@ -13,8 +13,8 @@ use sdk_transport::{Error, ErrorKind, Secret, environment};
 use super::patches::{expand_patches, without_masks};
 use super::pending_update::find_removed_overrides;
 use super::scope_of;
+use super::versions::unwritten_version_warning;
 use super::versions::{ProfileVersion, list_versions, parse_version};
-use super::versions::{unwritten_version_error, unwritten_version_warning};
 use super::{AttachedProfile, ObservedProfiles, ProfileEntry, ResolvedProfile, profile_key};
 use crate::palette::context::{Context, PlannedProfile};
 use crate::palette::sections::packs::{add_cidrs_to_pack_overrides, published_packs};
@@ -161,36 +161,37 @@ fn is_version_of(attached: &AttachedProfile, entry: &ProfileEntry) -> bool {
             .is_none_or(|scope| scope == attached.scope())
 }
 
-/// An entry without a version never goes back, so reverting a profile's document does not revert its clusters.
+/// Returns the highest version of a profile that the documents of the set have.
+fn latest_written<'a>(context: &'a Context, name: &str, scope: ProfileScope) -> Option<&'a str> {
+    let written = context
+        .written_profiles
+        .iter()
+        .filter(|written| written.metadata.name == name && scope_of(&written.metadata) == scope);
+    written
+        .map(|written| &*written.spec.version)
+        .max_by_key(|version| parse_version(version))
+}
+
+/// Warns if the cluster stays on a version that the documents of the set have withdrawn.
 fn check_version_is_written(
     context: &Context,
     entry: &ProfileEntry,
     profile: &ClusterProfile,
-    attached: Option<&AttachedProfile>,
 ) -> Option<Problem> {
     let name = &profile.metadata.name;
     let version = &profile.spec.version;
-    let written = context.written_profiles.iter().filter(|written| {
-        written.metadata.name == *name && scope_of(&written.metadata) == scope_of(&profile.metadata)
-    });
-    let latest = written
-        .map(|written| &written.spec.version)
-        .max_by_key(|version| parse_version(version))?;
-
+    let latest = latest_written(context, name, scope_of(&profile.metadata))?;
     let is_selected = entry.desired.version.is_some() || entry.desired.uid.is_some();
     if is_selected || parse_version(latest) >= parse_version(version) {
         return None;
     }
 
-    // A saved plan binds the version, so it refuses the move itself, with `PLAN_CHANGED`.
-    let has_saved_plan = context.limits.agreement.is_some();
-    let path = &entry.path;
-    Some(match attached {
-        Some(attached) if attached.copy.uid != profile.metadata.uid && !has_saved_plan => {
-            unwritten_version_error(path, name, version, latest)
-        }
-        _ => unwritten_version_warning(path, name, version, latest, attached.is_some()),
-    })
+    Some(unwritten_version_warning(
+        &entry.path,
+        name,
+        version,
+        latest,
+    ))
 }
 
 async fn resolve(
@@ -231,12 +232,7 @@ async fn resolve(
         expand_patches(palette, &mut entry, &editable, attached.as_ref()).await?;
     // The cluster's copy already has the overrides, so warnings about their differences from it would be false.
     value_problems.retain(|problem| problem.is_error() || pending.is_none());
-    value_problems.extend(check_version_is_written(
-        context,
-        &entry,
-        &profile,
-        attached.as_ref(),
-    ));
+    value_problems.extend(check_version_is_written(context, &entry, &profile));
     if !entry.is_addon() {
         add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &editable);
     }
@@ -383,10 +379,19 @@ impl Catalog<'_> {
         let mut versions = list_versions(all, desired.name.as_deref().unwrap_or_default());
         versions.sort_by_key(|listed| Some(listed.uid) != preferred_uid);
         let oldest = current.and_then(|attached| parse_version(&attached.copy.profile_version));
+        // After a revert, Palette still has the version that the documents have dropped.
+        let is_withdrawn = |listed: &ProfileVersion<'_>| {
+            let latest = latest_written(
+                context,
+                desired.name.as_deref().unwrap_or_default(),
+                listed.scope,
+            );
+            latest.is_some_and(|latest| listed.parsed > parse_version(latest))
+        };
         let is_candidate = |listed: &&ProfileVersion<'_>| {
             let is_selected = match &desired.version {
                 Some(version) => version == listed.text,
-                None => !listed.is_prerelease() && listed.parsed >= oldest,
+                None => !listed.is_prerelease() && listed.parsed >= oldest && !is_withdrawn(listed),
             };
             is_selected && scope.is_none_or(|scope| scope == listed.scope)
         };

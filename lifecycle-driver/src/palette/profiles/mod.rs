@@ -66,7 +66,7 @@ impl ProfileEntry {
     }
 
     /// Returns the name of the field that holds secret variables.
-    fn secrets_field(&self) -> &'static str {
+    pub(crate) fn secrets_field(&self) -> &'static str {
         if self.is_addon() {
             "variables"
         } else {

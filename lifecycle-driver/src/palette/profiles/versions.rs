@@ -70,33 +70,19 @@ pub(crate) fn unwritten_version_warning(
     name: &str,
     version: &str,
     written: &str,
-    is_attached: bool,
 ) -> Problem {
-    let verb = if is_attached { "stays on" } else { "gets" };
     let message = format!(
-        "the cluster {verb} version {version} of profile \"{name}\", which the documents no longer have"
+        "the cluster stays on version {version} of profile \"{name}\", which the documents no longer have"
     );
-    let hint = format!(
-        "to go back, set `version: {written}` in the cluster's document, or publish the old content under a version above {version}; neither can downgrade Kubernetes"
-    );
+    let pin = format!("set `version: {written}` in the cluster's document");
+    let hint = if path == super::CLUSTER_PROFILE {
+        format!(
+            "Kubernetes cannot be downgraded, so repair the cause or publish a version above {version}; if both versions have the same Kubernetes, {pin}"
+        )
+    } else {
+        format!("to go back, {pin}, or publish the old content under a version above {version}")
+    };
     Problem::new(Code::LeftOut, path, message)
         .hint(hint)
         .into_warning()
-}
-
-/// The error for a cluster that would move to `version` of a profile, although the documents have only up to `written`.
-/// That version may have failed on another cluster and been withdrawn.
-pub(crate) fn unwritten_version_error(
-    path: &str,
-    name: &str,
-    version: &str,
-    written: &str,
-) -> Problem {
-    let message = format!(
-        "the cluster would move to version {version} of profile \"{name}\", which the documents do not have"
-    );
-    let hint = format!(
-        "set `version: {written}` in the cluster's document to follow the documents, or `version: {version}` to accept the move"
-    );
-    Problem::new(Code::Invalid, path, message).hint(hint)
 }

@@ -343,6 +343,8 @@ pub(crate) fn check_kubernetes_version(
     let mut hint = format!("use a profile version with Kubernetes {running} or later");
     if changes.approved_version == Some(desired) {
         hint += ", or first revert the pending upgrade, with the pack values that the nodes run";
+    } else {
+        hint += "; if the upgrade is failing, repair its cause or publish a higher profile version";
     }
 
     // Drop the advice to write the older version into the document, which would not help.

@@ -99,6 +99,13 @@ impl Bindings {
         grants
     }
 
+    /// Returns the grants of documents that still exist, in whichever set.
+    fn recorded(&self, record: Option<&AddedBindings>) -> BTreeSet<Grant> {
+        let mut grants = self.grants(|set| !set.is_foreign);
+        grants.retain(|grant| record.is_some_and(|record| record.0.contains(&grant.id())));
+        grants
+    }
+
     fn grant(&mut self, grant: &Grant) {
         let name = grant.set_name();
         match self.0.iter_mut().find(|set| set.is_named(name)) {
@@ -177,17 +184,25 @@ pub(crate) fn describe_new_grants(document: &ClusterDocument) -> Vec<String> {
 }
 
 pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &mut ChangeSet) {
-    let Some(desired) = &comparison.document.role_bindings else {
-        return;
-    };
     let stored = comparison.sources.stored;
     let bindings = Bindings::new(&comparison.sources.details.role_bindings, stored);
+
+    let recorded = bindings.recorded(stored.added_bindings.as_ref());
+    let Some(desired) = &comparison.document.role_bindings else {
+        changes.problems.extend(unmanaged_grants_warning(&recorded));
+        return;
+    };
 
     let desired = grants_of_document(desired);
     let granted = &desired - &bindings.grants(|_| true);
     let revoked = &bindings.added_by_documents(stored.added_bindings.as_ref()) - &desired;
     let kept = &(&bindings.grants(|set| !set.is_foreign) - &desired) - &revoked;
-    changes.problems.extend(kept_grants_warning(&kept));
+    changes
+        .problems
+        .extend(kept_grants_warning(&(&kept - &recorded)));
+    changes
+        .problems
+        .extend(irrevocable_grants_error(&(&kept & &recorded)));
 
     let mut lines = Vec::new();
     for (grants, sign, change) in [(&revoked, '−', REMOVED), (&granted, '+', ADDED)] {
@@ -201,13 +216,32 @@ pub(crate) fn compare_role_bindings(comparison: &FieldComparison<'_>, changes: &
     changes.add_settings_change(request, lines, ReplacedNodes::Nothing);
 }
 
+fn list_grants(grants: &BTreeSet<Grant>) -> Option<String> {
+    let names: Vec<String> = grants.iter().map(Grant::to_string).collect();
+    (!names.is_empty()).then(|| format_names(&names))
+}
+
+fn unmanaged_grants_warning(grants: &BTreeSet<Grant>) -> Option<Problem> {
+    let message = "the document has no `role_bindings`, so the roles that it granted earlier stay";
+    let warning = Problem::new(Code::BindingKept, "/role_bindings", message)
+        .with_evidence("kept", list_grants(grants)?);
+    Some(warning.hint("to revoke them, set `role_bindings: []`"))
+}
+
+fn irrevocable_grants_error(grants: &BTreeSet<Grant>) -> Option<Problem> {
+    let message =
+        "cannot revoke role bindings that Palette or another client has moved to another set";
+    let error = Problem::new(Code::Unsupported, "/role_bindings", message)
+        .with_evidence("still granted", list_grants(grants)?);
+    Some(error.hint("revoke them in the Palette UI, or list them in `role_bindings` again"))
+}
+
 fn kept_grants_warning(kept: &BTreeSet<Grant>) -> Option<Problem> {
-    let names: Vec<String> = kept.iter().map(Grant::to_string).collect();
     let message = "the cluster has role bindings that another client has added or rewritten, and `apply` keeps them";
     let warning = Problem::new(Code::BindingKept, "/role_bindings", message)
-        .with_evidence("kept", format_names(&names))
+        .with_evidence("kept", list_grants(kept)?)
         .hint("revoke them in the Palette UI; listing one in `role_bindings` ends this warning, but does not let `apply` revoke it");
-    (!kept.is_empty()).then_some(warning)
+    Some(warning)
 }
 
 pub(crate) async fn send_role_bindings(
@@ -224,7 +258,9 @@ pub(crate) async fn send_role_bindings(
 
     // The record comes first, so that an interrupted run leaves no grant that a later run cannot revoke.
     let before = AddedBindings::from_annotations(&cluster.get().await?.metadata.annotations);
-    let added = &read().await?.added_by_documents(before.as_ref()) | &changes.granted;
+    let current = read().await?;
+    let mut added = &current.added_by_documents(before.as_ref()) | &changes.granted;
+    added.extend(current.recorded(before.as_ref()));
     let during = record_of(&added);
     if before.as_ref() != Some(&during) {
         during.store(&cluster).await?;

@@ -72,10 +72,13 @@ fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
         Some(location) => &location["metadata"]["name"],
         None => &config["backupLocationName"],
     };
+    let ttl_hours = config["durationInHours"]
+        .as_u64()
+        .filter(|hours| *hours > 0);
     let mode = string_or_empty(&config["includeClusterResourceMode"]).to_lowercase();
     json!({
         "location": location, "schedule": normalize_cron(&config["schedule"]["scheduledRunTime"]), "prefix": config["backupPrefix"],
-        "ttl_hours": config["durationInHours"], "namespaces": config["namespaces"], "include_all_disks": config["includeAllDisks"],
+        "ttl_hours": ttl_hours, "namespaces": config["namespaces"], "include_all_disks": config["includeAllDisks"],
         // Documents omit the default.
         "include_cluster_resources": if mode == "auto" { String::new() } else { mode },
     })
@@ -188,7 +191,6 @@ fn to_backup_policy(policy: &BackupDocument, location: Option<&BackupLocation>) 
     let mut options = BackupPolicy::default()
         .location_name(&policy.location)
         .schedule(policy.schedule.as_str())
-        .keep_hours(i64::from(policy.ttl_hours))
         .include_all_disks(policy.include_all_disks)
         .cluster_resources(match policy.include_cluster_resources {
             IncludeClusterResources::Always => ClusterResourceMode::Always,
@@ -196,6 +198,7 @@ fn to_backup_policy(policy: &BackupDocument, location: Option<&BackupLocation>) 
             IncludeClusterResources::Never => ClusterResourceMode::Never,
         })
         .namespaces(&policy.namespaces);
+    options.keep_hours = (policy.ttl_hours > 0).then_some(policy.ttl_hours.into());
     options.prefix.clone_from(&policy.prefix);
     if let Some(location) = location {
         options.location_uid.clone_from(&location.uid);

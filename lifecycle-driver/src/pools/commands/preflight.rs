@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::rights::check_rights;
 use super::service::test_scripts::check_repair_tests;
 use crate::Problem;
-use crate::deletion::ERASE_ON_RELEASE_SETTING;
+use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::{self, list_images};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;

@@ -10,13 +10,14 @@ use sdk_transport::Error;
 use super::RunObserver;
 use super::erasure::after_erasure;
 use super::runner::{DocumentResult, Work, run_documents};
+use crate::WatchOptions;
 use crate::any::{AnyOutcome, AnyPreview};
 use crate::inventory::forecast::Forecast;
 use crate::set::documents::{label_documents, uses_profile};
 use crate::set::footprints::PlannedMember;
 use crate::set::planned_set::{AdmittedMember, PlannedSet, plan_members, read_footprint};
 use crate::set::planner::SetMember;
-use crate::set::schedule::{Footprint, RunEstimate, ScheduleOptions};
+use crate::set::schedule::{Footprint, RunEstimate, Schedule, ScheduleOptions};
 use crate::set::shortages::Scarcity;
 use crate::set::survey::Surveyor;
 use crate::{ApplyOptions, Operation, SavedPlan};
@@ -122,7 +123,7 @@ impl ApplyRun {
         }
 
         Box::pin(async move {
-            let members = match self.judge(planned).await {
+            let mut members = match self.judge(planned).await {
                 Ok(members) => members,
                 Err(refusals) => return self.restore(refusals, observer).await,
             };
@@ -135,6 +136,13 @@ impl ApplyRun {
                 .iter()
                 .map(|admitted| admitted.footprint.clone())
                 .collect();
+            let schedule = Schedule::new(footprints.clone(), self.schedule);
+            for (index, admitted) in members.iter_mut().enumerate() {
+                let limits = admitted.member.driver.limits_mut();
+                limits.fails_fast = self.schedule.fail_fast;
+                limits.is_canary = schedule.is_canary(index);
+            }
+
             let surveyor = Surveyor::new(&self.members, &footprints);
             let work = Applying {
                 run: &self,
@@ -252,6 +260,10 @@ impl Work for Applying<'_> {
             let assessment = &driver.assess(&member.document).await.ok()?;
             Some(read_footprint(PlannedMember { member, assessment }, &driver, &forecast).await)
         })
+    }
+
+    fn watch(&self, index: usize) -> &WatchOptions {
+        self.members[index].member.driver.maas_and_watch().1
     }
 
     fn file(&self, index: usize) -> Option<&str> {

@@ -6,6 +6,7 @@ use sdk_transport::Error;
 
 use super::RunObserver;
 use super::runner::{DocumentResult, Work, run_documents};
+use crate::WatchOptions;
 use crate::any::{AnyOutcome, DocumentKind};
 use crate::set::deletion::{
     DeletionTarget, PlannedDeletions, is_gone, plan_deletions, refuse_blocked_deletions,
@@ -13,7 +14,7 @@ use crate::set::deletion::{
 use crate::set::documents::label_resources;
 use crate::set::schedule::{Footprint, Lock, ScheduleOptions};
 use crate::set::shared_clusters::{Drainer, lock_drained_clusters};
-use crate::{DeletionPreview, Operation, ResourceKind, SavedPlan};
+use crate::{DeletionPreview, Operation, SavedPlan};
 
 /// Shows the plans of a deletion, and decides whether it starts.
 #[async_trait]
@@ -180,19 +181,11 @@ impl DeletionRun {
         let mut drainers = Vec::new();
         let labels = label_resources(&resources.collect::<Vec<_>>());
         for (index, (target, name)) in self.targets.iter().zip(labels).enumerate() {
-            let lost = planned
-                .previews
-                .get(index)
-                .and_then(saved_plan)
-                .into_iter()
-                .flat_map(|plan| &plan.lost);
-            let accounts = lost.filter(|resource| resource.kind == ResourceKind::CloudAccount);
-            let accounts = accounts.map(|account| Lock::DeletedCloudAccount(account.uid.clone()));
             let gateways = (target.kind == DocumentKind::Gateway).then_some(Lock::Gateways);
 
             footprints.push(Footprint {
                 name,
-                locks: accounts.chain(gateways).collect(),
+                locks: gateways.into_iter().collect(),
                 dependencies: planned.dependencies.get(index).cloned().unwrap_or_default(),
                 ..Footprint::default()
             });
@@ -238,6 +231,10 @@ impl Work for DeletionRun {
         result
             .as_ref()
             .map_or_else(is_gone, |_| self.force.is_some())
+    }
+
+    fn watch(&self, index: usize) -> &WatchOptions {
+        self.targets[index].driver.maas_and_watch().1
     }
 
     fn file(&self, index: usize) -> Option<&str> {

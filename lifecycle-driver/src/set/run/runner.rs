@@ -7,12 +7,15 @@ use std::time::Duration;
 use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt, StreamExt};
-use sdk_transport::{Clock, Error};
+use jiff::Timestamp;
+use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::RunObserver;
 use super::state::{Phase, RunState};
+use crate::WatchOptions;
 use crate::any::AnyOutcome;
 use crate::problem::problems_from_error;
+use crate::reconcile::outage::may_repeat_first_reads;
 use crate::set::schedule::{Capacity, Footprint, Reason, Round, Schedule, ScheduleOptions};
 use crate::set::shortages::is_shortage;
 use crate::set::survey::Surveyor;
@@ -28,6 +31,8 @@ pub(super) type DocumentResult = Result<AnyOutcome, Error>;
 pub(super) trait Work: Send + Sync {
     /// Says what is not done to a document that never starts, such as `applied`.
     fn verb(&self) -> &'static str;
+
+    fn watch(&self, index: usize) -> &WatchOptions;
 
     /// Returns the operation for a document. `results` has those of the documents that have ended.
     fn start(
@@ -68,6 +73,8 @@ enum Signal {
     Event(Task, Box<Event>),
     Waits(Task, Option<Box<Footprint>>),
     Ended(usize, DocumentResult, Created),
+    /// The operation has failed before its first change.
+    FailedAtStart(usize, Error),
 }
 
 impl Task {
@@ -96,7 +103,11 @@ impl Task {
             }
             Polled::Ended => {
                 let created = self.operation.created();
-                Signal::Ended(self.index, self.operation.finish().await, created)
+                let has_begun = self.operation.has_executed() || !created.is_empty();
+                match self.operation.finish().await {
+                    Err(error) if !has_begun => Signal::FailedAtStart(self.index, error),
+                    result => Signal::Ended(self.index, result, created),
+                }
             }
         }
     }
@@ -113,6 +124,8 @@ struct Documents<'a> {
     results: Vec<Option<DocumentResult>>,
     /// The last reason for waiting that was reported for each document.
     reasons: Vec<Option<Reason>>,
+    /// When each document was first started.
+    starts: Vec<Timestamp>,
 }
 
 /// Runs the documents, and returns the result of each. `surveyor` is absent if no document allocates machines.
@@ -134,6 +147,7 @@ pub(super) async fn run_documents(
         clock: clock.clone(),
         results: footprints.iter().map(|_| None).collect(),
         reasons: vec![None; footprints.len()],
+        starts: vec![clock.now(); footprints.len()],
         schedule: Schedule::new(footprints, options),
         state,
         tasks: FuturesUnordered::new(),
@@ -209,6 +223,33 @@ impl Documents<'_> {
     async fn start(&mut self, index: usize) -> Result<(), Error> {
         let replacements = self.work.count_replacements(index);
         self.observer.start_document(index, replacements).await?;
+        self.starts[index] = self.clock.now();
+        self.resume(self.new_task(index)?);
+        Ok(())
+    }
+
+    /// Starts a document again if an outage has failed its first reads. Otherwise, returns the error.
+    async fn restart(&mut self, index: usize, error: Error) -> Result<(), Error> {
+        let work = self.work;
+        let watch = work.watch(index);
+        // The run of a single document has not begun before those reads.
+        if self.starts.len() == 1
+            || !may_repeat_first_reads(&error, self.clock.since(self.starts[index]), watch)
+        {
+            return Err(error);
+        }
+        self.report_failed_read(index, &error).await;
+
+        let task = self.new_task(index)?;
+        let clock = self.clock.clone();
+        self.tasks.push(Box::pin(async move {
+            clock.sleep(watch.poll_interval()).await;
+            task.advance(work).await
+        }));
+        Ok(())
+    }
+
+    fn new_task(&self, index: usize) -> Result<Task, Error> {
         let operation = self.work.start(index, &self.results)?;
         self.state.set(
             index,
@@ -216,12 +257,11 @@ impl Documents<'_> {
         );
 
         let has_followers = self.schedule.pending().next().is_some();
-        self.resume(Task {
+        Ok(Task {
             index,
             operation,
             is_idle: has_followers && self.schedule.footprint(index).is_idle,
-        });
-        Ok(())
+        })
     }
 
     fn resume(&self, task: Task) {
@@ -254,6 +294,12 @@ impl Documents<'_> {
                     self.resume(task);
                     return None;
                 }
+                Signal::FailedAtStart(index, error) => {
+                    if let Err(error) = self.restart(index, error).await {
+                        self.end(index, Err(error), Created::default()).await;
+                        return None;
+                    }
+                }
                 Signal::Ended(index, result, created) => {
                     self.end(index, result, created).await;
                     return None;
@@ -268,7 +314,12 @@ impl Documents<'_> {
         }
         result = result.map_err(|error| self.name_earlier_failures(index, error));
         let has_succeeded = has_succeeded(&result) || self.work.tolerates(&result);
-        self.schedule.record_end(index, has_succeeded);
+        let is_old_failure = self.schedule.is_independent_and_unchanged(index)
+            && result.as_ref().is_err_and(|error| {
+                matches!(error.kind(), ErrorKind::FailedState | ErrorKind::Timeout)
+            });
+        self.schedule
+            .record_end(index, has_succeeded || is_old_failure);
         self.state.set(
             index,
             if has_succeeded {
@@ -297,12 +348,16 @@ impl Documents<'_> {
     async fn report_failed_survey(&mut self, error: &Error) {
         let waiting = self.schedule.pending().next();
         if let Some(index) = waiting {
-            let kind = EventKind::LookFailed {
-                code: error.code().to_owned(),
-                message: error.to_string(),
-            };
-            self.emit(index, kind).await;
+            self.report_failed_read(index, error).await;
         }
+    }
+
+    async fn report_failed_read(&mut self, index: usize, error: &Error) {
+        let kind = EventKind::LookFailed {
+            code: error.code().to_owned(),
+            message: error.to_string(),
+        };
+        self.emit(index, kind).await;
     }
 
     async fn emit(&mut self, index: usize, kind: EventKind) {

@@ -2,15 +2,21 @@
 
 use std::collections::BTreeSet;
 
+use super::footprint::count_fitting;
 use super::{Capacity, Footprint, Schedule, ScheduleOptions};
+use crate::status::canary::CANARY_WATCH_S;
 
 /// The estimated time of a run in which documents may overlap.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RunEstimate {
     /// The median and the 90th percentile, in seconds.
     pub(crate) duration_s: [u32; 2],
     /// The largest number of documents that run at once.
-    pub(crate) most_at_once: u32,
+    pub(crate) most_at_once: Option<u32>,
+    /// The documents that others wait for.
+    pub(crate) canaries: Vec<String>,
+    /// The median time until each document starts.
+    pub(crate) starts_s: Vec<u32>,
 }
 
 impl RunEstimate {
@@ -19,38 +25,63 @@ impl RunEstimate {
         options: ScheduleOptions,
         capacity: &Capacity,
     ) -> Self {
-        let [median, slow] = [0, 1].map(|percentile| {
-            let schedule = Schedule::new(footprints.to_vec(), options);
-            play(schedule, capacity.clone(), percentile)
-        });
+        let schedule = Schedule::new(footprints.to_vec(), options);
+        let [median, slow] =
+            [0, 1].map(|percentile| play(schedule.clone(), capacity.clone(), percentile));
+        let canaries = footprints
+            .iter()
+            .enumerate()
+            .filter(|(index, _)| schedule.is_canary(*index));
         Self {
             duration_s: [median.duration_s, slow.duration_s],
-            most_at_once: median.most_at_once,
+            most_at_once: options.is_concurrent().then_some(median.most_at_once),
+            canaries: canaries
+                .map(|(_, footprint)| footprint.name.clone())
+                .collect(),
+            starts_s: median.starts_s,
         }
+    }
+
+    /// Returns the expected time until the document at `index` starts, in seconds.
+    #[must_use]
+    pub fn start_s(&self, index: usize) -> Option<u32> {
+        self.starts_s.get(index).copied()
     }
 }
 
 struct Played {
     duration_s: u32,
     most_at_once: u32,
+    starts_s: Vec<u32>,
 }
 
 fn play(mut schedule: Schedule, mut capacity: Capacity, percentile: usize) -> Played {
     let mut played = Played {
         duration_s: 0,
         most_at_once: 0,
+        starts_s: vec![0; schedule.pending().count()],
     };
     // The end and the position of each running document.
     let mut ends = BTreeSet::new();
+    // When the last machine of each finished document has been erased.
+    let mut erasures = Vec::new();
 
     loop {
         let round = schedule.advance(Some(&capacity));
         let mut has_freed_slot = false;
         for index in round.started {
             let footprint = schedule.footprint(index).clone();
-            let end_s = played
-                .duration_s
-                .saturating_add(footprint.duration_s[percentile]);
+            let start_s =
+                first_free_machine_s(&footprint, &capacity, &mut erasures, played.duration_s);
+            let watch_s = if schedule.is_canary(index) {
+                CANARY_WATCH_S
+            } else {
+                0
+            };
+            let end_s = start_s
+                .saturating_add(footprint.duration_s[percentile])
+                .saturating_add(watch_s);
+            played.starts_s[index] = start_s;
             ends.insert((end_s, index));
             if footprint.is_idle {
                 schedule.record_wait(index, footprint);
@@ -69,7 +100,27 @@ fn play(mut schedule: Schedule, mut capacity: Capacity, percentile: usize) -> Pl
             return played;
         };
         played.duration_s = end_s;
+        erasures.push(end_s.saturating_add(schedule.footprint(index).erasure_s[percentile]));
         capacity.settle(schedule.footprint(index));
         schedule.record_end(index, true);
     }
+}
+
+/// Returns when a document can start. It waits for an erasure if no other machine is free.
+fn first_free_machine_s(
+    footprint: &Footprint,
+    capacity: &Capacity,
+    erasures: &mut Vec<u32>,
+    now_s: u32,
+) -> u32 {
+    erasures.retain(|end_s| *end_s > now_s);
+    let mut needs = footprint.needs.iter();
+    let must_wait =
+        needs.any(|need| count_fitting(&capacity.free, &need.required) as usize <= erasures.len());
+    erasures
+        .iter()
+        .min()
+        .filter(|_| must_wait)
+        .copied()
+        .unwrap_or(now_s)
 }

@@ -17,8 +17,6 @@ pub(crate) enum Lock {
     Kubernetes(String),
     /// The cloud account with this name, which does not exist yet.
     NewCloudAccount(String),
-    /// The cloud account with this UID, which the last of its clusters deletes.
-    DeletedCloudAccount(String),
 }
 
 /// The machines that one pool allocates in one zone.
@@ -79,6 +77,8 @@ pub(crate) struct Footprint {
     pub(crate) unproven: BTreeSet<String>,
     /// The median and the 90th percentile of its duration.
     pub(crate) duration_s: [u32; 2],
+    /// The time that the region takes to erase its last machine after it has ended, likewise.
+    pub(crate) erasure_s: [u32; 2],
 }
 
 impl Footprint {

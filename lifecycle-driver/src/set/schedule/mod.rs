@@ -86,7 +86,6 @@ impl fmt::Display for Reason {
                     Lock::VmHosts => "both compose virtual machines",
                     Lock::Kubernetes(_) => "both drain the same Kubernetes cluster",
                     Lock::NewCloudAccount(_) => "both would create the same cloud account",
-                    Lock::DeletedCloudAccount(_) => "both would delete the same cloud account",
                 };
                 write!(f, "waiting until \"{name}\" has finished, because {shared}")
             }
@@ -171,6 +170,21 @@ impl Schedule {
                 by_version.entry(version).or_default().push(index);
             }
         }
+    }
+
+    /// Whether another document waits until this one has succeeded.
+    pub(crate) fn is_canary(&self, index: usize) -> bool {
+        self.canaries
+            .iter()
+            .any(|canaries| canaries.contains(&index))
+    }
+
+    /// Whether the run neither changes this document nor relies on it, so that its state concerns no other.
+    pub(crate) fn is_independent_and_unchanged(&self, index: usize) -> bool {
+        let is_dependency = self
+            .pending()
+            .any(|other| self.footprints[other].dependencies.contains(&index));
+        self.footprints[index].is_idle && !self.is_canary(index) && !is_dependency
     }
 
     pub(crate) fn footprint(&self, index: usize) -> &Footprint {

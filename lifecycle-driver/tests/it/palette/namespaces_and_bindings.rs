@@ -194,8 +194,71 @@ async fn identical_binding_of_another_user_is_kept_with_a_warning() {
     )
     .await;
     lab.fields["role_bindings"] = json!([]);
+    assert_contains(
+        lab.apply().await.unwrap_err(),
+        &["cannot revoke", "Group sales"],
+    );
+}
+
+#[tokio::test]
+async fn removing_the_key_names_the_roles_that_stay() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["role_bindings"] = viewers(&["sales"]);
+    lab.apply().await.unwrap();
+
+    lab.fields.as_object_mut().unwrap().remove("role_bindings");
     lab.assert_up_to_date().await;
-    assert_contains(lab.plan().await, &["W_BINDING_KEPT", "Group sales"]);
+    assert_contains(lab.plan().await, &["Group sales", "role_bindings: []"]);
+}
+
+#[tokio::test]
+async fn described_cluster_is_unchanged_after_edits_by_another_client() {
+    let lab = ProfilesFixture::start().await;
+    lab.apply().await.unwrap();
+
+    let mut in_pattern = stored_binding("shop");
+    in_pattern["bindings"][0]["type"] = json!("RoleBinding");
+    in_pattern["bindings"][0]["namespace"] = json!("/^shop-/");
+    let schedule = json!({"scheduledRunTime": "0 4 * * *"});
+    let locations = lab
+        .palette
+        .backup_locations()
+        .list(&Default::default())
+        .await
+        .unwrap();
+    let location = &locations[0].metadata.uid;
+    for (method, path, body) in [
+        (
+            "PUT",
+            "/config/namespaces",
+            json!({"namespaces": [{"metadata": {"name": "/^shop-/"}, "spec": {"isRegex": true}}]}),
+        ),
+        (
+            "PUT",
+            "/config/rbacs",
+            json!({"rbacs": [{"spec": in_pattern}, {"spec": stored_binding("all")}]}),
+        ),
+        (
+            "POST",
+            "/features/backup",
+            json!({"backupLocationUid": location, "backupPrefix": "shop", "schedule": schedule}),
+        ),
+        (
+            "POST",
+            "/features/complianceScan",
+            json!({"kubeBench": {"schedule": schedule}}),
+        ),
+        (
+            "PATCH",
+            "/clusterConfig/osPatch",
+            json!({"osPatchConfig": {"patchOnBoot": true}}),
+        ),
+    ] {
+        lab.call(method, path, body).await;
+        let described = lab.driver.describe("shop").await.unwrap();
+        let preview = lab.driver.preview(&described).await.unwrap();
+        assert!(preview.feasible && !preview.has_work(), "{path}: {preview}");
+    }
 }
 
 #[tokio::test]

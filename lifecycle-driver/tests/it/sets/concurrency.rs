@@ -2,87 +2,13 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::{EventKind, NOT_STARTED, Operation, SetOptions, SetOutcome, Unfinished};
-use sdk_transport::Error;
-use serde_json::{Value, json};
+use lifecycle_driver::{NOT_STARTED, SetOptions, Unfinished};
+use serde_json::json;
 use testbed::palette::Trouble;
 
+use super::log::{Log, apply, concurrent, error_codes, run, staged};
 use crate::support::fleet::{self, Fleet, clusters, pools, to_set};
 use crate::support::profiles_fixture::assert_contains;
-
-fn concurrent() -> SetOptions {
-    SetOptions::new().approve_repave(true).concurrency(5_u32)
-}
-
-fn staged() -> SetOptions {
-    concurrent().fail_fast(true)
-}
-
-/// The events of a run, in order.
-#[derive(Default)]
-struct Log(Vec<(String, EventKind)>);
-
-impl Log {
-    /// Reads events until the operation ends, or until one of them contains `last`.
-    async fn read(operation: &mut Operation<SetOutcome>, last: Option<&str>) -> Self {
-        let mut log = Self::default();
-        while let Some(event) = operation.next().await {
-            let is_last = last.is_some_and(|text| event.to_string().contains(text));
-            log.0
-                .extend(event.document.map(|document| (document, event.kind)));
-            if is_last {
-                break;
-            }
-        }
-        log
-    }
-
-    /// Returns the positions of the first and the last event of a document that has started.
-    fn span(&self, document: &str) -> [usize; 2] {
-        let is_start = |(name, kind): &(String, EventKind)| {
-            name == document && kind.to_string().contains(".json: ")
-        };
-        let first = self.0.iter().position(is_start);
-        let last = self.0.iter().rposition(|(name, _)| name == document);
-        [first.unwrap(), last.unwrap()]
-    }
-
-    fn overlaps(&self, one: &str, other: &str) -> bool {
-        self.span(one)[0] < self.span(other)[1] && self.span(other)[0] < self.span(one)[1]
-    }
-
-    fn text(&self) -> String {
-        let lines: Vec<String> = self
-            .0
-            .iter()
-            .map(|(name, kind)| format!("[{name}] {kind}"))
-            .collect();
-        lines.join("\n")
-    }
-}
-
-async fn run(mut operation: Operation<SetOutcome>) -> (Log, Result<SetOutcome, Error>) {
-    (
-        Log::read(&mut operation, None).await,
-        operation.finish().await,
-    )
-}
-
-async fn apply(fleet: &Fleet, documents: &[Value], options: &SetOptions) -> Log {
-    let (log, result) = run(fleet.driver.apply_set(&to_set(documents), options)).await;
-    assert!(result.is_ok(), "{result:?}\n{}", log.text());
-    log
-}
-
-fn error_codes(error: &Error) -> Vec<&str> {
-    let documents = error.details().unwrap()["documents"]
-        .as_array()
-        .unwrap()
-        .iter();
-    documents
-        .map(|document| document["error"]["code"].as_str().unwrap_or("ok"))
-        .collect()
-}
 
 async fn erase_released_machines(fleet: &Fleet) {
     let configuration = fleet.maas.configuration();
@@ -135,7 +61,7 @@ async fn same_machine_update_does_not_overlap_a_cluster() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn clusters_create_and_delete_their_common_cloud_account_in_turn() {
+async fn clusters_wait_only_for_the_creation_of_their_common_cloud_account() {
     let fleet = Fleet::start(6).await;
     let mut documents = clusters(3, 1, "1.0.0");
     for cluster in &mut documents {
@@ -152,7 +78,7 @@ async fn clusters_create_and_delete_their_common_cloud_account_in_turn() {
     let (log, result) = run(fleet.driver.delete_set(&to_set(&documents), &concurrent())).await;
     result.unwrap();
     assert!(
-        !log.overlaps("c0", "c1") && !log.overlaps("c1", "c2"),
+        log.overlaps("c0", "c1") && log.overlaps("c1", "c2"),
         "{}",
         log.text()
     );
@@ -328,8 +254,9 @@ async fn staged_upgrade_takes_the_estimated_time() {
     let [estimate, actual] = fleet::upgrade(5, 1, 4, staged()).await;
     let [serial, _] = fleet::upgrade(2, 1, 4, SetOptions::new().approve_repave(true)).await;
     assert_eq!(
-        estimate, serial,
-        "the canary, and then the four others at once"
+        estimate,
+        serial + 300,
+        "the canary, its five healthy minutes, and then the four others at once"
     );
     assert!(
         actual.abs_diff(estimate) < estimate / 5,

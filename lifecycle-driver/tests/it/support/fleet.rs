@@ -16,9 +16,15 @@ pub(crate) struct Fleet {
     pub(crate) testbed: Testbed,
     pub(crate) driver: Driver,
     pub(crate) maas: maas_client::Client,
+    pub(crate) palette: palette_client::Client,
 }
 
 impl Fleet {
+    pub(crate) fn uid(&self, cluster: &str) -> String {
+        let mut clusters = self.testbed.palette().clusters().into_iter();
+        clusters.find(|other| other.name == cluster).unwrap().uid
+    }
+
     /// Starts a region whose resource pool `fleet` has this many free machines.
     pub(crate) async fn start(machines: usize) -> Self {
         let builder = Testbed::builder().in_process().healthy(true).seed(5);
@@ -32,7 +38,8 @@ impl Fleet {
         let palette = palette
             .project(testbed.palette().project_name())
             .no_rate_limits();
-        let driver = Driver::new(maas.clone(), palette.clock(clock).build().unwrap())
+        let palette = palette.clock(clock).build().unwrap();
+        let driver = Driver::new(maas.clone(), palette.clone())
             .account_credentials(testbed.maas_url(), testbed.maas_api_key())
             .watch(WatchOptions::new().interval(Duration::from_secs(60)));
 
@@ -40,6 +47,7 @@ impl Fleet {
             testbed,
             driver,
             maas,
+            palette,
         };
         fleet.set_aside(machines).await;
         fleet
@@ -175,4 +183,32 @@ pub(crate) async fn upgrade(
     let preview = fleet.driver.preview_set(&set, &options).await.unwrap();
     let outcome = fleet.driver.apply_set(&set, &options).await.unwrap();
     [preview.duration_p50_s, outcome.duration_s]
+}
+
+/// Upgrades two clusters, of which the first cannot deploy a node. Returns the error, and the seconds until it came.
+pub(crate) async fn upgrade_with_failing_canary() -> (sdk_transport::Error, u32) {
+    let fleet = Fleet::start(7).await;
+    fleet.create(&clusters(2, 1, "1.0.0")).await;
+    fleet.testbed.palette().inject(
+        &fleet.uid("c0"),
+        testbed::palette::Trouble::FailedDeployments,
+        1_000_000,
+    );
+
+    let start = fleet.maas.clock().now();
+    let options = SetOptions::new().approve_repave(true).fail_fast(true);
+    let result = fleet
+        .driver
+        .apply_set(&to_set(&clusters(2, 1, "1.1.0")), &options)
+        .await;
+    (
+        result.unwrap_err(),
+        fleet
+            .maas
+            .clock()
+            .since(start)
+            .as_secs()
+            .try_into()
+            .unwrap(),
+    )
 }

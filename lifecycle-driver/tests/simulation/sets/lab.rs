@@ -152,6 +152,7 @@ impl Lab {
                     .ok()
                     .map(drop)
             }
+            OtherAction::SlowPacks(index) => self.inject(index, Trouble::SlowPacks),
             OtherAction::FailPack(index) => self.inject(index, Trouble::FailedPack),
             OtherAction::FailDeployments(index) => self.inject(index, Trouble::FailedDeployments),
             OtherAction::PowerOff(index) | OtherAction::PowerOn(index) => {

@@ -89,6 +89,7 @@ pub(crate) enum OtherAction {
     PublishProfile,
     /// Gives a cluster a pack that fails, for half an hour.
     FailPack(usize),
+    SlowPacks(usize),
     /// Makes the deployments of a cluster fail, for half an hour.
     FailDeployments(usize),
     /// Cuts the power of a cluster's node.
@@ -153,7 +154,14 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
         on_machine(3, &[OtherAction::Allocate, OtherAction::Release]),
         on_machine(2, &[OtherAction::Lock, OtherAction::Unlock]),
         one_of(1, &[OtherAction::PublishProfile]),
-        on_machine(2, &[OtherAction::FailPack, OtherAction::FailDeployments]),
+        on_machine(
+            2,
+            &[
+                OtherAction::FailPack,
+                OtherAction::SlowPacks,
+                OtherAction::FailDeployments,
+            ],
+        ),
         on_machine(2, &[OtherAction::PowerOff, OtherAction::PowerOn]),
     ];
     let optional = [

@@ -9,7 +9,7 @@ pub(crate) mod view;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::{
-    Action, Constraint, Plan, PreviewOptions, Verb, World, arg, preview, preview_cancellable,
+    Action, Constraint, Erase, Plan, PreviewOptions, Verb, World, arg, preview, preview_cancellable,
 };
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
@@ -25,6 +25,7 @@ use super::recovery::is_refusal;
 use super::rights::find_missing_right;
 use crate::gate::Assessment;
 use crate::inventory::forecast::MachineMoves;
+use crate::inventory::region_erasure::expected_erasure;
 use crate::plan::run_cancellable;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -102,7 +103,23 @@ pub(crate) fn assess_with_options<'a>(
             Horizon::Preview,
         );
         state.set_restrictions(input.restrictions);
-        let (world, mut plan) = simulate(input.world, alternatives).await?;
+        let (mut world, mut plan) = simulate(input.world, alternatives).await?;
+        let mut actions = plan.steps.iter().flat_map(|step| &step.actions);
+        if actions.any(|action| {
+            matches!(
+                action.verb,
+                Verb::Release {
+                    erase: Erase::None,
+                    ..
+                }
+            )
+        }) {
+            world.policy.region_erase = expected_erasure(&ctx.maas).await;
+            if world.policy.region_erase != Erase::None {
+                (world, plan) = simulate(world, alternatives).await?;
+            }
+        }
+
         allow_partial_plan(&snapshot, &mut plan);
         count_machines_in_other_resource_pools(ctx, &snapshot, &mut plan).await?;
 

@@ -9,7 +9,7 @@ use maas_client::{DiskRecords, HiddenDisks, region_may_erase};
 use sdk_transport::Error;
 
 use super::disk_list::{DiskLists, save_list};
-use crate::deletion::ERASE_ON_RELEASE_SETTING;
+use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::pools::context::Context;
 use crate::pools::context::protection_settings::Settings;
 use crate::pools::store::annotations::pool_tag;

@@ -9,6 +9,7 @@ mod cluster_test_cases;
 mod machine_pools_fixture;
 mod machine_pools_test_cases;
 mod palette_fixture;
+mod reverts;
 mod saved_plans;
 mod test_case;
 mod variants;
@@ -249,4 +250,50 @@ fn saved_plan_for_machine_pools_refuses_a_third_value_of_every_field() {
 fn machine_pools_apply_matches_preview() {
     let outcomes = verify_edits!(machine_pools_fixture, machine_pools_test_cases::all_edits());
     assert_all_passed(outcomes);
+}
+
+macro_rules! verify_reverts {
+    ($back_end:ident, $edits:expr, $least:literal) => {{
+        let checked = AtomicUsize::new(0);
+        for is_halfway in [false, true] {
+            assert_all_passed(run_in_parallel(
+                &select_edits($edits),
+                async |previous: &mut Option<$back_end::EditFixture>, edit| {
+                    let fixture =
+                        $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
+                    let outcome = fixture.to_target().verify_revert(edit, is_halfway).await;
+                    checked.fetch_add(usize::from(outcome == Ok(true)), Ordering::Relaxed);
+                    *previous = Some(fixture);
+                    (
+                        format!("{}, halfway: {is_halfway}", edit.name()),
+                        outcome.map(drop),
+                    )
+                },
+            ));
+        }
+        let checked = checked.into_inner();
+        assert!(
+            checked >= $least || std::env::var_os("EDIT").is_some(),
+            "{checked}"
+        );
+    }};
+}
+
+#[test]
+fn revert_on_palette_restores_the_state_or_says_what_stays() {
+    verify_reverts!(palette_fixture, cluster_test_cases::all_edits(), 100);
+}
+
+#[test]
+fn revert_on_cluster_api_restores_the_state_or_says_what_stays() {
+    verify_reverts!(cluster_api_fixture, cluster_test_cases::all_edits(), 60);
+}
+
+#[test]
+fn revert_of_machine_pools_restores_the_state_or_says_what_stays() {
+    verify_reverts!(
+        machine_pools_fixture,
+        machine_pools_test_cases::all_edits(),
+        14
+    );
 }

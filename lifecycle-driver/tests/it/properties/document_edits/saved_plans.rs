@@ -37,7 +37,7 @@ fn vary(value: &Value) -> Value {
     }
 }
 
-async fn apply(
+pub(super) async fn apply(
     driver: &AnyDriver,
     document: &AnyDocument,
     options: &ApplyOptions,
@@ -50,7 +50,7 @@ async fn apply(
 
 impl Target<'_> {
     /// Returns the changed document, if it is valid and `apply` has something to do.
-    async fn to_work(&self, changes: &Value) -> Option<AnyDocument> {
+    pub(super) async fn to_work(&self, changes: &Value) -> Option<AnyDocument> {
         let mut document = self.document.clone();
         apply_patch(&mut document, changes);
         let document = AnyDocument::parse(&document.to_string(), &self.file).ok()?;

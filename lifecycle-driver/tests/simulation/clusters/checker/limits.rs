@@ -104,7 +104,13 @@ impl Losses {
 
             let may_choose = plan.chosen.get(*pool).map_or(0, |it| *it as usize);
             let lost = named.count() + self.chosen.get(*pool).map_or(0, |it| *it as usize);
-            unlisted.count() > may_choose || lost > may_choose + listed.count()
+            let recorded_limit = plan
+                .settings()
+                .and_then(|settings| settings.get(&format!("pools/{pool}/max_replaced")));
+            match recorded_limit {
+                Some(most) => lost > may_choose + listed.count().max(most.parse().unwrap()),
+                None => unlisted.count() > may_choose || lost > may_choose + listed.count(),
+            }
         })
     }
 }

@@ -208,14 +208,23 @@ impl Checker {
             return Some(version.to_owned());
         }
 
+        if has_file(directory, "profile") {
+            let clusters = self.clusters();
+            let current = clusters
+                .iter()
+                .filter(|other| other.name == cluster)
+                .map(limits::profile_version);
+            let versions = current
+                .chain([&directory["profile"]["version"]])
+                .filter_map(Value::as_str);
+            return versions.max().map(str::to_owned);
+        }
+
         let stored = self.palette.stored_resources();
         let published = entries(&stored["profiles"])
             .map(|(_, it)| it)
             .filter(|it| it["name"] == PROFILE);
-        let planned = has_file(directory, "profile").then(|| &directory["profile"]);
-        let versions = published
-            .chain(planned)
-            .filter_map(|it| it["version"].as_str());
+        let versions = published.filter_map(|it| it["version"].as_str());
         versions.max().map(str::to_owned)
     }
 

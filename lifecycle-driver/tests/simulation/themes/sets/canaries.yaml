@@ -7,6 +7,7 @@ start:
 steps:
   - do: {edit: {field: profile/version, to: '1.1.0'}}
   - do: {edit: {field: profile/packs/1/version, to: '1.33.4'}}
+  - maybe: {do: {slow_packs: {between: [0, 1]}}}
   - maybe: {do: {any: [{fail_pack: {between: [0, 1]}}, {fail_deployments: {between: [0, 1]}}]}}
   - {do: {apply: {approve: true}}, then: {any: [idle, {writes: {between: [1, 6]}}, {seconds: 600}]}}
   - maybe: {do: interrupt, then: {seconds: {any: [0, 400]}}}

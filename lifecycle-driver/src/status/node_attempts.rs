@@ -1,0 +1,233 @@
+//! Decides when a cluster has failed, although its back end never stops trying to add a node.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use lifecycle_core::{Code, Millis};
+use maas_client::{Client, EventFilter};
+use sdk_transport::{Error, ErrorKind};
+
+use super::{ObservedNode, Status};
+use crate::Problem;
+use crate::reconcile::Reporter;
+
+const MAX_SUCCESSIVE_FAILURES: usize = 3;
+/// A back end can retry on the same machine between two polls, which only the machine's events show.
+const EVENT_INTERVAL_MS: Millis = 15 * 60_000;
+const FAILURE_EVENT: &str = "Marking node failed";
+
+/// A new node that has a machine, and has never been ready.
+struct Attempt {
+    hostname: String,
+    begun_ms: Millis,
+    events_read_ms: Millis,
+}
+
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Failure {
+    failed_ms: Millis,
+    begun_ms: Millis,
+    cause: String,
+}
+
+pub(crate) struct NodeAttempts {
+    maas: Client,
+    /// The UIDs of the nodes that have joined.
+    joined: BTreeSet<String>,
+    /// By node UID and system ID.
+    open: BTreeMap<(String, String), Attempt>,
+    /// The failures since a new node last became ready.
+    failures: BTreeSet<Failure>,
+    observed_ms: Millis,
+    has_warned: bool,
+}
+
+impl NodeAttempts {
+    pub(crate) fn new(maas: &Client, before: &Status) -> Self {
+        let joined = before
+            .nodes
+            .iter()
+            .filter(|node| node.has_joined() || node.is_deleting());
+        Self {
+            maas: maas.clone(),
+            joined: joined.map(|node| node.uid.clone()).collect(),
+            open: BTreeMap::new(),
+            failures: BTreeSet::new(),
+            observed_ms: before.at_ms,
+            has_warned: false,
+        }
+    }
+
+    pub(crate) async fn observe(&mut self, status: &Status) {
+        let mut earlier = std::mem::take(&mut self.open);
+        let mut has_new_ready_node = false;
+        for node in &status.nodes {
+            has_new_ready_node |= node.ready && self.joined.insert(node.uid.clone());
+            let Some(system_id) = node
+                .system_id
+                .as_ref()
+                .filter(|_| !self.joined.contains(&node.uid))
+            else {
+                continue;
+            };
+
+            let key = (node.uid.clone(), system_id.clone());
+            let is_retry = earlier.keys().any(|(uid, _)| *uid == node.uid);
+            let mut attempt = earlier
+                .remove(&key)
+                .unwrap_or_else(|| self.begin(node, is_retry));
+            if status.at_ms - attempt.events_read_ms >= EVENT_INTERVAL_MS {
+                attempt.events_read_ms = status.at_ms;
+                let failures = self.read_failures(system_id, &attempt).await;
+                self.failures.extend(failures);
+            }
+            self.open.insert(key, attempt);
+        }
+
+        if has_new_ready_node {
+            self.forget_failures(status.at_ms);
+        } else {
+            for ((_, system_id), attempt) in earlier {
+                self.record_end(&system_id, &attempt).await;
+            }
+        }
+        self.observed_ms = status.at_ms;
+    }
+
+    /// Starts a new count, after a success or another change.
+    pub(crate) fn forget_failures(&mut self, now_ms: Millis) {
+        self.failures.clear();
+        self.has_warned = false;
+        for attempt in self.open.values_mut() {
+            attempt.begun_ms = now_ms;
+        }
+    }
+
+    /// Fails after three successive failures if `fails_fast` is set. Otherwise, warns about them once.
+    pub(crate) fn check(
+        &mut self,
+        cluster: &str,
+        back_end: &str,
+        fails_fast: bool,
+        report: &Reporter,
+    ) -> Result<(), Error> {
+        let failures = successive(&self.failures);
+        if failures.len() < MAX_SUCCESSIVE_FAILURES || self.has_warned {
+            return Ok(());
+        }
+
+        let message = format!(
+            "{} successive attempts to add a node to cluster \"{cluster}\" have failed",
+            failures.len()
+        );
+        let causes = failures.iter().map(|failure| &failure.cause);
+        let error = causes
+            .fold(Error::new(ErrorKind::FailedState, message), |error, cause| error.with_evidence("cause", cause))
+            .with_evidence("result", format!("{back_end} keeps trying"))
+            .with_hint("repair the image or the machines, or move the cluster to a corrected version; then apply again");
+        if fails_fast {
+            return Err(error);
+        }
+
+        self.has_warned = true;
+        let mut warning = Problem::from_error(&error).into_warning();
+        Code::NoProgress.as_str().clone_into(&mut warning.code);
+        report.warn(warning);
+        Ok(())
+    }
+
+    fn begin(&self, node: &ObservedNode, is_retry: bool) -> Attempt {
+        let begun_ms = node
+            .created_ms
+            .filter(|_| !is_retry)
+            .unwrap_or(self.observed_ms);
+        Attempt {
+            hostname: node.name.clone(),
+            begun_ms,
+            events_read_ms: begun_ms,
+        }
+    }
+
+    /// Records that the node has disappeared, or has lost its machine.
+    async fn record_end(&mut self, system_id: &str, attempt: &Attempt) {
+        let mut failures = self.read_failures(system_id, attempt).await;
+        // Another cluster may have had the machine after the first failure since the last poll.
+        failures.retain(|failure| failure.begun_ms <= self.observed_ms.max(attempt.begun_ms));
+        if failures.is_empty() {
+            failures.push(Failure {
+                failed_ms: self.observed_ms,
+                begun_ms: attempt.begun_ms,
+                cause: format!(
+                    "{} was replaced without joining the cluster",
+                    attempt.hostname
+                ),
+            });
+        }
+        self.failures.extend(failures);
+    }
+
+    /// Returns the machine's failed deployments since the attempt began, or none if its events cannot be read.
+    async fn read_failures(&self, system_id: &str, attempt: &Attempt) -> Vec<Failure> {
+        let filter = EventFilter::new()
+            .system_id([system_id])
+            .level("ERROR")
+            .limit(20);
+        let page = Box::pin(self.maas.events().query(&filter))
+            .await
+            .unwrap_or_default();
+
+        let mut begun_ms = attempt.begun_ms;
+        let events = page
+            .events
+            .iter()
+            .rev()
+            .filter(|event| event.kind == FAILURE_EVENT);
+        let failures = events.filter_map(|event| {
+            let failed_ms = event.created?.as_millisecond();
+            (failed_ms > begun_ms).then(|| Failure {
+                failed_ms,
+                begun_ms: std::mem::replace(&mut begun_ms, failed_ms),
+                cause: format!(
+                    "{}: {}",
+                    attempt.hostname,
+                    self.maas.cleaned(&event.description)
+                ),
+            })
+        });
+        failures.collect()
+    }
+}
+
+/// Returns the longest series in which each attempt began after the previous one had failed.
+fn successive(failures: &BTreeSet<Failure>) -> Vec<&Failure> {
+    let mut series: Vec<&Failure> = Vec::new();
+    for failure in failures {
+        let follows = |previous: &&Failure| {
+            failure.begun_ms >= previous.failed_ms && failure.failed_ms > previous.failed_ms
+        };
+        if series.last().is_none_or(follows) {
+            series.push(failure);
+        }
+    }
+    series
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn overlapping_attempts_count_once() {
+        for (spans, expected) in [
+            ([(0, 10), (10, 20), (21, 30)], 3),
+            ([(0, 10), (1, 11), (2, 12)], 1),
+            ([(0, 30), (1, 10), (11, 20)], 2),
+        ] {
+            let failures = spans.map(|(begun_ms, failed_ms)| Failure {
+                failed_ms,
+                begun_ms,
+                cause: String::new(),
+            });
+            assert_eq!(successive(&failures.into()).len(), expected, "{spans:?}");
+        }
+    }
+}
