@@ -292,8 +292,8 @@ export interface BackupPolicy {
   prefix?: string | null;
   /** Cron schedule for the backups. */
   schedule: Schedule;
-  /** Retention period of each backup, in hours. The minimum is 1 hour. Default: Palette's own retention period. */
-  ttl_hours?: number;
+  /** Retention period of each backup, in hours. The minimum is 1 hour. */
+  ttl_hours: number;
 }
 
 /** A user, group or service account in a role binding. */

@@ -482,8 +482,8 @@ class BackupPolicy(Data):
     """Prefix for backup names."""
     schedule: Schedule
     """Cron schedule for the backups."""
-    ttl_hours: int | None = None
-    """Retention period of each backup, in hours. The minimum is 1 hour. Default: Palette's own retention period."""
+    ttl_hours: int
+    """Retention period of each backup, in hours. The minimum is 1 hour."""
 
 
 class BindingSubject(Data):

@@ -155,7 +155,6 @@ pub fn read(item: TokenStream) -> TokenStream {
 ///
 /// Optional fields get their defaults, and each setter copies its field's doc comment. Use `#[read(new = value)]` for a
 /// required field that has the same value in every new document. Such a field has no setter.
-/// With `#[read(argument)]`, `new` also takes a field that has a default.
 #[proc_macro_derive(New, attributes(read))]
 pub fn new(item: TokenStream) -> TokenStream {
     read::derive_new(item.into())

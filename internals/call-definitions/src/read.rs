@@ -17,8 +17,6 @@ struct ReadAttributes {
     check: Option<Path>,
     /// The value that `new` assigns. A parsed document must still specify the field.
     new: Option<Expr>,
-    /// Whether `new` takes the field, although a document may omit it.
-    is_argument: bool,
     /// The name in documents, if it differs from the Rust name.
     rename: Option<String>,
 }
@@ -40,10 +38,8 @@ impl ReadAttributes {
                     marks.check = Some(meta.value()?.parse()?);
                 } else if is_read_attribute && meta.path.is_ident("new") {
                     marks.new = Some(meta.value()?.parse()?);
-                } else if is_read_attribute && meta.path.is_ident("argument") {
-                    marks.is_argument = true;
                 } else if is_read_attribute {
-                    return Err(meta.error("expected `with`, `check`, `new` or `argument`"));
+                    return Err(meta.error("expected `with`, `check` or `new`"));
                 } else if meta.path.is_ident("default") {
                     let path = has_value.then(|| meta.value()?.parse::<LitStr>()?.parse());
                     marks.default = Some(path.transpose()?);
@@ -156,24 +152,20 @@ pub(crate) fn derive_new(item: TokenStream) -> syn::Result<TokenStream> {
         if marks.new.is_none() {
             setters.push(generate_setter(field, SetterInput::Parsed));
         }
-        initializers.push(
-            match (marks.new, marks.default.filter(|_| !marks.is_argument)) {
-                (Some(value), _) => quote! { #ident: #value },
-                (None, Some(Some(path))) => quote! { #ident: #path() },
-                (None, Some(None)) => quote! { #ident: Default::default() },
-                (None, None) if type_argument_of(kind, "Option").is_some() => {
-                    quote! { #ident: None }
-                }
-                (None, None) if quote!(#kind).to_string() == "String" => {
-                    taken.push(quote! { #ident: impl Into<String> });
-                    quote! { #ident: #ident.into() }
-                }
-                (None, None) => {
-                    taken.push(quote! { #ident: #kind });
-                    quote! { #ident }
-                }
-            },
-        );
+        initializers.push(match (marks.new, marks.default) {
+            (Some(value), _) => quote! { #ident: #value },
+            (None, Some(Some(path))) => quote! { #ident: #path() },
+            (None, Some(None)) => quote! { #ident: Default::default() },
+            (None, None) if type_argument_of(kind, "Option").is_some() => quote! { #ident: None },
+            (None, None) if quote!(#kind).to_string() == "String" => {
+                taken.push(quote! { #ident: impl Into<String> });
+                quote! { #ident: #ident.into() }
+            }
+            (None, None) => {
+                taken.push(quote! { #ident: #kind });
+                quote! { #ident }
+            }
+        });
     }
 
     Ok(quote! {

@@ -61,10 +61,9 @@ pub struct BackupPolicy {
     pub schedule: Schedule,
     /// Prefix for backup names.
     pub prefix: Option<String>,
-    /// Retention period of each backup, in hours. The minimum is 1 hour. Default: Palette's own retention period.
+    /// Retention period of each backup, in hours. The minimum is 1 hour.
     #[cfg_attr(feature = "schema", schemars(range(min = 1)))]
-    #[read(with = read_positive_hours, argument)]
-    #[serde(default, skip_serializing_if = "crate::model::defaults::is_default")]
+    #[read(with = read_positive_hours)]
     pub ttl_hours: u32,
     /// Namespaces to back up. Default: all namespaces.
     #[or_default]

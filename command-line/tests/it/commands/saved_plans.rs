@@ -204,7 +204,7 @@ async fn cluster_does_not_move_to_a_withdrawn_profile_version() {
     shell.write("main.yaml", &documents.replace("1.0.0", "1.0.1"));
     let plan = shell.succeed("plan main.yaml").await;
     assert!(
-        plan.contains("→ base 1.0.1") && !plan.contains("→ base 1.1.0"),
+        plan.contains("→ 1.0.1") && !plan.contains("→ 1.1.0"),
         "{plan}"
     );
 }

@@ -21,6 +21,9 @@ const PATCHING: &str = "/features/machine_management";
 const SCANS: &str = "/features/scan_policy";
 const BACKUPS: &str = "/features/backup_policy";
 
+/// Palette makes backups with Velero, which keeps a backup without an expiry for 30 days.
+const DEFAULT_TTL_HOURS: u64 = 720;
+
 pub(crate) async fn fetch_schedules(
     palette: &Client,
     uid: &str,
@@ -74,7 +77,8 @@ fn backup_policy_to_document(config: &Value, locations: &Value) -> Value {
     };
     let ttl_hours = config["durationInHours"]
         .as_u64()
-        .filter(|hours| *hours > 0);
+        .filter(|hours| *hours > 0)
+        .unwrap_or(DEFAULT_TTL_HOURS);
     let mode = string_or_empty(&config["includeClusterResourceMode"]).to_lowercase();
     json!({
         "location": location, "schedule": normalize_cron(&config["schedule"]["scheduledRunTime"]), "prefix": config["backupPrefix"],
@@ -191,6 +195,7 @@ fn to_backup_policy(policy: &BackupDocument, location: Option<&BackupLocation>) 
     let mut options = BackupPolicy::default()
         .location_name(&policy.location)
         .schedule(policy.schedule.as_str())
+        .keep_hours(i64::from(policy.ttl_hours))
         .include_all_disks(policy.include_all_disks)
         .cluster_resources(match policy.include_cluster_resources {
             IncludeClusterResources::Always => ClusterResourceMode::Always,
@@ -198,7 +203,6 @@ fn to_backup_policy(policy: &BackupDocument, location: Option<&BackupLocation>) 
             IncludeClusterResources::Never => ClusterResourceMode::Never,
         })
         .namespaces(&policy.namespaces);
-    options.keep_hours = (policy.ttl_hours > 0).then_some(policy.ttl_hours.into());
     options.prefix.clone_from(&policy.prefix);
     if let Some(location) = location {
         options.location_uid.clone_from(&location.uid);
