@@ -232,8 +232,9 @@ fn estimate_has_the_canary_and_then_full_waves() {
             &free(machines("spare", spares, 4)),
         )
     };
-    assert_eq!(estimate(5).duration_s, [500, 1000]);
-    assert_eq!(estimate(1).duration_s, [2000, 4000]);
+    // The canary is watched for 300 s.
+    assert_eq!(estimate(5).duration_s, [800, 1300]);
+    assert_eq!(estimate(1).duration_s, [2300, 4300]);
 }
 
 prop_compose! {

@@ -34,8 +34,9 @@ async fn plan_does_not_install_a_version_that_was_published_after_it() {
 
     site.apply(&[profile("2.0.0", "1.33.4")]).await;
 
-    let error = site.assert_refused(site.apply_with(&documents, &options).await, PLAN_CHANGED);
-    assert_contains(error, &["base 2.0.0 instead of base 1.1.0"]);
+    site.apply_with(&documents, &options).await.unwrap();
+    let cluster = site.driver.describe("shop").await.unwrap();
+    assert_eq!(cluster.cluster_profile.unwrap().version.unwrap(), "1.1.0");
 }
 
 #[tokio::test(start_paused = true)]
