@@ -17,7 +17,7 @@ const MAX_TIMESTAMP_AGE_SECS: i64 = 300;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct User {
     pub(crate) name: String,
-    /// Whether the user has an administrator's rights for the current request.
+    /// Whether the user has admin permissions for the current request.
     pub(crate) admin: bool,
     /// `None` before MAAS 3.8.
     pub(crate) grants: Option<Vec<Grant>>,
