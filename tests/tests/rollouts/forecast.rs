@@ -49,6 +49,7 @@ fn cluster_spec(change: &PoolChanges, managed_by: ManagedBy) -> ClusterSpec {
 /// Builds a world with `free` spare machines, and a running cluster if `start` has a control plane.
 fn build_world(start: &Start, free: u32, managed_by: ManagedBy) -> World {
     let mut world = World::new(NOW_MS);
+    world.policy.max_pools_rolling = if start.is_sequential { 1 } else { u32::MAX };
     let timings = &mut world.policy.timings;
     // Use the same timings as the testbed in these tests.
     (timings.deploy.p50_s, timings.release.p50_s) = (300, 180);

@@ -174,6 +174,12 @@ fn cluster_api_rollouts_do_not_depend_on_the_cluster_manager() {
 /// Covers changes for which there is no recording.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn previews_of_random_changes_match_the_simulated_palette() {
+    for is_sequential in [false, true] {
+        check_random_changes(is_sequential).await;
+    }
+}
+
+async fn check_random_changes(is_sequential: bool) {
     let changes = if std::env::var_os("PROVE").is_some() {
         400
     } else {
@@ -183,6 +189,7 @@ async fn previews_of_random_changes_match_the_simulated_palette() {
     let mut start = Start {
         control_plane: 1,
         pools: sizes.into(),
+        is_sequential,
     };
     let mut stage = SimulatedCluster::start_with(&start).await;
     let mut rng = SeededRng(372);
@@ -200,7 +207,7 @@ async fn previews_of_random_changes_match_the_simulated_palette() {
             played,
             "{number}: {start:?} {change:#?}\n{plan}"
         );
-        start = Start::after_change(&change);
+        start = start.after_change(&change);
     }
     stage.testbed.stop().await;
 }

@@ -39,16 +39,20 @@ pub struct Event {
 pub struct Start {
     pub control_plane: u32,
     pub pools: BTreeMap<String, u32>,
+    /// Whether worker pools are updated one after another, as Palette does by default. The recordings change all pools at once.
+    #[serde(default)]
+    pub is_sequential: bool,
 }
 
 impl Start {
     /// Returns the pool sizes after a change.
-    pub fn after_change(change: &PoolChanges) -> Self {
+    pub fn after_change(&self, change: &PoolChanges) -> Self {
         let sizes = change
             .iter()
             .map(|(pool, target)| (pool.clone(), target.size));
         let mut pools: BTreeMap<String, u32> = sizes.collect();
         Self {
+            is_sequential: self.is_sequential,
             control_plane: pools.remove(CONTROL_PLANE).unwrap(),
             pools,
         }

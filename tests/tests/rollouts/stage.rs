@@ -32,6 +32,7 @@ pub struct SimulatedCluster {
     pub uid: String,
     pub config: String,
     pools: Vec<String>,
+    is_sequential: bool,
     machines: BTreeMap<String, ObservedMachine>,
     machine_counts: BTreeMap<String, u32>,
     /// How often the template of each pool has changed.
@@ -82,6 +83,7 @@ impl SimulatedCluster {
             uid: String::new(),
             config: String::new(),
             pools: start.sizes().map(|(pool, _)| pool.to_owned()).collect(),
+            is_sequential: start.is_sequential,
             machines: BTreeMap::new(),
             machine_counts: BTreeMap::new(),
             templates: BTreeMap::new(),
@@ -114,6 +116,7 @@ impl SimulatedCluster {
             .unwrap();
         let cluster = ClusterOptions::new("example", account, "maas")
             .profiles([ProfileOptions::new(self.profile_version_uid("1.0.0"))])
+            .update_worker_pools_in_parallel(!self.is_sequential)
             .node_pools(pools);
         self.uid = self.palette.clusters().create(&cluster).await.unwrap();
         let cluster = self.palette.cluster(&self.uid).get().await.unwrap();

@@ -143,7 +143,7 @@ impl<'s> Controllers<'s> {
                 && pool.is_outdated(node)
                 && node
                     .gone_ms
-                    .is_none_or(|gone_ms| gone_ms >= cluster.agent_sync_ms)
+                    .is_none_or(|gone_ms| gone_ms >= cluster.agent_sync_ms.max(cluster.modified_ms))
         };
         let mut nodes = self
             .state
