@@ -1,0 +1,187 @@
+// The manual's rules for API calls hold for every method of the MAAS and Palette clients.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { test } from 'node:test';
+
+import { maas, palette, PaletteMaasError, testbed } from 'palette-maas';
+import ts from 'typescript';
+
+import { toSnakeCase } from './driver-methods.mjs';
+
+const APIS = { maas, palette };
+const UID = '0123456789abcdef01234567';
+const API_KEY = 'consumer-key:token-key:token-secret';
+/** The methods that configure a client, and the one that borrowing.test.mjs covers. */
+const NOT_CALLS = ['close', 'project', 'tenant', 'withResponseLog', 'borrow'];
+/** The values of arguments whose type allows more than the client accepts. */
+const SAMPLES = { email: 'user@example.com', method: 'POST', path: join(process.env.SOURCE, 'NOTICE'), expiry: '2030-01-31T12:00:00Z' };
+const CREDENTIALS = { endpoint: 'http://maas.example/MAAS', api_key: API_KEY };
+const PROFILES = { profiles: [{ uid: UID }] };
+/** The calls that need an option which is optional in their type. */
+const FURTHER_OPTIONS = {
+  'palette.cloudAccount.update': CREDENTIALS,
+  'palette.cloudAccounts.create': CREDENTIALS,
+  'palette.cloudConfig.createNodePool': { size: 1 },
+  'palette.cluster.addNodePool': { size: 1 },
+  'palette.cluster.replaceProfiles': PROFILES,
+  'palette.cluster.scan': { kube_bench: true },
+  'palette.cluster.updateProfiles': PROFILES,
+  'palette.clusterProfiles.validate': { packs: [{ name: 'lab' }] },
+  'palette.clusters.downloadDefinition': PROFILES,
+  'palette.gateway.createAccount': CREDENTIALS,
+  'palette.gateway.updateAccount': CREDENTIALS,
+  'palette.nodePool.update': { size: 1 },
+};
+
+const declarationsOf = (api) => createRequire(import.meta.url).resolve(`palette-maas/${api}`).replace(/\.js$/, '.d.ts');
+const program = ts.createProgram(Object.keys(APIS).map(declarationsOf), { strict: true, lib: ['lib.esnext.d.ts'], types: [], module: ts.ModuleKind.Node16 });
+const checker = program.getTypeChecker();
+const typeOf = (symbol) => checker.getTypeOfSymbol(symbol).getNonNullableType();
+const isResource = (type) => type.symbol?.name === 'Calls' || type.getBaseTypes()?.some(isResource);
+const alternatives = (type) => (type.isUnion() ? type.types : [type]);
+
+/** Returns a valid value. Text has the form of an ID, which needs no lookup. */
+function sample(api, name, type) {
+  const find = (flag) => alternatives(type).find((it) => it.flags & flag);
+  if (find(ts.TypeFlags.StringLiteral)) return find(ts.TypeFlags.StringLiteral).value;
+  if (find(ts.TypeFlags.Number)) return 3;
+  if (find(ts.TypeFlags.BooleanLike)) return true;
+  if (find(ts.TypeFlags.String)) return SAMPLES[name] ?? (api === 'maas' ? 'p77gwg' : UID);
+
+  const [first] = alternatives(type);
+  if (checker.isArrayType(first)) return [sample(api, name, checker.getTypeArguments(first)[0])];
+  const required = first.getProperties().filter((it) => !(it.flags & ts.SymbolFlags.Optional));
+  return Object.fromEntries(required.map((it) => [it.name, sample(api, it.name, typeOf(it))]));
+}
+
+/** Yields each method of a client, and of its collections and handles. */
+function* walk(api, type, path = [api], findOwner = (client) => client) {
+  for (const member of type.getProperties().filter(({ name }) => !name.startsWith('_') && !NOT_CALLS.includes(name))) {
+    const signature = typeOf(member).getCallSignatures().at(-1);
+    const result = signature?.getReturnType() ?? typeOf(member);
+    const parameters = signature?.parameters.filter((it) => !['call', 'wait'].includes(it.name)) ?? [];
+    const values = parameters.map((it) => sample(api, it.name, typeOf(it)));
+    const name = [...path, member.name].join('.');
+
+    if (isResource(result)) {
+      // A handle's own resources, such as `machine(…).interfaces`, are also resources of the client.
+      if (path.length === 1) yield* walk(api, result, [api, member.name], (client) => (signature ? client[member.name](...values) : client[member.name]));
+    } else if (signature) {
+      const hasOptions = ['options', 'filter'].includes(parameters.at(-1)?.name);
+      const start = (client, options, ...last) => {
+        const given = hasOptions ? values.with(-1, { ...values.at(-1), ...FURTHER_OPTIONS[name], ...options }) : values;
+        return findOwner(client)[member.name](...given, ...last);
+      };
+      yield { api, name, start, hasOptions, parameters, result: result.symbol?.name };
+    }
+  }
+}
+
+const calls = Object.keys(APIS).flatMap((api) => {
+  const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(declarationsOf(api))));
+  return [...walk(api, checker.getDeclaredTypeOfSymbol(exported.find(({ name }) => name === 'Client')))];
+});
+// The server below always responds to a version request.
+const sendingCalls = calls.filter(({ name }) => name !== 'maas.version');
+assert.ok(sendingCalls.length > 750, `only ${sendingCalls.length} calls were found`);
+
+/** Starts a server, and returns a function that makes a call and resolves to its result or its error. */
+async function serve(t, respond) {
+  const server = createServer((request, response) => {
+    // Without a version number, the client allows the calls of every MAAS release.
+    if (request.url.endsWith('/2.0/version/')) response.end('{"version": "", "subversion": "", "capabilities": []}');
+    else if (request.url.endsWith('/nodes/?hostname=p77gwg')) response.end('[]');
+    else request.resume().on('end', () => respond(response));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  t.after(() => server.close().closeAllConnections());
+
+  // The simulator's clock skips the delays of rate limits.
+  const bed = await testbed.start({ virtualTime: true });
+  t.after(() => bed.stop());
+  const url = `http://127.0.0.1:${server.address().port}`;
+  const settings = { apiKey: API_KEY, maxAttempts: 1, clock: bed.clock };
+  const clients = { maas: new maas.Client({ url: `${url}/MAAS`, ...settings }), palette: new palette.Client({ url, ...settings }) };
+
+  return (call, ...options) => {
+    const pending = call.start(clients[call.api], ...options);
+    return (['Pages', 'Endless'].includes(call.result) ? pending[Symbol.asyncIterator]().next() : pending).catch((error) => error);
+  };
+}
+
+const deny = (response) => response.writeHead(403).end('denied');
+
+test('every call of the Rust definitions has a method in camel case', () => {
+  const defined = Object.keys(APIS).flatMap((api) => {
+    const page = readFileSync(join(process.env.SOURCE, `docs/reference/${api}-calls.md`), 'utf8');
+    return [...page.matchAll(/^\| `([a-z][^`]+)` \|/gm)].map(([, name]) => `${api}.${name.replace(/\(.*\)/, '')}`);
+  });
+  const names = new Set(calls.map(({ name }) => toSnakeCase(name)));
+  assert.ok(defined.length > 650);
+  assert.deepEqual(defined.filter((name) => !names.has(name)), []);
+  assert.deepEqual(calls.map(({ name }) => name).filter((name) => name.includes('_')), []);
+});
+
+test('every collection is the same object each time', () => {
+  let count = 0;
+  for (const [api, { Client }] of Object.entries(APIS)) {
+    const client = new Client('http://server.example', API_KEY);
+    for (const name of new Set(calls.filter((call) => call.api === api).map((call) => call.name.split('.')[1]))) {
+      assert.equal(client[name], client[name], name);
+      if (typeof client[name] === 'object') count += 1;
+    }
+  }
+  assert.ok(count > 60);
+});
+
+test('every call rejects with a PaletteMaasError whose message has the hint', async (t) => {
+  const run = await serve(t, deny);
+  const wrong = [];
+  for (const call of sendingCalls) {
+    const outcome = await run(call, {});
+    const isError = outcome instanceof PaletteMaasError && outcome.message.includes(outcome.hint ?? '');
+    // An `Each` call has a code for each machine.
+    const code = isError ? outcome.code : call.name.endsWith('Each') && outcome[0]?.code;
+    if (code !== (call.name === 'maas.logIn' ? 'UNAUTHORIZED' : 'FORBIDDEN')) wrong.push(`${call.name}: ${outcome}`);
+  }
+  assert.deepEqual(wrong, []);
+});
+
+test('every call is cancelled by a signal in its options or in its last argument', async (t) => {
+  let controller;
+  const run = await serve(t, () => controller.abort(new RangeError('stopped')));
+  const wrong = [];
+  for (const call of sendingCalls) {
+    for (const isInOptions of call.hasOptions ? [true, false] : [false]) {
+      controller = new AbortController();
+      const limits = { signal: controller.signal, timeoutMs: 60_000 };
+      const error = await (isInOptions ? run(call, limits) : run(call, {}, limits));
+
+      const { reason } = controller.signal;
+      const describesChange = error instanceof RangeError && error.cause === reason && error.hint;
+      if (!reason || (error !== reason && !describesChange)) wrong.push(`${call.name}: ${error}`);
+    }
+  }
+  assert.deepEqual(wrong, []);
+});
+
+test('every filter rejects null and undefined', async (t) => {
+  const run = await serve(t, deny);
+  const wrong = [];
+  let count = 0;
+  for (const call of calls.filter(({ parameters }) => parameters.at(-1)?.name === 'filter')) {
+    const names = new Set(alternatives(typeOf(call.parameters.at(-1))).flatMap((type) => type.getProperties()).map(({ name }) => name));
+    for (const name of [...names].filter((it) => !['signal', 'timeoutMs', 'extra'].includes(it))) {
+      for (const value of [null, undefined]) {
+        if ((await run(call, { [name]: value })).code !== 'INVALID_INPUT') wrong.push(`${call.name}: ${name} is ${value}`);
+      }
+      count += 1;
+    }
+  }
+  assert.ok(count > 450);
+  assert.deepEqual(wrong, []);
+});
