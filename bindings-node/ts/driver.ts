@@ -11,7 +11,7 @@ import { runQuery, watchClients } from './driver-calls.js';
 import { invalidInput } from './error.js';
 import type {
   AppliedCluster, ClusterPreview, CreatedCluster, DeletedCluster, DeletionPreview, GatewayDocument as GatewayFields, GatewayQuestion,
-  GatewayStep, InstalledGateway, DriverStatus as Status, MachineHolders, ObservedNode,
+  GatewayStep, InstalledGateway, DriverStatus as Status, MachineHolders, MachineSet, ObservedNode,
   Preflight, Resource, RepairedMachines, RepairPreview, ServicedPools, ServicePreview, UpdatedCluster, UpdatePreview,
 } from './lifecycle-types.js';
 import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, ProfilePreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
@@ -24,7 +24,7 @@ import { Operation, type Wanted } from './operation.js';
 import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
 import { optionsOf } from './plain-data.js';
 import { Secret } from './secret.js';
-import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions, clusterServiceOf } from './service.js';
+import { clusterRepairOf, type ClusterRepairOptions, type ClusterServiceOptions, clusterServiceOf, setOf } from './service.js';
 
 export { type AnyDocument, type DocumentInput, DocumentSet, type DocumentSource, type PlannedDocument, type ReadOptions, type SetApplyOptions, type SetLimits, type SetPlan, type SetScheduleOptions } from './document-set.js';
 export { ClusterDocument, type ClusterInput, GatewayDocument, ProfileDocument, type WithPatches, Written } from './documents.js';
@@ -273,6 +273,20 @@ export class Driver {
   /** Lists every allocated or deployed machine with what holds it, according to MAAS and this back end. */
   async machineHolders(options?: OperationOptions): Promise<MachineHolders> {
     return this.#ask('machine_holders', 'MachineHolders', null, options);
+  }
+
+  /**
+   * Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
+   *
+   * Cluster API then neither powers them on nor replaces them as unhealthy. Palette can still do both, which causes a warning.
+   */
+  async beginMaintenance(machines: string | MachineSet, options?: OperationOptions): Promise<string[]> {
+    return this.#ask('begin_maintenance', 'string', setOf(machines), options);
+  }
+
+  /** Takes machines out of maintenance, and returns their hostnames. */
+  async endMaintenance(machines: string | MachineSet, options?: OperationOptions): Promise<string[]> {
+    return this.#ask('end_maintenance', 'string', setOf(machines), options);
   }
 
   /** Returns the current nodes of a cluster. */

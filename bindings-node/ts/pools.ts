@@ -17,7 +17,7 @@ import { NativeDriver } from './native.js';
 import { APPLY_LIMITS, type ApplyLimits, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
-import { type RepairOptions, serviceOf, type ServiceOptions } from './service.js';
+import { type RepairOptions, serviceOf, type ServiceOptions, setOf } from './service.js';
 import { inWordsToo } from './words.js';
 
 export type {
@@ -58,10 +58,6 @@ function adoptionOf(selection: AdoptOptions): object {
     'pool', 'machines', 'tags', 'zone', 'resourcePool', 'allowReplacement', 'ignoreAgentName',
   ]);
   return { ...rest, resource_pool: resourcePool, allow_replacement: allowReplacement, ignore_agent_name: ignoreAgentName };
-}
-
-function setOf(machines: string | MachineSet): MachineSet {
-  return typeof machines === 'string' ? { machine: machines } : machines;
 }
 
 function textOrDocument(pools: string | PoolsFields): string | object {

@@ -1,7 +1,7 @@
 /** Options for rolling restarts, hardware tests and repairs. */
 
 import { invalidInput } from './error.js';
-import type { ObservedNode, Repair } from './lifecycle-types.js';
+import type { MachineSet, ObservedNode, Repair } from './lifecycle-types.js';
 import { optionsOf } from './plain-data.js';
 
 /** Options for a rolling restart or rolling hardware tests. */
@@ -80,4 +80,9 @@ export function clusterServiceOf(what: ClusterServiceOptions): { service: object
   for (const [name, hook] of Object.entries({ beforeService, afterService, shutDown })) if (hook !== undefined && typeof hook !== 'function') throw invalidInput(`\`${name}\` must be a function`);
   const hooks = { ...(beforeService && { before_service: beforeService }), ...(afterService && { after_service: afterService }), ...(shutDown && { shut_down: shutDown }) };
   return { service: serviceOf(others), hooks };
+}
+
+/** @internal */
+export function setOf(machines: string | MachineSet): MachineSet {
+  return typeof machines === 'string' ? { machine: machines } : machines;
 }

@@ -108,7 +108,7 @@ pub(crate) fn build_addon_objects(
             // Reapply the addons to the cluster whenever they change.
             "strategy": "Reconcile",
         });
-        let set = build_object_name(&[&document.name, "addons"]);
+        let set = addon_set_name(&document.name);
         objects.push(build_object(
             ADDONS_API_VERSION,
             "ClusterResourceSet",
@@ -119,6 +119,13 @@ pub(crate) fn build_addon_objects(
     }
 
     (objects, findings)
+}
+
+/// Returns the name of the ClusterResourceSet that applies a cluster's add-ons.
+#[doc(hidden)]
+#[must_use]
+pub fn addon_set_name(cluster: &str) -> String {
+    build_object_name(&[cluster, "addons"])
 }
 
 /// Returns the data key that all parts of an addon share.

@@ -12,6 +12,7 @@ use crate::names::{
 };
 use crate::objects::{kind_of, name_of, string_at};
 use crate::read::adopted_objects;
+use crate::template_zones::follow_document_zones;
 use crate::{Options, generate_objects};
 
 /// Annotations in which tools and controllers keep their own state.
@@ -103,6 +104,14 @@ pub(crate) fn update_adopted_objects(
         rename_references(&mut object["spec"], &names);
     }
     label_machines_with_health_check(&mut objects, &desired);
+
+    let existing: Vec<Value> = current
+        .iter()
+        .map(|object| object.merged_with(&object.generated))
+        .collect();
+    let [old_zones, new_zones] = [&imported, document]
+        .map(|cluster| BTreeSet::from_iter(&cluster.control_plane.machines.availability_zones));
+    follow_document_zones(&mut objects, &desired, &existing, old_zones != new_zones);
 
     let control_plane = objects
         .iter_mut()

@@ -33,9 +33,13 @@ pub(crate) fn check_document_support(
     let mut findings = own.check();
     findings.retain(|finding| finding.severity == Severity::Error);
     check_names(document, options, &mut findings);
+    if options.earlier.is_empty() && !options.skips_creation_checks {
+        findings.extend(check_endpoint_name(document));
+    }
     check_palette_fields(document, &mut findings);
     check_image_and_version(document, &mut findings);
     check_network(document, &mut findings);
+    check_default_service_range(document, &mut findings);
     check_pools(document, &mut findings);
     check_health_limits(document, &mut findings);
     check_features(document, &mut findings);
@@ -75,6 +79,46 @@ fn check_names(document: &ClusterDocument, options: &Options, findings: &mut Vec
         let message = format!("{namespace:?} is not a valid namespace name");
         let hint = "use 1 to 63 lowercase letters, digits and dashes, with no dash at either end";
         findings.push(Finding::new(Code::Invalid, "", message).hint(hint));
+    }
+}
+
+/// Checks that the DNS name which the provider gives a new cluster's API server is short enough.
+#[doc(hidden)]
+#[must_use]
+pub fn check_endpoint_name(document: &ClusterDocument) -> Option<Finding> {
+    const SUFFIX: &str = "-xxxxxx";
+    const MAX_LABEL_LENGTH: usize = 63;
+    const MAX_DNS_NAME_LENGTH: usize = 253;
+
+    let domain = &document.domain;
+    let label_limit = MAX_LABEL_LENGTH.min(MAX_DNS_NAME_LENGTH.saturating_sub(domain.len() + 1));
+    let limit = label_limit.saturating_sub(SUFFIX.len());
+    let length = document.name.len();
+
+    (length > limit).then(|| {
+        let message = format!("`name` has {length} characters, too many for the API server's DNS name NAME{SUFFIX}.{domain}");
+        Finding::new(Code::Limit, "/name", message).hint(format!("use at most {limit} characters"))
+    })
+}
+
+/// Warns if the pod CIDR overlaps the service CIDR which kubeadm uses if the document sets none.
+fn check_default_service_range(document: &ClusterDocument, findings: &mut Vec<Finding>) {
+    let network = &document.network;
+    let (None, [Some(pods), Some(services)]) = (
+        network.service_cidr,
+        [network.pod_cidr, "10.96.0.0/12".parse().ok()],
+    ) else {
+        return;
+    };
+
+    if pods.contains(&services) || services.contains(&pods) {
+        let message =
+            format!("pod CIDR {pods} overlaps {services}, the default service CIDR of kubeadm");
+        let mut finding = Finding::new(Code::CidrOverlap, "/network/pod_cidr", message);
+        finding.severity = Severity::Warning;
+        findings.push(finding.hint(
+            "set `network.service_cidr`, or choose another pod CIDR, before you create the cluster",
+        ));
     }
 }
 

@@ -554,6 +554,7 @@ pub(crate) enum PoolsCommand {
     /// Put machines into maintenance mode, or take them out
     ///
     /// palette-maas does not allocate, replace or release a machine in maintenance mode. Requires a MAAS admin API key.
+    /// With access to the management cluster, Cluster API also stops powering the machine on and replacing it.
     #[command(
         override_usage = "palette-maas pools maintenance [OPTIONS] <MACHINE|--zone NAME|--tag NAME>"
     )]
@@ -594,6 +595,8 @@ pub(crate) struct MaintenanceArguments {
     /// Take the machines out of maintenance mode
     #[arg(long)]
     pub(crate) end: bool,
+    #[command(flatten)]
+    pub(crate) backend: BackendArgs,
 }
 
 #[derive(Args, Debug)]

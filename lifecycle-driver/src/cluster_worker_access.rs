@@ -1,6 +1,6 @@
 //! The interface through which rolling restarts and repairs reach the workers of Palette and Cluster API clusters.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
 use async_trait::async_trait;
@@ -25,6 +25,15 @@ pub(crate) trait ClusterManager: fmt::Debug + Send + Sync {
         system_id: &str,
         run: Option<&str>,
     ) -> Result<(), Error>;
+
+    /// Sets or removes the holds of maintenance mode, in any cluster. Removes each machine that it has handled from `system_ids`.
+    async fn set_maintenance_holds(
+        &self,
+        _system_ids: &mut BTreeSet<String>,
+        _is_held: bool,
+    ) -> Result<(), Error> {
+        Ok(())
+    }
 
     async fn replace_machine(
         &self,

@@ -76,6 +76,43 @@ macro_rules! cluster_node_methods {
         ) -> Result<RepairPreview, Error> {
             self.workers(cluster).preview_repair(options).await
         }
+
+        /// Puts machines into maintenance mode, and returns their hostnames.
+        ///
+        /// Cluster API then neither powers them on nor replaces them as unhealthy. Palette can still do both, which
+        /// causes a warning.
+        ///
+        /// # Errors
+        /// Errors of [`PoolDriver::begin_maintenance`](crate::pools::PoolDriver::begin_maintenance).
+        pub async fn begin_maintenance(
+            &self,
+            machines: &lifecycle_core::MachineSet,
+        ) -> Result<Vec<String>, Error> {
+            self.set_maintenance(machines, true).await
+        }
+
+        /// Takes machines out of maintenance mode, and returns their hostnames.
+        ///
+        /// # Errors
+        /// Errors of [`begin_maintenance`](Self::begin_maintenance).
+        pub async fn end_maintenance(
+            &self,
+            machines: &lifecycle_core::MachineSet,
+        ) -> Result<Vec<String>, Error> {
+            self.set_maintenance(machines, false).await
+        }
+
+        async fn set_maintenance(
+            &self,
+            machines: &lifecycle_core::MachineSet,
+            is_on: bool,
+        ) -> Result<Vec<String>, Error> {
+            let context = &self.context;
+            let mut pools = crate::pools::PoolDriver::new(context.maas.clone());
+            pools.context.policy = context.policy.clone();
+            pools.context.limits = context.limits.clone();
+            Box::pin(pools.set_maintenance(context, machines, is_on)).await
+        }
     };
 }
 pub(crate) use cluster_node_methods;

@@ -70,3 +70,10 @@ def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: b
     if isinstance(machines, str):
         raise errors.InvalidInputError(f"`machines`: expected a list of names, such as [{machines!r}]")
     return {"machines": list(machines), "allowed": allowed, "watch": watch}
+
+
+def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
+    meant = {name: value for name, value in (("machine", machine), ("zone", zone), ("tag", tag)) if value is not None}
+    if len(meant) != 1:
+        raise errors.InvalidInputError("pass exactly one of a hostname, `zone=` and `tag=`")
+    return meant

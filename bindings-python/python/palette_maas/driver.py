@@ -27,7 +27,7 @@ from typing import Any, cast, overload
 
 from . import _native, errors, maas, palette
 from ._arguments import Agreed as Agreed
-from ._arguments import _limits, _milliseconds, _repair, _service
+from ._arguments import _limits, _machines, _milliseconds, _repair, _service
 from ._calls import checked, decisive
 from ._data import given
 from ._deprecated import deprecated
@@ -896,6 +896,17 @@ class Driver(_Driver):
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
         return given(MachineHolders, self._native.ask("machine_holders", None, timeout))
 
+    def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> list[str]:
+        """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
+
+        Cluster API then neither powers them on nor replaces them as unhealthy. Palette can still do both, which causes a warning.
+        """
+        return cast("list[str]", self._native.ask("begin_maintenance", _machines(machine, zone, tag), timeout))
+
+    def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> list[str]:
+        """Takes machines out of maintenance, and returns their hostnames."""
+        return cast("list[str]", self._native.ask("end_maintenance", _machines(machine, zone, tag), timeout))
+
     def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""
         return self.status(cluster, timeout=timeout).nodes
@@ -1099,6 +1110,17 @@ class AsyncDriver(_Driver):
     async def machine_holders(self, *, timeout: float | timedelta | None = None) -> MachineHolders:
         """Lists every allocated or deployed machine with what holds it, according to MAAS and this back end."""
         return given(MachineHolders, await self._native.ask("machine_holders", None, timeout))
+
+    async def begin_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> list[str]:
+        """Puts one machine, or all machines in a zone or with a tag, into maintenance. Returns their hostnames.
+
+        Cluster API then neither powers them on nor replaces them as unhealthy. Palette can still do both, which causes a warning.
+        """
+        return cast("list[str]", await self._native.ask("begin_maintenance", _machines(machine, zone, tag), timeout))
+
+    async def end_maintenance(self, machine: str | None = None, *, zone: str | None = None, tag: str | None = None, timeout: float | timedelta | None = None) -> list[str]:
+        """Takes machines out of maintenance, and returns their hostnames."""
+        return cast("list[str]", await self._native.ask("end_maintenance", _machines(machine, zone, tag), timeout))
 
     async def nodes(self, cluster: str | Document | palette.Cluster | palette.ClusterSummary, *, timeout: float | timedelta | None = None) -> list[ObservedNode]:
         """Returns the current nodes of a cluster."""

@@ -21,7 +21,7 @@ from datetime import timedelta
 from typing import Any, Callable, Union, cast, overload
 
 from . import _native, errors, maas
-from ._arguments import Agreed, _limits, _milliseconds, _repair, _service
+from ._arguments import Agreed, _limits, _machines, _milliseconds, _repair, _service
 from ._calls import checked
 from ._data import given
 from ._deprecated import deprecated
@@ -436,13 +436,6 @@ def _status_query(pools: str | Pools) -> tuple[str, object]:
     if isinstance(pools, Mapping) and pools.get("maintenance_windows"):
         return "status_of_document", _written(pools)
     return "status", _target(pools)
-
-
-def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
-    meant = {name: value for name, value in (("machine", machine), ("zone", zone), ("tag", tag)) if value is not None}
-    if len(meant) != 1:
-        raise errors.InvalidInputError("pass exactly one of a hostname, `zone=` and `tag=`")
-    return meant
 
 
 class PoolDriver(_PoolDriver):

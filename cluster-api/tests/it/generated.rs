@@ -213,7 +213,7 @@ fn arbitrary_cluster_document() -> impl Strategy<Value = ClusterDocument> {
         ],
         0..=3,
     );
-    let name = "[a-z]([a-z0-9-]{0,61}[a-z0-9])?";
+    let name = "[a-z]([a-z0-9-]{0,54}[a-z0-9])?";
     let addon = (ambiguous_strings(), ambiguous_strings()).prop_map(|(a, b)| format!("a{a}\nb{b}"));
     let texts = (
         option::of(ambiguous_strings()),

@@ -4,6 +4,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
 use lifecycle_driver::ClusterFile;
 use lifecycle_driver::manifests::{Manifests, Options, check, document_of, objects_of};
+use lifecycle_driver::{Driver, ManagementCluster};
 use sdk_transport::Error;
 use serde_json::json;
 
@@ -51,7 +52,11 @@ pub(crate) async fn run(
 
     if arguments.check {
         let maas = invocation.resolve_api_config()?.maas_client()?;
-        let found = check(&maas, &cluster, &cluster.positions).await;
+        let mut found = check(&maas, &cluster, &cluster.positions).await;
+        if !found.is_ok() && exists(&cluster.name, options.namespace, maas).await {
+            found = found.for_existing_cluster();
+        }
+
         log_lines!("{}", found.to_string().trim_end());
         if !found.is_ok() {
             return Err(ExitReason::Exit(1));
@@ -114,4 +119,14 @@ fn convert_manifests_to_document(
     invocation
         .output
         .print_serialized(format.unwrap_or(Format::Yaml), &document)
+}
+
+/// Whether the management cluster that `kubectl` would use has this cluster.
+async fn exists(name: &str, namespace: Option<String>, maas: maas_client::Client) -> bool {
+    let mut management = ManagementCluster::new();
+    management.namespace = namespace;
+    match Driver::cluster_api(management, maas) {
+        Ok(driver) => driver.status(name).await.is_ok(),
+        Err(_) => false,
+    }
 }

@@ -164,7 +164,11 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
                 command!("apply")
             );
         }
-        PoolsCommand::Maintenance(MaintenanceArguments { machines, end }) => {
+        PoolsCommand::Maintenance(MaintenanceArguments {
+            machines,
+            end,
+            backend,
+        }) => {
             let MachineSelector { machine, zone, tag } = machines;
             let zone = zone.map(MachineSet::Zone);
             let set = machine.map(MachineSet::Machine).or(zone);
@@ -174,15 +178,18 @@ pub(crate) async fn run(invocation: &Invocation, command: PoolsCommand) -> Resul
                     .into());
             };
 
-            let (names, label) = if end {
-                (
-                    driver.end_maintenance(&set).await?,
-                    "Taken out of maintenance mode",
-                )
-            } else {
-                (driver.begin_maintenance(&set).await?, "In maintenance mode")
+            let names = match (invocation.find_cluster_api_driver(&backend)?, end) {
+                (Some(clusters), false) => clusters.begin_maintenance(&set).await?,
+                (Some(clusters), true) => clusters.end_maintenance(&set).await?,
+                (None, false) => driver.begin_maintenance(&set).await?,
+                (None, true) => driver.end_maintenance(&set).await?,
             };
 
+            let label = if end {
+                "Taken out of maintenance mode"
+            } else {
+                "In maintenance mode"
+            };
             let names = if names.is_empty() {
                 "none".to_owned()
             } else {

@@ -73,6 +73,14 @@ impl BackendArgs {
         management.or(context).or(namespace)
     }
 
+    fn management_cluster(&self) -> ManagementCluster {
+        let mut management = ManagementCluster::new();
+        management.kubeconfig.clone_from(&self.management);
+        management.context.clone_from(&self.context);
+        management.namespace.clone_from(&self.namespace);
+        management
+    }
+
     /// Describes the management cluster by its URL, or else by its context.
     pub(crate) fn describe_management_cluster(&self) -> String {
         let context = self.context.as_deref();
@@ -143,6 +151,26 @@ impl BootstrapArgs {
 }
 
 impl Invocation {
+    /// Creates a Cluster API driver if there is a kubeconfig. Its absence is an error only if an option asks for Cluster API.
+    pub(crate) fn find_cluster_api_driver(
+        &self,
+        backend: &BackendArgs,
+    ) -> Result<Option<lifecycle_driver::ClusterApiDriver>, Error> {
+        backend.reject_conflicting_flags()?;
+        if backend.through == Some(BackendKind::Palette) {
+            return Ok(None);
+        }
+
+        let driver = Driver::cluster_api(
+            backend.management_cluster(),
+            self.resolve_api_config()?.maas_client()?,
+        );
+        match backend.select_backend(None) {
+            ManagedBy::ClusterApi => driver.map(Some),
+            _ => Ok(driver.ok()),
+        }
+    }
+
     /// Creates the driver that the options or the document select.
     pub(crate) fn create_driver(
         &self,
@@ -157,11 +185,8 @@ impl Invocation {
             )))),
             ManagedBy::Palette => AnyDriver::Clusters(Box::new(servers.palette_driver()?)),
             ManagedBy::ClusterApi => {
-                let mut management = ManagementCluster::new();
-                management.kubeconfig.clone_from(&backend.management);
-                management.context.clone_from(&backend.context);
-                management.namespace.clone_from(&backend.namespace);
-                let driver = Driver::cluster_api(management, servers.maas_client()?)?;
+                let driver =
+                    Driver::cluster_api(backend.management_cluster(), servers.maas_client()?)?;
                 AnyDriver::ClusterApi(Box::new(driver))
             }
         })

@@ -20,7 +20,7 @@ pub(crate) struct TargetEndpoints {
     palette: BTreeSet<String>,
     /// `in the project Default`
     projects: BTreeSet<String>,
-    /// `the management cluster https://10.0.0.1:6443`
+    /// `the management cluster https://10.0.0.1:6443, namespace default`
     management: BTreeSet<String>,
 }
 
@@ -42,9 +42,12 @@ impl TargetEndpoints {
 
         match driver {
             AnyDriver::Pools(_) => {}
-            AnyDriver::ClusterApi(_) => {
-                self.management
-                    .insert(backend.describe_management_cluster());
+            AnyDriver::ClusterApi(driver) => {
+                self.management.insert(format!(
+                    "{}, namespace {}",
+                    backend.describe_management_cluster(),
+                    driver.namespace()
+                ));
             }
             AnyDriver::Clusters(_) => {
                 let gateway = document.and_then(|document| document.gateway().ok());

@@ -3,6 +3,7 @@
 use super::{
     AdmissionContext, AdmissionResult, refusal_if_terminating, refuse, sanitize_for_display,
 };
+use crate::ManagedBy;
 use crate::fleet::etcd::{QuorumState, member_node_name};
 use crate::fleet::node::count_nodes;
 use crate::fleet::{Cluster, NodeView, Pool};
@@ -136,10 +137,12 @@ fn check_immutable_fields(
     if old.etcd != spec.etcd {
         return fixed("etcd");
     }
-    if old.network.pod_cidr != spec.network.pod_cidr {
+    // Cluster API accepts new ranges, which have no effect.
+    let has_fixed_ranges = spec.managed_by != ManagedBy::ClusterApi;
+    if has_fixed_ranges && old.network.pod_cidr != spec.network.pod_cidr {
         return fixed("network.pod_cidr");
     }
-    if old.network.service_cidr != spec.network.service_cidr {
+    if has_fixed_ranges && old.network.service_cidr != spec.network.service_cidr {
         return fixed("network.service_cidr");
     }
 

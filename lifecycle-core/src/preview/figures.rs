@@ -443,11 +443,7 @@ impl PreviewStatistics {
     fn availability_warnings(&self, halted: bool) -> Vec<Finding> {
         let mut warnings = Vec::new();
         for (key, availability) in &self.pools {
-            let floor_hint = if availability.has_parallel_zones {
-                "repair any unavailable nodes first, and raise `size` when you add a zone, so that no other zone shrinks"
-            } else {
-                "repair the unavailable nodes before you apply the change"
-            };
+            let floor_hint = "repair the unavailable nodes before you apply the change";
             let risks = [
                 (Code::BelowFloor, &availability.below_floor, floor_hint),
                 (

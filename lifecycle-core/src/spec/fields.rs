@@ -30,6 +30,32 @@ pub enum Replaces {
     All,
 }
 
+/// What an edit of a field does to a running cluster.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum EditEffect {
+    /// The cluster gets the new value, and keeps its nodes.
+    InPlace,
+    /// The cluster gets the new value by replacing these nodes.
+    ReplacesNodes(Replaces),
+    /// Only nodes that are created later get the new value. The string gives the reason.
+    FutureNodes(&'static str),
+    /// The cluster stays as it is. The string gives the reason.
+    NoEffect(&'static str),
+    /// The update fails before it changes anything. The string says what to do instead.
+    Refused(&'static str),
+}
+
+impl EditEffect {
+    const fn replacing(nodes: Replaces) -> Self {
+        match nodes {
+            Replaces::Nothing => Self::InPlace,
+            nodes => Self::ReplacesNodes(nodes),
+        }
+    }
+}
+
 /// Describes one field of the cluster document and the effect of changing it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Field {
@@ -38,7 +64,7 @@ pub struct Field {
     /// How an update of a Palette cluster handles a change to this field.
     pub edit: Edit,
     palette: Replaces,
-    cluster_api: Replaces,
+    cluster_api: EditEffect,
     engine: Replaces,
 }
 
@@ -58,9 +84,30 @@ impl Field {
     pub const fn replaces(&self, by: ManagedBy) -> Replaces {
         match by {
             ManagedBy::Palette => self.palette,
-            ManagedBy::ClusterApi => self.cluster_api,
+            ManagedBy::ClusterApi => match self.cluster_api {
+                EditEffect::ReplacesNodes(nodes) => nodes,
+                _ => Replaces::Nothing,
+            },
             ManagedBy::Engine => self.engine,
         }
+    }
+
+    /// Returns what an edit of this field does to a running cluster of a back end.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn effect(&self, by: ManagedBy) -> EditEffect {
+        match (by, self.edit) {
+            (ManagedBy::ClusterApi, _) => self.cluster_api,
+            (ManagedBy::Palette, Refused(remedy)) => EditEffect::Refused(remedy),
+            (ManagedBy::Palette, OnlyRead(reason)) => EditEffect::NoEffect(reason),
+            _ => EditEffect::replacing(self.replaces(by)),
+        }
+    }
+
+    /// States the effect of a field that Cluster API neither changes in place nor applies by replacing nodes.
+    const fn on_cluster_api(mut self, effect: EditEffect) -> Self {
+        self.cluster_api = effect;
+        self
     }
 
     /// Looks up a field of the cluster document by JSON pointer. A pointer to a nested value, such as a single label,
@@ -133,7 +180,7 @@ const fn field_row(path: &'static str, edit: Edit, whose: ReplacesByBackend) -> 
         path,
         edit,
         palette,
-        cluster_api,
+        cluster_api: EditEffect::replacing(cluster_api),
         engine,
     }
 }
@@ -155,131 +202,176 @@ const PALETTE_IGNORES_ON_NO_SPARE: Edit = OnlyRead(
     "it is only checked before an update starts, and Palette always waits for a spare machine",
 );
 
+const ONLY_PALETTE: EditEffect = EditEffect::NoEffect("only Palette uses this field");
+const ONLY_VALIDATED: EditEffect = EditEffect::NoEffect("it is only used to validate the document");
+const IDENTIFIES_CLUSTER: EditEffect =
+    EditEffect::NoEffect("another value refers to another cluster");
+const PROVIDER_IGNORES: EditEffect =
+    EditEffect::NoEffect("the MAAS provider has no such setting for bare-metal machines");
+const READ_AT_CREATION: EditEffect =
+    EditEffect::NoEffect("kubeadm reads it only when it creates the cluster");
+const ZONES_OF_NEW_NODES: EditEffect =
+    EditEffect::FutureNodes("Cluster API moves no control-plane node to another zone");
+const DOMAIN_IS_FIXED: EditEffect =
+    EditEffect::Refused("create a new cluster, because the MAAS provider forbids a new domain");
+const NEEDS_MANIFESTS: EditEffect =
+    EditEffect::Refused("list the add-on's Kubernetes manifests in `addons`");
+const NEEDS_NAMED_STRATEGY: EditEffect =
+    EditEffect::Refused("use `expand_first` or `contract_first` for the control plane");
+
 /// All fields of the cluster document, with the effect of changing each one.
 pub const CLUSTER_FIELDS: &[Field] = &[
     field_row(
         "/schema_version",
         OnlyRead("it only selects the document format"),
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
     field_row(
         "/name",
         OnlyRead(
             "the name identifies the cluster, so a different name refers to a different cluster",
         ),
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(IDENTIFIES_CLUSTER),
     field_row("/description", CarriedOut, REPLACES_NOTHING),
     field_row("/tags", CarriedOut, REPLACES_NOTHING),
-    field_row("/managed_by", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    field_row("/managed_by", NEEDS_NEW_CLUSTER, REPLACES_NOTHING)
+        .on_cluster_api(IDENTIFIES_CLUSTER),
     field_row(
         "/cluster_profile/name",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/uid",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/version",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/packs/*/name",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/packs/*/tag",
         NEEDS_NEW_PROFILE_VERSION,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/packs/*/values",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/packs/*/presets",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/packs/*/patch",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/packs/*/append",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/variables",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/scope",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cluster_profile/secret_variables",
         CarriedOut,
         REPLACES_ALL_EXCEPT_ON_CAPI,
-    ),
-    field_row("/addon_profiles/*/name", CarriedOut, REPLACES_NOTHING),
-    field_row("/addon_profiles/*/version", CarriedOut, REPLACES_NOTHING),
-    field_row("/addon_profiles/*/scope", CarriedOut, REPLACES_NOTHING),
+    )
+    .on_cluster_api(ONLY_PALETTE),
+    field_row("/addon_profiles/*/name", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(NEEDS_MANIFESTS),
+    field_row("/addon_profiles/*/version", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(NEEDS_MANIFESTS),
+    field_row("/addon_profiles/*/scope", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(NEEDS_MANIFESTS),
     field_row(
         "/addon_profiles/*/packs/*/name",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_MANIFESTS),
     field_row(
         "/addon_profiles/*/packs/*/tag",
         Refused("choose a version of the add-on profile that has this pack version"),
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_MANIFESTS),
     field_row(
         "/addon_profiles/*/packs/*/values",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_MANIFESTS),
     field_row(
         "/addon_profiles/*/packs/*/presets",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_MANIFESTS),
     field_row(
         "/addon_profiles/*/packs/*/patch",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_MANIFESTS),
     field_row(
         "/addon_profiles/*/packs/*/append",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
-    field_row("/addon_profiles/*/variables", CarriedOut, REPLACES_NOTHING),
-    field_row("/cloud_account/name", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    )
+    .on_cluster_api(NEEDS_MANIFESTS),
+    field_row("/addon_profiles/*/variables", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(NEEDS_MANIFESTS),
+    field_row("/cloud_account/name", NEEDS_NEW_CLUSTER, REPLACES_NOTHING)
+        .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cloud_account/gateway",
         NEEDS_NEW_CLUSTER,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/cloud_account/maas_url",
         Refused(
             "change the account's URL in Palette first, because other clusters may use the account",
         ),
         REPLACES_NOTHING,
-    ),
-    field_row("/domain", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    )
+    .on_cluster_api(ONLY_PALETTE),
+    field_row("/domain", NEEDS_NEW_CLUSTER, REPLACES_NOTHING).on_cluster_api(DOMAIN_IS_FIXED),
     field_row(
         "/image",
         OnlyRead("the OS pack of the cluster profile selects the image"),
@@ -297,14 +389,18 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/network/machine_subnet",
         NEEDS_NEW_CLUSTER,
         REPLACES_NOTHING,
-    ),
-    field_row("/network/pod_cidr", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
-    field_row("/network/service_cidr", NEEDS_NEW_CLUSTER, REPLACES_NOTHING),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
+    field_row("/network/pod_cidr", NEEDS_NEW_CLUSTER, REPLACES_NOTHING)
+        .on_cluster_api(READ_AT_CREATION),
+    field_row("/network/service_cidr", NEEDS_NEW_CLUSTER, REPLACES_NOTHING)
+        .on_cluster_api(READ_AT_CREATION),
     field_row(
         "/network/vip",
         OnlyRead("MAAS assigns the IP address of the API server"),
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
     field_row(
         "/network/node_mask",
         OnlyRead("the values of the profile's Kubernetes pack set the node mask"),
@@ -314,7 +410,8 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/network/routable_pods",
         OnlyRead("it is only used to validate IP address ranges"),
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
     // Cluster API uses its own name for the control plane.
     field_row(
         "/control_plane/name",
@@ -330,14 +427,15 @@ pub const CLUSTER_FIELDS: &[Field] = &[
     field_row(
         "/control_plane/machines/availability_zones",
         CarriedOut,
-        // The provider chooses zones for new machines only.
         REPLACES_POOL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(ZONES_OF_NEW_NODES),
     field_row(
         "/control_plane/machines/spread_by",
         PALETTE_IGNORES_SPREAD,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row("/control_plane/machines/min_cpu", CarriedOut, REPLACES_POOL),
     field_row(
         "/control_plane/machines/min_memory_mib",
@@ -348,12 +446,14 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/control_plane/machines/min_disk_gb",
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row(
         "/control_plane/machines/arch",
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row("/control_plane/machines/tags", CarriedOut, REPLACES_POOL),
     field_row(
         "/control_plane/in_memory",
@@ -370,17 +470,20 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/control_plane/rolling_update/custom/max_surge",
         CUSTOM_STRATEGY_REFUSED,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_NAMED_STRATEGY),
     field_row(
         "/control_plane/rolling_update/custom/max_unavailable",
         CUSTOM_STRATEGY_REFUSED,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(NEEDS_NAMED_STRATEGY),
     field_row(
         "/control_plane/on_no_spare",
         PALETTE_IGNORES_ON_NO_SPARE,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
     field_row(
         "/control_plane/drain_deadline_s",
         PALETTE_IGNORES_DRAIN,
@@ -395,9 +498,11 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/control_plane/erase",
         PALETTE_IGNORES_ERASE,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row("/control_plane/labels", CarriedOut, KUBEADM_REPLACES_POOL),
-    field_row("/control_plane/annotations", CarriedOut, REPLACES_NOTHING),
+    field_row("/control_plane/annotations", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/control_plane/taints/*/key",
         CarriedOut,
@@ -422,7 +527,8 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/control_plane/allow_large_control_plane",
         OnlyRead("it is only used to validate the control plane's size"),
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
     field_row(
         "/control_plane/max_unhealthy",
         OnlyRead("Palette uses its own limit for replacing unhealthy nodes"),
@@ -451,7 +557,8 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/workers/*/machines/spread_by",
         PALETTE_IGNORES_SPREAD,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row("/workers/*/machines/min_cpu", CarriedOut, REPLACES_POOL),
     field_row(
         "/workers/*/machines/min_memory_mib",
@@ -462,12 +569,14 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/workers/*/machines/min_disk_gb",
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row(
         "/workers/*/machines/arch",
         CarriedOut,
         REPLACES_POOL_EXCEPT_ON_CAPI,
-    ),
+    )
+    .on_cluster_api(PROVIDER_IGNORES),
     field_row("/workers/*/machines/tags", CarriedOut, REPLACES_POOL),
     field_row(
         "/workers/*/in_memory",
@@ -490,7 +599,8 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/workers/*/on_no_spare",
         PALETTE_IGNORES_ON_NO_SPARE,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_VALIDATED),
     field_row(
         "/workers/*/max_parallel",
         OnlyRead("Palette takes the number of nodes to replace at a time from `rolling_update`"),
@@ -518,9 +628,10 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         PALETTE_IGNORES_DRAIN,
         REPLACES_NOTHING,
     ),
-    field_row("/workers/*/erase", PALETTE_IGNORES_ERASE, REPLACES_NOTHING),
+    field_row("/workers/*/erase", PALETTE_IGNORES_ERASE, REPLACES_NOTHING)
+        .on_cluster_api(PROVIDER_IGNORES),
     field_row("/workers/*/labels", CarriedOut, KUBEADM_REPLACES_POOL),
-    field_row("/workers/*/annotations", CarriedOut, REPLACES_NOTHING),
+    field_row("/workers/*/annotations", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
     field_row("/workers/*/taints/*/key", CarriedOut, KUBEADM_REPLACES_POOL),
     field_row(
         "/workers/*/taints/*/value",
@@ -541,90 +652,109 @@ pub const CLUSTER_FIELDS: &[Field] = &[
         "/features/machine_management/schedule",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/machine_management/patch_on_boot",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/machine_management/reboot_if_required",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/scan_policy/kube_bench/schedule",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/scan_policy/kube_hunter/schedule",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/scan_policy/sonobuoy/schedule",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/location",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/schedule",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/prefix",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/ttl_hours",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/namespaces",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/include_all_disks",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/features/backup_policy/include_cluster_resources",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
-    field_row("/time_zone", CarriedOut, REPLACES_NOTHING),
-    field_row("/namespaces/*/name", CarriedOut, REPLACES_NOTHING),
-    field_row("/namespaces/*/cpu_cores", CarriedOut, REPLACES_NOTHING),
-    field_row("/namespaces/*/memory_mib", CarriedOut, REPLACES_NOTHING),
-    field_row("/namespaces/*/gpu_limit", CarriedOut, REPLACES_NOTHING),
-    field_row("/role_bindings/*/role", CarriedOut, REPLACES_NOTHING),
-    field_row("/role_bindings/*/role_kind", CarriedOut, REPLACES_NOTHING),
-    field_row("/role_bindings/*/namespace", CarriedOut, REPLACES_NOTHING),
+    )
+    .on_cluster_api(ONLY_PALETTE),
+    field_row("/time_zone", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
+    field_row("/namespaces/*/name", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
+    field_row("/namespaces/*/cpu_cores", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
+    field_row("/namespaces/*/memory_mib", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(ONLY_PALETTE),
+    field_row("/namespaces/*/gpu_limit", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
+    field_row("/role_bindings/*/role", CarriedOut, REPLACES_NOTHING).on_cluster_api(ONLY_PALETTE),
+    field_row("/role_bindings/*/role_kind", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(ONLY_PALETTE),
+    field_row("/role_bindings/*/namespace", CarriedOut, REPLACES_NOTHING)
+        .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/role_bindings/*/subjects/*/kind",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/role_bindings/*/subjects/*/name",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
     field_row(
         "/role_bindings/*/subjects/*/namespace",
         CarriedOut,
         REPLACES_NOTHING,
-    ),
+    )
+    .on_cluster_api(ONLY_PALETTE),
 ];
 
 /// All fields of the machine pools document as JSON pointers, each with the machines that a change replaces.

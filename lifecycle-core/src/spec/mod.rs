@@ -57,6 +57,8 @@ pub use crate::model::{Erase, OnDrainDeadline, OnNoSpare, Strategy, Taint};
 pub use access::{ImageRegistry, MaasAccess, PaletteAccess, Proxy};
 pub use cluster::{CloudAccount, ClusterDocument};
 pub use features::{BackupPolicy, Features, IncludeClusterResources, OsPatching, Scan, ScanPolicy};
+#[doc(hidden)]
+pub use fields::EditEffect;
 pub use fields::{CLUSTER_FIELDS, Edit, Field, POOLS_FIELDS, Replaces};
 pub use gateway::GatewayDocument;
 pub use machine_pools::{

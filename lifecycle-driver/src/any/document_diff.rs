@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::Code;
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::{Edit, PoolsDocument};
+use lifecycle_core::spec::{EditEffect, PoolsDocument};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
@@ -34,7 +34,8 @@ pub(super) fn diff_documents(
     before: &AnyDocument,
     after: &AnyDocument,
 ) -> Result<(BTreeMap<String, String>, Vec<Problem>), Error> {
-    let mut diffs = diff_fields(&comparable_fields(before)?, &comparable_fields(after)?);
+    let fields = comparable_fields(after)?;
+    let mut diffs = diff_fields(&comparable_fields(before)?, &fields);
     let kept = newly_omitted_fields(before, after);
     let mut warnings: Vec<Problem> = kept.iter().map(KeptField::to_warning).collect();
     warnings.extend(kept_value_warnings(before, after));
@@ -48,13 +49,20 @@ pub(super) fn diff_documents(
         if kept.iter().any(|field| is_part_of(diff, field)) {
             continue;
         }
-        match reason_palette_ignores(diff, after) {
-            Some(reason) => warnings.push(diff.no_effect_warning(reason)),
-            None => {
-                changes.insert(name, change);
-            }
+
+        let is_cluster = matches!(after.described, Described::Cluster(_));
+        let effect = diff
+            .effect(&fields, after.managed_by())
+            .filter(|_| is_cluster);
+        let problem = effect.and_then(|effect| diff.explain_effect(effect));
+        // Whether Palette refuses an edit can depend on the profile, which is not known offline.
+        let is_certain = after.managed_by() == ManagedBy::ClusterApi;
+        warnings.extend(problem.filter(|problem| is_certain || !problem.is_error()));
+        if !matches!(effect, Some(EditEffect::NoEffect(_))) {
+            changes.insert(name, change);
         }
     }
+
     Ok((changes, warnings))
 }
 
@@ -142,25 +150,6 @@ fn is_same_image(diff: &FieldDiff) -> bool {
     diff.path.starts_with("/pools/")
         && diff.path.ends_with("/image")
         && (is_long_form(old, new) || is_long_form(new, old))
-}
-
-fn reason_palette_ignores(diff: &FieldDiff, document: &AnyDocument) -> Option<&'static str> {
-    let path = match diff
-        .path
-        .strip_prefix("/workers/")
-        .and_then(|rest| rest.split_once('/'))
-    {
-        Some((_, field)) => format!("/workers/0/{field}"),
-        None => diff.path.clone(),
-    };
-    match (&document.described, Edit::of(&path)?) {
-        (Described::Cluster(cluster), Edit::OnlyRead(reason))
-            if cluster.managed_by == ManagedBy::Palette =>
-        {
-            Some(reason)
-        }
-        _ => None,
-    }
 }
 
 fn sort_sets(value: &mut Value) {

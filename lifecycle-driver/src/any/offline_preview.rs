@@ -88,6 +88,8 @@ pub(crate) fn plan_documents(
             && cluster.managed_by == ManagedBy::ClusterApi
         {
             plan.blockers.extend(manifest_errors(cluster));
+            plan.blockers
+                .extend(cluster_api::check_endpoint_name(cluster).filter(|_| before.is_none()));
             plan.feasible &= plan.blockers.is_empty();
         }
 
@@ -232,6 +234,18 @@ impl OfflinePreview {
             .into_iter()
             .map(|problem| problem.with_position(&after.positions))
             .collect();
+
+        let refused: Vec<Problem> = preview
+            .warnings
+            .extract_if(.., |problem| problem.is_error())
+            .map(|problem| problem.with_position(&after.positions))
+            .collect();
+        if preview.feasible && !refused.is_empty() {
+            preview.feasible = false;
+            preview.plan = Plan::default();
+            preview.blockers = refused;
+        }
+
         Ok(preview)
     }
 

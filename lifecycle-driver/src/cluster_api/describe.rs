@@ -10,10 +10,9 @@ use sdk_transport::warning::warn;
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
+use super::addons::{AddonResult, list_with_addons};
 use super::context::Context;
-use super::object::{
-    CONFIG_MAP, MAAS_CLUSTER, MACHINE_HEALTH_CHECK, RESOURCE_SET, SECRET, template_refs,
-};
+use super::object::{MAAS_CLUSTER, MACHINE_HEALTH_CHECK, SECRET, template_refs};
 use super::observe::{
     observe_existing_cluster, read_cluster_status, read_existing_cluster_without_maas,
 };
@@ -31,8 +30,8 @@ pub(super) async fn export_document(ctx: &Context, name: &str) -> Result<Cluster
     let named = observed.node_pool_objects().flat_map(template_refs);
     let named = named.chain([infrastructure]);
     let templates = try_join_all(named.map(|(name, kind)| ctx.get_object(kind, name)));
-    let others = [&MACHINE_HEALTH_CHECK, &RESOURCE_SET, &CONFIG_MAP, &SECRET];
-    let (templates, others) = tokio::try_join!(templates, ctx.list_by_kinds(&others, name))?;
+    let others = list_with_addons(ctx, &[&MACHINE_HEALTH_CHECK], name);
+    let (templates, others) = tokio::try_join!(templates, others)?;
 
     let mut objects: Vec<Value> = Vec::new();
     let owners = observed.cluster.iter().chain(observed.node_pool_objects());
@@ -64,6 +63,13 @@ pub(super) async fn fetch_cluster_status(ctx: &Context, name: &str) -> Result<St
     }
     let mut status = read_cluster_status(ctx, &observed, &Status::default()).await?;
     add_quarantined_workers(&mut status, &ctx.maas).await?;
+
+    if let Some(addons) = AddonResult::read(ctx, &observed).await {
+        status.conditions.push(addons.to_condition());
+        if let Some(warning) = addons.to_warning(name) {
+            warn(&warning.to_string());
+        }
+    }
     Ok(status)
 }
 

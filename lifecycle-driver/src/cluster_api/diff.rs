@@ -96,6 +96,7 @@ const NODE_LABELS: &str = "labels";
 
 /// Stands for all fields that a node reads only at bootstrap.
 const KUBEADM_SETTINGS: &str = "kubeadm settings";
+const CONTROL_PLANE_ZONES: &str = "availability_zones of future control-plane nodes";
 
 fn pool_field_for_json_pointer(pointer: &str) -> Option<&'static str> {
     let within = pointer.strip_prefix("/template/");
@@ -121,10 +122,7 @@ fn change_replaces_machines(field: &str) -> bool {
 /// JSON pointers of cluster-wide fields.
 const CLUSTER_FIELDS: [(&str, &str); 6] = [
     ("/spec/clusterNetwork", "network"),
-    (
-        "/spec/failureDomains",
-        "availability_zones of the control plane",
-    ),
+    ("/spec/failureDomains", CONTROL_PLANE_ZONES),
     ("/spec/lxdConfig", "vm_hosts"),
     ("/metadata/annotations", "description and tags"),
     ("/data", "addons"),
@@ -469,12 +467,13 @@ pub(super) fn rewrite_as_field_diffs(
         let Change::Settings { fields, .. } = change else {
             continue;
         };
-        // Add-ons that `kubectl` has applied lack the cluster's label, so the documents differ although no object does.
+        // Add-ons that `kubectl` has applied are never pruned, so the documents can differ although no object does.
         let has = |name: &str| fields.iter().any(|field| field == name);
         let mut described = diff.cluster.clone();
         described.retain(|field| field != ADDONS || has(ADDONS));
         if !described.is_empty() {
-            described.extend(has(MAX_UNHEALTHY).then(|| MAX_UNHEALTHY.to_owned()));
+            let of_pools = [MAX_UNHEALTHY, CONTROL_PLANE_ZONES].into_iter();
+            described.extend(of_pools.filter(|name| has(name)).map(str::to_owned));
             *fields = described;
         }
     }

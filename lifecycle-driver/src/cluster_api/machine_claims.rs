@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::BoxFuture;
+use sdk_transport::Error;
 
 use super::context::{CLUSTER_NAME_LABEL, Context};
 use super::object::{MAAS_MACHINE, Object};
@@ -18,26 +19,11 @@ impl ClaimSource for super::ClusterApiDriver {
 }
 
 async fn add_machine_claims(context: &Context, claims: &mut Claims) {
-    let all = context
-        .api
-        .list("kubernetes.list", &MAAS_MACHINE.all_namespaces_path(), "")
-        .await;
-    let machines: Vec<Object> = match claims.ok_or_warn(
+    let (machines, error) = list_maas_machines(context).await;
+    claims.ok_or_warn(
         "the MaasMachines in all namespaces of the management cluster",
-        all,
-    ) {
-        Some(machines) => machines,
-        // The user may be limited to one namespace.
-        None => context
-            .api
-            .list(
-                "kubernetes.list",
-                &MAAS_MACHINE.api_path(&context.namespace),
-                "",
-            )
-            .await
-            .unwrap_or_default(),
-    };
+        error.map_or(Ok(()), Err),
+    );
 
     let mut in_other_regions = BTreeSet::new();
     let clusters: BTreeSet<_> = machines.iter().map(namespace_and_cluster).collect();
@@ -68,7 +54,7 @@ async fn add_machine_claims(context: &Context, claims: &mut Claims) {
     }
 }
 
-fn namespace_and_cluster(machine: &Object) -> (&str, &str) {
+pub(super) fn namespace_and_cluster(machine: &Object) -> (&str, &str) {
     let cluster = machine.label(CLUSTER_NAME_LABEL).unwrap_or_default();
     (machine.str_at("/metadata/namespace"), cluster)
 }
@@ -81,4 +67,20 @@ async fn is_in_other_region(context: &Context, namespace: &str, cluster: &str) -
     };
     let observed = Box::pin(observe_cluster(&context, cluster)).await;
     observed.is_err_and(|error| error.code() == OTHER_REGION)
+}
+
+/// Lists the MaasMachines of all namespaces. If that fails, returns those of the driver's namespace with the error.
+pub(super) async fn list_maas_machines(context: &Context) -> (Vec<Object>, Option<Error>) {
+    match context
+        .api
+        .list("kubernetes.list", &MAAS_MACHINE.all_namespaces_path(), "")
+        .await
+    {
+        Ok(machines) => (machines, None),
+        Err(error) => {
+            let path = MAAS_MACHINE.api_path(&context.namespace);
+            let machines = context.api.list("kubernetes.list", &path, "").await;
+            (machines.unwrap_or_default(), Some(error))
+        }
+    }
 }

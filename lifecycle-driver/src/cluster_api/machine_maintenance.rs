@@ -1,18 +1,20 @@
 //! Protects machines in maintenance, which Cluster API does not know about. Holds stop the controllers from replacing a
 //! worker that is being serviced.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use async_trait::async_trait;
 use cluster_api::drain_rule::DrainRule;
 use maas_client::NodeStatus;
 use palette_client::Kubeconfig;
 use sdk_transport::{Error, ErrorKind};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::context::Context;
 use super::describe::read_kubeconfig;
-use super::object::{DRAIN_RULE, Kind, MAAS_MACHINE, MACHINE, MACHINE_HEALTH_CHECK, Object};
+use super::holds::{Holds, PAUSED, is_held_by_run, update_holds};
+use super::machine_claims::{list_maas_machines, namespace_and_cluster};
+use super::object::{DRAIN_RULE, MACHINE_HEALTH_CHECK, Object};
 use super::observe::{
     Snapshot, observe_cluster, observe_existing_cluster, pool_name, read_cluster_status,
 };
@@ -22,19 +24,6 @@ use crate::gate::RecoveryPermit;
 use crate::gate::{Effect, Permit, Protections};
 use crate::inventory::system_ids_in_maintenance;
 use crate::problem::ignore_error_kinds;
-
-/// The provider ignores a MaasMachine with this annotation, whatever its value.
-const PAUSED: &str = "cluster.x-k8s.io/paused";
-/// Health checks ignore a Machine with this annotation.
-const SKIP_REMEDIATION: &str = "cluster.x-k8s.io/skip-remediation";
-
-/// The prefix of both annotations' values when this driver has set them.
-const HOLD_PREFIX: &str = "palette-maas ";
-
-fn is_remediation_paused_by_us(object: &Object, key: &str) -> bool {
-    let value = object.annotation(key);
-    value.is_some_and(|value| value.starts_with(HOLD_PREFIX))
-}
 
 fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
     let cluster_labels = observed.cluster.as_ref().map(Object::labels);
@@ -58,7 +47,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
             continue;
         }
 
-        let is_held = is_remediation_paused_by_us(maas_machine, PAUSED);
+        let is_held = is_held_by_run(maas_machine);
         let is_leaving = machine.is_deleting();
         if is_leaving && !is_held {
             continue;
@@ -118,12 +107,16 @@ pub(super) async fn clear_remediation_holds(
     _: Permit,
 ) -> Result<(), Error> {
     for machine in &observed.machines {
-        let maas_machine = observed.maas_machine(machine);
-        if let Some(maas_machine) =
-            maas_machine.filter(|object| is_remediation_paused_by_us(object, PAUSED))
-        {
-            clear_remediation_hold(ctx, machine, maas_machine).await?;
+        let Some(maas_machine) = observed.maas_machine(machine) else {
+            continue;
+        };
+        if is_held_by_run(maas_machine) {
+            end_hardware_tests(ctx, maas_machine).await?;
         }
+        update_holds(ctx, machine, maas_machine, |holds| {
+            *holds = Holds::default();
+        })
+        .await?;
     }
     Ok(())
 }
@@ -168,11 +161,7 @@ async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Optio
     Ok(times.min())
 }
 
-async fn clear_remediation_hold(
-    ctx: &Context,
-    machine: &Object,
-    maas_machine: &Object,
-) -> Result<(), Error> {
+async fn end_hardware_tests(ctx: &Context, maas_machine: &Object) -> Result<(), Error> {
     let client = ctx.maas.machine(maas_machine.str_at("/spec/systemID"));
     // MAAS cannot release a machine in these states, and the provider would allocate another one.
     match client.get().await.map(|machine| machine.status) {
@@ -181,28 +170,7 @@ async fn clear_remediation_hold(
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}
     }
-    set_remediation_annotation(ctx, &MAAS_MACHINE, maas_machine, PAUSED, None).await?;
-    set_remediation_annotation(ctx, &MACHINE, machine, SKIP_REMEDIATION, None).await
-}
-
-/// Sets or removes a hold annotation, unless another tool has set it.
-async fn set_remediation_annotation(
-    ctx: &Context,
-    kind: &Kind,
-    object: &Object,
-    key: &str,
-    value: Option<&str>,
-) -> Result<(), Error> {
-    if object.annotation(key).is_some() && !is_remediation_paused_by_us(object, key) {
-        return Ok(());
-    }
-    let value = value.map(|value| format!("{HOLD_PREFIX}{value}"));
-    let change = json!({key: value});
-    let result = ctx.set_annotations("kubernetes.annotate", kind, object.name(), change);
-    match result.await {
-        Err(error) if error.kind() == ErrorKind::NotFound && value.is_none() => Ok(()),
-        outcome => outcome,
-    }
+    Ok(())
 }
 
 #[async_trait]
@@ -247,11 +215,45 @@ impl ClusterManager for Context {
             return Ok(());
         };
         if run.is_none() {
-            return clear_remediation_hold(self, machine, maas_machine).await;
+            end_hardware_tests(self, maas_machine).await?;
         }
-        // Pause first, because this annotation prevents the release.
-        set_remediation_annotation(self, &MAAS_MACHINE, maas_machine, PAUSED, run).await?;
-        set_remediation_annotation(self, &MACHINE, machine, SKIP_REMEDIATION, run).await
+        update_holds(self, machine, maas_machine, |holds| {
+            holds.run = run.map(str::to_owned);
+        })
+        .await
+    }
+
+    async fn set_maintenance_holds(
+        &self,
+        system_ids: &mut BTreeSet<String>,
+        is_held: bool,
+    ) -> Result<(), Error> {
+        let (listed, list_error) = list_maas_machines(self).await;
+        let selected = listed
+            .iter()
+            .filter(|machine| system_ids.contains(machine.str_at("/spec/systemID")));
+        let clusters: BTreeSet<_> = selected.map(namespace_and_cluster).collect();
+
+        for (namespace, cluster) in clusters {
+            let ctx = Self {
+                namespace: namespace.to_owned(),
+                ..self.clone()
+            };
+            let observed = observe_cluster(&ctx, cluster).await?;
+            for system_id in system_ids.clone() {
+                if let Some((machine, maas_machine)) = observed.find_by_system_id(&system_id) {
+                    update_holds(&ctx, machine, maas_machine, |holds| {
+                        holds.is_in_maintenance = is_held;
+                    })
+                    .await?;
+                    system_ids.remove(&system_id);
+                }
+            }
+        }
+
+        list_error
+            .filter(|_| !system_ids.is_empty())
+            .map_or(Ok(()), Err)
     }
 }
 
@@ -271,7 +273,10 @@ pub(super) async fn read_protections(
 
 #[cfg(test)]
 mod tests {
+    use serde_json::json;
+
     use super::*;
+    use crate::cluster_api::holds::SKIP_REMEDIATION;
     use crate::cluster_api::observe::snapshots::snapshot;
 
     #[test]

@@ -3,12 +3,15 @@
 //! `observe` reads a cluster, `plan` compares it with a document, and `reconciler` applies the resulting `stages`.
 //! All state is in the cluster's objects, so any process can resume an operation that another one started.
 
+mod addons;
 mod context;
 mod delete;
 mod describe;
 mod diff;
 mod effects;
 mod field_ownership;
+mod holds;
+mod ineffective_edits;
 mod machine_claims;
 mod machine_maintenance;
 mod object;
@@ -128,6 +131,13 @@ impl ClusterApiDriver {
     }
 
     crate::driver_methods::polling_setters!();
+
+    /// Returns the namespace of the clusters that this driver manages.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn namespace(&self) -> &str {
+        &self.context.namespace
+    }
 
     /// Lists every allocated or deployed machine with what holds it, according to MAAS and Cluster API. Changes nothing.
     ///

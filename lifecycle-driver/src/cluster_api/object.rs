@@ -195,6 +195,7 @@ kinds! {
     CONTROL_PLANE "KubeadmControlPlane" CONTROL_PLANES "kubeadmcontrolplanes";
     KUBEADM_TEMPLATE "KubeadmConfigTemplate" BOOTSTRAP "kubeadmconfigtemplates";
     RESOURCE_SET "ClusterResourceSet" ADDONS "clusterresourcesets";
+    RESOURCE_SET_BINDING "ClusterResourceSetBinding" ADDONS "clusterresourcesetbindings";
     MAAS_CLUSTER "MaasCluster" MAAS "maasclusters";
     MACHINE_TEMPLATE "MaasMachineTemplate" MAAS "maasmachinetemplates";
     MAAS_MACHINE "MaasMachine" MAAS "maasmachines";

@@ -145,6 +145,13 @@ pub(super) fn flatten_message(message: &str) -> String {
 }
 
 impl Snapshot {
+    /// Whether the cluster's API server has ever responded.
+    pub(super) fn is_initialized(&self) -> bool {
+        self.cluster
+            .as_ref()
+            .is_some_and(|cluster| cluster.is_condition_true("ControlPlaneInitialized"))
+    }
+
     /// Returns the control plane, then the MachineDeployments.
     pub(super) fn node_pool_objects(&self) -> impl Iterator<Item = &Object> {
         self.control_plane.iter().chain(&self.deployments)

@@ -10,17 +10,18 @@ use lifecycle_core::{Code, Finding, ManagedBy, Severity};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
+use super::addons::list_with_addons;
 use super::context::{CLUSTER_NAME_LABEL, Context, FIELD_MANAGER};
 use super::diff::{
     Templates, list_cluster_changes, pools_leaving_on_delete_strategy, pools_needing_rollout,
     rewrite_as_field_diffs,
 };
 use super::field_ownership::{explain_rejection, keep_selectors};
+use super::ineffective_edits::{check_control_plane_zones, check_edits, keep_address_ranges};
 use super::machine_maintenance::read_protections;
 use super::object::{
-    CONFIG_MAP, KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
-    MACHINE_TEMPLATE, Object, ObjectDiff, RESOURCE_SET, SECRET, is_control_plane, is_worker_pool,
-    template_refs,
+    KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
+    MACHINE_TEMPLATE, Object, ObjectDiff, is_control_plane, is_worker_pool, template_refs,
 };
 use super::observe::{ClusterState, Snapshot, machine_version, observe_cluster, pool_name};
 use super::preflight;
@@ -60,7 +61,10 @@ fn render_objects(
         pool.remove_first.clear();
     }
     let existing = earlier.iter().map(|object| object.0.clone());
-    let options = Options::new().namespace(namespace).earlier(existing);
+    let options = Options::new()
+        .namespace(namespace)
+        .earlier(existing)
+        .without_creation_checks();
     let rendered = manifests(&document, &options)?;
     let objects = rendered.objects.into_iter().map(|mut object| {
         object["metadata"]["labels"][CLUSTER_NAME_LABEL] = json!(document.name);
@@ -130,10 +134,19 @@ pub(super) async fn plan_changes(
     }
     let (objects, _) = render_objects(&document, &ctx.namespace, &earlier).map_err(refused)?;
 
+    // Ready nodes have a network plugin, even if the document lists none.
+    if document.addons.is_empty() && observed.nodes().iter().any(|node| node.ready) {
+        warnings.retain(|warning| warning.path != "/addons");
+    }
+
     let (mut blockers, more): (Vec<Problem>, Vec<Problem>) =
         maas_preflight_problems(&preflight, observed.cluster.is_none())
+            .chain(check_edits(&observed, &existing, &objects))
             .partition(Problem::is_error);
     warnings.extend(more);
+    if observed.cluster.is_none() {
+        blockers.extend(cluster_api::check_endpoint_name(&document).map(Problem::from));
+    }
     let name_taken = name_taken_problem(name, &ctx.namespace);
     if has_other_references(&observed, &objects) {
         blockers.push(name_taken.clone());
@@ -163,12 +176,8 @@ pub(super) async fn plan_changes(
     }
     for (_, objects) in &mut step_objects {
         carry_over_autoscaled_nodes(objects, &surplus, &observed);
+        keep_address_ranges(&observed, objects);
     }
-    // Ready nodes have a network plugin, even if the document lists none.
-    if document.addons.is_empty() && observed.nodes().iter().any(|node| node.ready) {
-        warnings.retain(|warning| warning.path != "/addons");
-    }
-
     let mut staged = StagedChanges {
         observed,
         surplus,
@@ -183,6 +192,9 @@ pub(super) async fn plan_changes(
 
     if staged.blockers.iter().all(is_capacity_problem) {
         compare_with_dry_run(ctx, &mut staged, &step_objects, &existing, report).await?;
+        staged
+            .warnings
+            .extend(check_control_plane_zones(&document, &staged));
     }
     if may_be_unrelated(&staged.observed, &generated) {
         if staged.changes.is_empty() && staged.blockers.is_empty() {
@@ -446,14 +458,12 @@ async fn list_cluster_objects(ctx: &Context, observed: &Snapshot) -> Result<Vec<
     let Some(cluster) = &observed.cluster else {
         return Ok(Vec::new());
     };
-    let kinds = [
-        &MACHINE_DEPLOYMENT,
-        &MACHINE_HEALTH_CHECK,
-        &RESOURCE_SET,
-        &CONFIG_MAP,
-        &SECRET,
-    ];
-    ctx.list_by_kinds(&kinds, cluster.name()).await
+    list_with_addons(
+        ctx,
+        &[&MACHINE_DEPLOYMENT, &MACHINE_HEALTH_CHECK],
+        cluster.name(),
+    )
+    .await
 }
 
 /// Returns the driver's objects that the document no longer contains, and a problem for each such pool of another tool.

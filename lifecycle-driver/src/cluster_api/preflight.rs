@@ -8,7 +8,10 @@ use lifecycle_core::{
     arg, check_capacity,
 };
 use maas_client::rights::{Right, Rights};
+use sdk_transport::Error;
 
+use crate::deletion::cluster_of_api_server_dns_name;
+use crate::holders::list_held_machines;
 use crate::inventory::forecast::Forecast;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::is_vm_pool;
@@ -24,9 +27,39 @@ pub async fn check(
     document: &ClusterDocument,
     positions: &Positions,
 ) -> Preflight {
-    check_inventory(client, document, positions, &Forecast::default())
-        .await
-        .0
+    let (preflight, _) = check_inventory(client, document, positions, &Forecast::default()).await;
+    if !preflight.ok
+        && Box::pin(has_api_server(client, document))
+            .await
+            .unwrap_or(false)
+    {
+        return preflight.for_existing_cluster();
+    }
+    preflight
+}
+
+/// Whether the cluster's DNS record points to a machine in use. A record alone can be left from a deleted cluster.
+async fn has_api_server(
+    client: &maas_client::Client,
+    document: &ClusterDocument,
+) -> Result<bool, Error> {
+    let filter = maas_client::DnsResourceFilter::new().domain(&document.domain);
+    let mut records = client.dns_resources().list(&filter).await?.complete()?;
+    records.retain(|record| cluster_of_api_server_dns_name(&record.fqdn) == Some(&document.name));
+    if records.is_empty() {
+        return Ok(false);
+    }
+
+    let machines = list_held_machines(client).await?;
+    let mut addresses = records
+        .iter()
+        .flat_map(|record| &record.ip_addresses)
+        .flat_map(|address| &address.ip);
+    Ok(addresses.any(|address| {
+        machines
+            .iter()
+            .any(|machine| machine.ip_addresses.contains(address))
+    }))
 }
 
 /// Also returns the inventory, if MAAS could be read.
@@ -68,7 +101,8 @@ pub(super) async fn check_inventory(
 fn check_manifest_conversion(document: &ClusterDocument) -> Check {
     let mut document = document.clone();
     document.addons.clear();
-    let refused = cluster_api::manifests(&document, &Options::new()).err();
+    let refused =
+        cluster_api::manifests(&document, &Options::new().without_creation_checks()).err();
     let problems = refused.into_iter().flat_map(|refused| refused.findings);
     let pools = match document.workers.len() {
         0 => "1 pool".to_owned(),

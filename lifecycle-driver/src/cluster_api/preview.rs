@@ -7,6 +7,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{ClusterSpec, ManagedBy, Plan, PoolSpec, PreviewOptions, Request, preview};
 use sdk_transport::{Error, ErrorKind};
 
+use super::addons::{AddonResult, has_unsent_addons};
 use super::context::Context;
 use super::observe::{ClusterState, Snapshot, pool_name};
 use super::plan::plan_changes;
@@ -62,6 +63,17 @@ pub(super) fn assess_apply<'a>(
             ClusterState::Updating => Some(Unfinished::Change),
             _ => None,
         };
+
+        let keeps_addons = !document.addons.is_empty() && !has_unsent_addons(&staged);
+        if keeps_addons && let Some(addons) = AddonResult::read(ctx, observed).await {
+            preview.warnings.extend(addons.to_warning(source.name()));
+            preview.unfinished = preview.unfinished.or(match addons {
+                AddonResult::Rejected(_) => Some(Unfinished::Recovery),
+                AddonResult::Pending(_) => Some(Unfinished::Change),
+                AddonResult::Applied | AddonResult::Unreadable(_) => None,
+            });
+        }
+
         if !preview.is_new {
             preview.changes = staged.changes;
         }

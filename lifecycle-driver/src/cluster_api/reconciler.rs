@@ -6,11 +6,12 @@ use lifecycle_core::Millis;
 use lifecycle_core::spec::ClusterDocument;
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
+use super::addons::{AddonWatch, has_unsent_addons};
 use super::context::{Context, FIELD_MANAGER};
 use super::effects::replacement_targets;
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
-    MACHINE_TEMPLATE, Object, is_node_pool_object, is_worker_pool, template_refs,
+    MACHINE_TEMPLATE, Object, RESOURCE_SET, is_node_pool_object, is_worker_pool, template_refs,
 };
 use super::observe::{CLONED_FROM, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
@@ -41,6 +42,8 @@ struct ApplyReconciler<'a> {
     source: DocumentRef<'a>,
     watch: ClusterWatcher<'a>,
     attempts: NodeAttempts,
+    /// Present once the management cluster has the document's add-ons.
+    addons: Option<AddonWatch>,
     /// The observation from planning, which the first iteration reuses.
     first: Option<Snapshot>,
     /// The remaining changes, if this iteration has computed them.
@@ -87,6 +90,8 @@ impl<'a> ApplyReconciler<'a> {
         let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
             attempts: NodeAttempts::new(&ctx.maas, &watch.last),
+            addons: (!source.document.addons.is_empty() && !has_unsent_addons(&staged))
+                .then(AddonWatch::default),
             uid: uid.to_owned(),
             ctx,
             source,
@@ -202,6 +207,13 @@ impl<'a> ApplyReconciler<'a> {
         }
 
         uid.clone_into(&mut self.uid);
+        if stage
+            .objects
+            .iter()
+            .any(|object| object.kind() == RESOURCE_SET.name())
+        {
+            self.addons = Some(AddonWatch::default());
+        }
         self.stages.push(stage.objects);
         report.set_resume_hint(format!(
             "Cluster API continues the rollout of {name} in the background; run {} again to finish it",
@@ -240,6 +252,10 @@ impl Reconciler for ApplyReconciler<'_> {
                 observed
             }
         };
+        if let Some(addons) = &mut self.addons {
+            addons.poll(self.ctx, self.source.name(), &observed).await?;
+        }
+
         let is_settled = self.awaited.is_reached(&observed);
         let polls = self.settled_polls + 1;
         self.settled_polls = if is_settled { polls } else { 0 };
@@ -281,7 +297,15 @@ impl Reconciler for ApplyReconciler<'_> {
                 return Ok(Next::Wait);
             }
             if staged.surplus.is_empty() {
-                return Ok(Next::Done);
+                let awaits_addons = self
+                    .addons
+                    .as_ref()
+                    .is_some_and(|addons| addons.outcome().is_none());
+                return Ok(if awaits_addons {
+                    Next::Wait
+                } else {
+                    Next::Done
+                });
             }
             self.check_before_request(&staged)?;
             self.awaited = Awaited::Cluster;
@@ -390,7 +414,7 @@ async fn apply_document(
 
     let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
     let changes = staged.changes.clone();
-    let warnings = staged.warnings.clone();
+    let mut warnings = staged.warnings.clone();
     let limit = ctx.limits.effective_max_lost(document.max_lost);
     let losses = ClusterLosses::new(limit, effect.count_lost(), in_use, staged.pool_sizes());
     let pools = staged.scaling.owners().filter(|_| !is_resumed);
@@ -402,6 +426,11 @@ async fn apply_document(
         ..ApplyReconciler::new(ctx, source, staged, before, permit)
     };
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
+    warnings.extend(
+        rollout
+            .addons
+            .and_then(|addons| addons.outcome()?.to_warning(name)),
+    );
 
     // Errors are ignored, because leftover templates are harmless.
     let unused = list_unused_templates(ctx, name, at_ms, &rollout.applied).await;

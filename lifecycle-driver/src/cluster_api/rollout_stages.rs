@@ -251,11 +251,12 @@ pub(super) fn minor_upgrade_steps(
     for minor in now.minor + 1..wanted.minor {
         let (version, image) = find_image_for_minor_version(document, images, minor).ok_or_else(|| {
             let message = format!(
-                "upgrading Kubernetes from {now} to {wanted} requires a 1.{minor} image, but MAAS has none"
+                "upgrading Kubernetes from {now} to {wanted} requires a 1.{minor} image, but MAAS has none with this operating system"
             );
             let problem = Problem::new(Code::VersionSkip, "/kubernetes_version", message);
+            let family = document.image.as_deref().and_then(image_family).unwrap_or("u-2204-0");
             Box::new(problem.hint(format!(
-                "import an image with a name like `custom/u-2204-0-k-1{minor}0-0`, or upgrade one minor version at a time and set `image`"
+                "import an image with a name like `custom/{family}-k-1{minor}0-0`, or upgrade one minor version at a time and set `image`"
             )))
         })?;
         steps.push(ClusterDocument {
@@ -273,9 +274,15 @@ pub(super) fn multi_step_upgrade_warning(steps: &[ClusterDocument]) -> Option<Pr
     let versions = steps.iter().filter_map(|step| step.kubernetes_version);
     let versions: Vec<String> = versions.map(|version| version.to_string()).collect();
     let count = versions.len();
+    let intermediate = steps.split_last()?.1.iter();
+    let images: Vec<&str> = intermediate
+        .filter_map(|step| step.image.as_deref())
+        .collect();
+
     let message = format!(
-        "control plane nodes will be replaced {count} times: Kubernetes {}",
-        versions.join(", then ")
+        "control plane nodes will be replaced {count} times: Kubernetes {}, by way of {}",
+        versions.join(", then "),
+        images.join(" and ")
     );
     let problem = Problem::new(Code::VersionSkip, "/kubernetes_version", message);
     let problem = problem.with_evidence(
@@ -285,19 +292,28 @@ pub(super) fn multi_step_upgrade_warning(steps: &[ClusterDocument]) -> Option<Pr
     (count > 1).then(|| problem.into_warning())
 }
 
-/// Returns the newest image with this minor version, preferring the family of the document's image.
+/// Returns the operating system and its release, such as `u-2204-0` for `custom/u-2204-0-k-1335-0`.
+fn image_family(image: &str) -> Option<&str> {
+    Some(image.trim_start_matches("custom/").split_once("-k-")?.0)
+}
+
+/// Returns the newest image of a minor version with the document's operating system, and if possible with its release.
 fn find_image_for_minor_version(
     document: &ClusterDocument,
     images: &[String],
     minor: u32,
 ) -> Option<(Version, String)> {
-    let family = |image: &str| image.split("-k-").next().unwrap_or_default().to_owned();
-    let wanted = document.image.as_deref().map(family);
+    let wanted = document.image.as_deref().and_then(image_family);
     let known = images
         .iter()
         .filter_map(|image| Some((kubernetes_of_image(image)?, image)));
-    let fitting = known.filter(|(version, _)| version.minor == minor);
-    let best = fitting.max_by_key(|(version, image)| (wanted == Some(family(image)), *version));
+    let fitting = known.filter(|(version, image)| {
+        let systems = wanted.zip(image_family(image));
+        version.minor == minor
+            && systems
+                .is_none_or(|(wanted, found)| wanted.split('-').next() == found.split('-').next())
+    });
+    let best = fitting.max_by_key(|(version, image)| (wanted == image_family(image), *version));
     best.map(|(version, image)| (version, image.clone()))
 }
 
@@ -367,7 +383,9 @@ mod tests {
         let now = Some(Version::new(1, 33, 5));
         let steps = minor_upgrade_steps(&example_document("1.35.2"), now, &images).unwrap();
         let message = multi_step_upgrade_warning(&steps).unwrap().message;
-        assert!(message.ends_with("replaced 2 times: Kubernetes 1.34.3, then 1.35.2"));
+        assert!(message.ends_with(
+            "replaced 2 times: Kubernetes 1.34.3, then 1.35.2, by way of custom/u-2204-0-k-1343-0"
+        ));
         let versions = steps.iter().map(|step| step.kubernetes_version.unwrap());
         let images = steps.iter().map(|step| step.image.clone().unwrap());
         let path: Vec<_> = versions.map(|it| it.to_string()).zip(images).collect();

@@ -230,11 +230,41 @@ fn detect_unreachable_api_server(cluster: &Object, subject: &str) -> Option<Stal
         Stall::new(subject, reasons, help)
     } else if !unreachable.is_empty() && cluster.is_condition_true("ControlPlaneInitialized") {
         let help = "check that the control plane machines are running, and that the management cluster can resolve MAAS DNS names";
-        Stall::new(subject, "its API server is unreachable", help)
+        Stall::new(subject, describe_unreachable_endpoint(cluster), help)
     } else {
         return None;
     };
     Some(stall.starting_at(condition.since_ms).warn_after(MINUTE_MS))
+}
+
+fn describe_unreachable_endpoint(cluster: &Object) -> String {
+    let port = cluster
+        .number_at("/spec/controlPlaneEndpoint/port")
+        .unwrap_or(6443);
+    match cluster.str_at("/spec/controlPlaneEndpoint/host") {
+        "" => "its API server is unreachable".to_owned(),
+        host => format!("its API server is unreachable at {host}:{port}"),
+    }
+}
+
+/// Until the API server has responded, Cluster API cannot tell a failed node from one that it cannot reach.
+fn detect_silent_first_node(cluster: &Object, machine: &Object) -> Option<Stall> {
+    let deployed = machine
+        .condition("InfrastructureReady")
+        .filter(|condition| condition.status == "True")?;
+    let help = "check that the management cluster and the machine can resolve that name through MAAS DNS, and can reach its port; \
+                if they can, read /var/log/cloud-init-output.log on the machine";
+
+    let stall = Stall::new(
+        format!("cluster \"{}\"", cluster.name()),
+        describe_unreachable_endpoint(cluster),
+        help,
+    );
+    Some(
+        stall
+            .starting_at(deployed.since_ms)
+            .warn_after(SLOW_STEP_MS),
+    )
 }
 
 fn detect_unready_node(machine: &Object, subject: &str) -> Option<Stall> {
@@ -330,7 +360,13 @@ pub(super) fn find_rollout_stalls(observed: &Snapshot) -> Vec<Stall> {
                 let power_stall = detect_powered_off(machine, object, &subject);
                 power_stall.or_else(|| detect_deploy_stall(machine, object, &subject))
             });
-            stall.or_else(|| detect_unready_node(machine, &subject))
+            stall.or_else(|| {
+                if observed.is_initialized() {
+                    detect_unready_node(machine, &subject)
+                } else {
+                    detect_silent_first_node(cluster, machine)
+                }
+            })
         };
 
         let Some(stall) = stall else { continue };
@@ -449,7 +485,9 @@ mod tests {
                 condition["status"] = "True".into();
             }
         }
-        assert!(stall_warnings(&observed)[0].ends_with("its API server is unreachable"));
+        assert!(
+            stall_warnings(&observed)[0].contains("its API server is unreachable at 127.0.0.1:")
+        );
     }
 
     #[test]

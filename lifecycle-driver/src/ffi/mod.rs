@@ -97,7 +97,7 @@ impl AnyDriver {
     /// | machine pools | `get`, `pause`, `resume` | name |
     /// | machine pools | `scale` | name, pool or `null`, size |
     /// | machine pools | `remove`, `readmit` | name, machine |
-    /// | machine pools | `begin_maintenance`, `end_maintenance` | set of machines |
+    /// | any | `begin_maintenance`, `end_maintenance` | set of machines |
     /// | machine pools | `status_of_document` | document |
     /// | machine pools | `check_manifests` | cluster document |
     ///

@@ -24,6 +24,8 @@ enum Query {
     Describe(Target),
     Kubeconfig(Target),
     MachineHolders,
+    BeginMaintenance(MachineSet),
+    EndMaintenance(MachineSet),
     // Palette clusters and gateways.
     DescribeWithPatches(Target),
     DescribeProfile(Target),
@@ -49,8 +51,6 @@ enum Query {
     PreviewDisown(Target, Vec<String>),
     Remove(Target, String),
     Readmit(Target, String),
-    BeginMaintenance(MachineSet),
-    EndMaintenance(MachineSet),
     Pause(Target),
     Resume(Target),
     Scale(Target, Option<String>, u32),
@@ -205,8 +205,16 @@ pub(super) async fn run_query(
                 .readmit(&target.resolve(driver)?.name, &machine)
                 .await?,
         ),
-        Query::BeginMaintenance(set) => to_json(&pools()?.begin_maintenance(&set).await?),
-        Query::EndMaintenance(set) => to_json(&pools()?.end_maintenance(&set).await?),
+        Query::BeginMaintenance(set) => to_json(&match driver {
+            AnyDriver::Clusters(driver) => driver.begin_maintenance(&set).await?,
+            AnyDriver::ClusterApi(driver) => driver.begin_maintenance(&set).await?,
+            AnyDriver::Pools(driver) => driver.begin_maintenance(&set).await?,
+        }),
+        Query::EndMaintenance(set) => to_json(&match driver {
+            AnyDriver::Clusters(driver) => driver.end_maintenance(&set).await?,
+            AnyDriver::ClusterApi(driver) => driver.end_maintenance(&set).await?,
+            AnyDriver::Pools(driver) => driver.end_maintenance(&set).await?,
+        }),
         Query::Pause(target) => to_json(&pools()?.pause(&target.resolve(driver)?.name).await?),
         Query::Resume(target) => to_json(&pools()?.resume(&target.resolve(driver)?.name).await?),
         Query::Scale(target, pool, size) => to_json(

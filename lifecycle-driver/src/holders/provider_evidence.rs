@@ -38,6 +38,13 @@ pub(crate) fn has_provider_swap_size(machine: &Machine) -> bool {
     machine.swap_size == Some(PROVIDER_SWAP_SIZE)
 }
 
+/// Whether the provider may have deployed the machine. Its swap size outlasts a release, so a pool's member can have it too.
+pub(crate) fn may_be_cluster_node(machine: &Machine) -> bool {
+    has_provider_swap_size(machine)
+        && machine.owner.is_some()
+        && Claims::default().of(machine).is_none()
+}
+
 /// Returns those of the machines that have this agent name, which may be empty. MAAS only filters by it.
 pub(crate) async fn ids_with_agent_name(
     maas: &Client,

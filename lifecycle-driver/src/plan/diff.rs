@@ -187,6 +187,9 @@ impl fmt::Display for Change {
         match self {
             Self::Profile {
                 from, to, packs, ..
+            } if packs.is_empty() => write_escaped!(f, "profile {from} → {to}")?,
+            Self::Profile {
+                from, to, packs, ..
             } => write_escaped!(f, "profile {from} → {to}: {}", packs.join(", "))?,
             Self::Pool { pool, fields, .. } => {
                 write_escaped!(f, "pool {pool}: {}", fields.join(", "))?;

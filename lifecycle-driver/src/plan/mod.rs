@@ -4,6 +4,7 @@ pub(crate) mod approval;
 mod autoscaling;
 pub(crate) mod diff;
 pub(crate) mod digest;
+mod edit_effect;
 pub(crate) mod endpoints;
 pub(crate) mod initial_sizes;
 pub(crate) mod kept_fields;

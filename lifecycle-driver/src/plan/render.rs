@@ -76,7 +76,11 @@ impl PlanView {
 
         match (&place.palette, &place.management_cluster) {
             (Some(url), _) => view.endpoints.push(format!("Palette {url}")),
-            (None, Some(_)) => view.endpoints.push("Cluster API".to_owned()),
+            (None, Some(id)) => {
+                let namespace = id.rsplit('/').next().unwrap_or_default();
+                view.endpoints
+                    .push(format!("Cluster API, namespace {namespace}"));
+            }
             (None, None) => view.kind = "Machine pools",
         }
         if lost

@@ -78,6 +78,7 @@ use self::context::hooks::{Hook, Hooks, hook_setters};
 use self::context::protection_settings::Settings;
 use self::context::purpose::Purpose;
 use self::execute::repair::state::Repairs;
+use crate::cluster_worker_access::ClusterManager;
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
 use crate::gate::Assessment;
@@ -458,6 +459,7 @@ impl PoolDriver {
     ///
     /// The machines get the MAAS tag `maintenance`, so no pool or cluster allocates, replaces or releases them. Free
     /// machines are also marked broken, so that other MAAS clients cannot allocate them.
+    /// For a node of a Cluster API cluster, use [`ClusterApiDriver::begin_maintenance`](crate::ClusterApiDriver::begin_maintenance).
     ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound) if no machine matches.
@@ -466,7 +468,7 @@ impl PoolDriver {
         &'a self,
         machines: &'a MachineSet,
     ) -> BoxFuture<'a, Result<Vec<String>, Error>> {
-        Box::pin(begin_maintenance(&self.context, machines))
+        Box::pin(begin_maintenance(&self.context, None, machines))
     }
 
     /// Takes machines out of maintenance, and returns their hostnames.
@@ -477,7 +479,21 @@ impl PoolDriver {
         &'a self,
         machines: &'a MachineSet,
     ) -> BoxFuture<'a, Result<Vec<String>, Error>> {
-        Box::pin(end_maintenance(&self.context, machines))
+        Box::pin(end_maintenance(&self.context, None, machines))
+    }
+
+    /// Begins or ends maintenance mode for a cluster driver, which can also hold its nodes.
+    pub(crate) async fn set_maintenance(
+        &self,
+        manager: &dyn ClusterManager,
+        machines: &MachineSet,
+        is_on: bool,
+    ) -> Result<Vec<String>, Error> {
+        if is_on {
+            begin_maintenance(&self.context, Some(manager), machines).await
+        } else {
+            end_maintenance(&self.context, Some(manager), machines).await
+        }
     }
 
     /// Stops all updates, restarts and repairs of the named pools until they are resumed.

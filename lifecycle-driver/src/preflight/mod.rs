@@ -219,6 +219,15 @@ impl Preflight {
         Err(crate::problem::problems_to_error(&problems))
     }
 
+    /// Removes the checks that apply only to a new cluster, which would count the cluster's own machines as missing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn for_existing_cluster(mut self) -> Self {
+        self.checks
+            .retain(|check| !CREATION_ONLY_CHECKS.contains(&check.name));
+        Self::from_checks(self.checks, None)
+    }
+
     /// Adds the plan check, and downgrades to warnings all problems that do not block the plan.
     pub(crate) fn with_plan_check(mut self, preview: Result<ClusterPreview, Error>) -> Self {
         let preview = match preview {
@@ -236,9 +245,7 @@ impl Preflight {
         };
 
         if !preview.is_new {
-            self.checks
-                .retain(|check| !CREATION_ONLY_CHECKS.contains(&check.name));
-            self.addresses = None;
+            self = self.for_existing_cluster();
         }
 
         for check in &mut self.checks {

@@ -4,7 +4,7 @@
 //! the remaining details. Generation fails for a field that the tables do not cover.
 
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::{CLUSTER_FIELDS, Edit, Field, POOLS_FIELDS, Replaces};
+use lifecycle_core::spec::{CLUSTER_FIELDS, Edit, EditEffect, Field, POOLS_FIELDS, Replaces};
 
 use Support::{Other, Supported};
 
@@ -169,9 +169,7 @@ const CLUSTER_API: SupportTable = &[
     ),
     (
         "/domain /network/pod_cidr /network/service_cidr",
-        Other(
-            "Supported at creation. Changing this field afterwards updates only the Cluster API objects, and replaces no nodes.",
-        ),
+        Supported(" at creation"),
     ),
     ("/image /kubernetes_version", Supported(" and required")),
     (
@@ -374,16 +372,19 @@ fn describe_palette_support(field: &Field) -> Result<String, String> {
 }
 
 fn describe_support(support: Support, field: &Field, back_end: ManagedBy) -> String {
-    let nodes = match field.replaces(back_end) {
-        Replaces::Nothing => "no nodes",
-        Replaces::Pool => "the pool's nodes",
-        Replaces::ControlPlane => "the control-plane nodes",
-        Replaces::All => "all nodes",
+    let effect = match field.effect(back_end) {
+        EditEffect::ReplacesNodes(Replaces::Pool) => "replaces the pool's nodes".to_owned(),
+        EditEffect::ReplacesNodes(Replaces::ControlPlane) => {
+            "replaces the control-plane nodes".to_owned()
+        }
+        EditEffect::ReplacesNodes(_) => "replaces all nodes".to_owned(),
+        EditEffect::FutureNodes(reason) => format!("affects only future nodes: {reason}"),
+        EditEffect::NoEffect(reason) => format!("has no effect on a running cluster: {reason}"),
+        EditEffect::Refused(remedy) => format!("fails: {remedy}"),
+        _ => "replaces no nodes".to_owned(),
     };
     match support {
-        Supported(limitation) => {
-            format!("Supported{limitation}. Changing this field replaces {nodes}.")
-        }
+        Supported(limitation) => format!("Supported{limitation}. Changing this field {effect}."),
         Other(text) => text.to_owned(),
     }
 }

@@ -400,6 +400,16 @@ impl Cluster {
                 .any(|other| !other.is_removed && !other.is_settled())
     }
 
+    /// Returns whether `pool` is a zone that gives nodes to another zone. The driver shrinks it after those have joined.
+    fn awaits_moved_nodes(&self, pool: &Pool) -> bool {
+        let is_growing_zone = |other: &Pool| {
+            other.spec.id == pool.spec.id && other.had < other.spec.size && !other.is_settled()
+        };
+        self.spec.managed_by == ManagedBy::ClusterApi
+            && pool.had > pool.spec.size
+            && self.pools.iter().any(is_growing_zone)
+    }
+
     /// Returns the actions that the controllers take now.
     fn reconcile(
         &mut self,
@@ -419,7 +429,8 @@ impl Cluster {
         let mut rolling = 0;
         let mut actions = Vec::new();
         for at in 0..self.pools.len() {
-            if self.is_removal_deferred(&self.pools[at]) {
+            if self.is_removal_deferred(&self.pools[at]) || self.awaits_moved_nodes(&self.pools[at])
+            {
                 continue;
             }
             let has_turn = self.are_earlier_pools_done(&self.pools[at]);

@@ -9,6 +9,8 @@ use maas_client::{
 };
 use sdk_transport::{Error, ErrorKind};
 
+use super::maintenance_holds::set_holds;
+use crate::cluster_worker_access::ClusterManager;
 use crate::gate::{Consent, Proposal};
 use crate::inventory::events::list_machine_events;
 use crate::pools::context::Context;
@@ -84,6 +86,7 @@ fn admit_maintenance(ctx: &Context) -> Result<Context, Error> {
 
 pub(crate) async fn begin_maintenance(
     ctx: &Context,
+    manager: Option<&dyn ClusterManager>,
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
     let found = select_machines(ctx, machines).await?;
@@ -100,6 +103,7 @@ pub(crate) async fn begin_maintenance(
     let ids = found.iter().map(|machine| machine.system_id.clone());
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
     update_tag(ctx, tag, MAINTENANCE_COMMENT, &options).await?;
+    set_holds(manager, &found, true).await;
     let interrupted = list_machines_in_unfinished_maintenance_setup(ctx, &found).await?;
     let free = found
         .iter()
@@ -114,11 +118,14 @@ pub(crate) async fn begin_maintenance(
 
 pub(crate) async fn end_maintenance(
     ctx: &Context,
+    manager: Option<&dyn ClusterManager>,
     machines: &MachineSet,
 ) -> Result<Vec<String>, Error> {
     let ctx = &admit_maintenance(ctx)?;
     let tag = &ctx.policy.maintenance_tag;
     let mut found = select_machines(ctx, machines).await?;
+    // A hold outlasts the tag if maintenance mode was ended without access to the management cluster.
+    set_holds(manager, &found, false).await;
     found.retain(|machine| machine.is_in_maintenance);
 
     // Remove the tag last, so that a repeated call finds the machines after an interruption.

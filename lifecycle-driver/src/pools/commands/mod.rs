@@ -5,6 +5,7 @@ pub(crate) mod adoption;
 pub(crate) mod apply;
 pub(crate) mod delete;
 pub(crate) mod describe;
+mod maintenance_holds;
 pub(crate) mod outage;
 pub(crate) mod preflight;
 pub(crate) mod preview;

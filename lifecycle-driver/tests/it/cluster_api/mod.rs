@@ -1,8 +1,11 @@
 //! Clusters that Cluster API manages.
 
+mod addons;
 mod concurrent_changes;
 mod drain_rules;
+mod edit_effects;
 mod kubeconfig;
+mod maintenance;
 mod manifests;
 mod name_collisions;
 mod real_controllers;

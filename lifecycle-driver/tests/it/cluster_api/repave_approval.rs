@@ -33,7 +33,7 @@ async fn machine_replacement_requires_approval() {
     let text = preview.to_string();
     let (heading, changes) = text.split_once('\n').unwrap();
     assert!(
-        heading.starts_with("Cluster edge (Cluster API; MAAS "),
+        heading.starts_with("Cluster edge (Cluster API, namespace lab; MAAS "),
         "{text}"
     );
     insta::assert_snapshot!("replacement_plan", changes);

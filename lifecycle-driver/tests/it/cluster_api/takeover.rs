@@ -193,3 +193,40 @@ async fn pool_moves_to_a_zone_with_its_own_templates() {
     let kubeadm = &moved["spec"]["template"]["spec"]["bootstrap"]["configRef"]["name"];
     assert_eq!(kubeadm, "edge-workers-own");
 }
+
+#[tokio::test]
+async fn zone_of_an_imported_template_does_not_override_the_document() {
+    for zones in [&["zone-b"][..], &["zone-a", "zone-b"]] {
+        let management = start_foreign_cluster("edge-control-plane").await;
+        let driver = &management.driver;
+        for ((kind, name), object) in &mut management.objects.lock().unwrap().all {
+            match kind.as_str() {
+                _ if !name.starts_with("edge-workers") => {}
+                "MaasMachineTemplate" => {
+                    object["spec"]["template"]["spec"]["failureDomain"] = "zone-a".into();
+                }
+                "MaasMachine" => object["spec"]["failureDomain"] = "zone-a".into(),
+                _ => {}
+            }
+        }
+        let mut document = driver.describe("edge").await.unwrap();
+        assert!(!driver.preview(&document).await.unwrap().has_work());
+        let approved = ApplyOptions::new().approve_repave(true);
+        document.workers[0].size += 1;
+        driver.apply(&document, &approved).await.unwrap();
+
+        document.workers[0].machines.availability_zones =
+            zones.iter().map(ToString::to_string).collect();
+        for _ in 0..2 {
+            let applied = driver.apply(&document, &approved).await.unwrap();
+            let used: std::collections::BTreeSet<_> = applied
+                .look
+                .pool("workers")
+                .filter_map(|node| node.zone.as_deref())
+                .collect();
+            assert_eq!(Vec::from_iter(used), zones);
+            assert!(!driver.preview(&document).await.unwrap().has_work());
+            document.workers[0].machines.min_cpu -= 1;
+        }
+    }
+}

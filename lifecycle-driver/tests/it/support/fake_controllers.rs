@@ -6,6 +6,8 @@
 
 use std::collections::BTreeSet;
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
 use super::fake_management_cluster::{
@@ -62,6 +64,9 @@ impl Objects {
             while !self.is_gradual && self.step(&owner) {}
         }
         self.remove_orphans();
+        if !self.ignores_addons {
+            self.bind_addons();
+        }
         self.update_status();
     }
 
@@ -71,6 +76,56 @@ impl Objects {
             self.step(&owner);
         }
         self.update_status();
+    }
+
+    fn bind_addons(&mut self) {
+        let sets = self
+            .all
+            .values()
+            .filter(|object| object["kind"] == "ClusterResourceSet");
+        for set in sets.cloned().collect::<Vec<_>>() {
+            let results = set["spec"]["resources"].as_array().unwrap().iter().filter_map(|reference| {
+    let key = ["/kind", "/name"].map(|field| string_at(reference, field).to_owned());
+    let part = self.all.get(&key.into())?;
+    let mut text = part["data"].as_object()?.values().next()?.as_str()?.to_owned();
+    if part["kind"] == "Secret" { text = String::from_utf8(STANDARD.decode(text).unwrap()).unwrap(); }
+    let hash = format!("{:?}", ring::digest::digest(&ring::digest::SHA256, text.as_bytes())).to_lowercase();
+    let is_applied = self.rejected_addon_text.is_none_or(|rejected| !text.contains(rejected));
+    Some(json!({"kind": part["kind"], "name": name_of(part), "hash": hash, "applied": is_applied}))
+  });
+            let cluster = string_at(
+                &set,
+                "/spec/clusterSelector/matchLabels/palette-maas~1cluster",
+            );
+            let binding = json!({
+                          "kind": "ClusterResourceSetBinding",
+                          "metadata": {"name": cluster},
+                          "spec": {"bindings": [{"clusterResourceSetName": name_of(&set), "resources": Vec::from_iter(results)}]},
+            });
+            self.all.insert(object_key(&binding), binding);
+        }
+    }
+
+    /// The provider prefers the template's zone to the Machine's.
+    fn zone_of_new_machine(&self, owner: &Value, template: &str) -> Option<Value> {
+        const ZONE: &str = "/spec/template/spec/failureDomain";
+        let field = |kind: &str, name: &str, pointer| {
+            self.all
+                .get(&(kind.to_owned(), name.to_owned()))?
+                .pointer(pointer)
+        };
+        let of_owner = if owner["kind"] == "KubeadmControlPlane" {
+            field(
+                "MaasCluster",
+                string_at(owner, CLUSTER_NAME),
+                "/spec/failureDomains/0",
+            )
+        } else {
+            owner.pointer(ZONE)
+        };
+        field("MaasMachineTemplate", template, ZONE)
+            .or(of_owner)
+            .cloned()
     }
 
     fn owners(&self) -> Vec<Value> {
@@ -191,6 +246,9 @@ impl Objects {
                 |machine: &&Value| machine["metadata"]["annotations"][MADE_FROM] == *made_from;
             for machine in &machines {
                 self.set_condition(name_of(machine), "UpToDate", is_current(&machine));
+                // Labels propagate in place.
+                self.all.get_mut(&object_key(machine)).unwrap()["metadata"]["labels"]["palette-maas/pool"] =
+                    owner["metadata"]["labels"]["palette-maas/pool"].clone();
             }
 
             if owner["kind"] == "KubeadmControlPlane" {
@@ -229,6 +287,7 @@ impl Objects {
                 json!({MADE_FROM: made_from, "cluster.x-k8s.io/cloned-from-name": template});
             let metadata = &mut machine["metadata"];
             metadata["name"] = name.clone().into();
+            metadata["namespace"] = "lab".into();
             metadata["uid"] = format!("{kind}-{}", self.count).into();
             metadata["creationTimestamp"] = CREATED_AT.into();
             metadata["annotations"] = annotations;
@@ -251,6 +310,9 @@ impl Objects {
                 machine["status"]["nodeRef"]["name"] = host.clone().into();
             } else {
                 spec["systemID"] = id.clone().into();
+                if let Some(zone) = self.zone_of_new_machine(owner, template) {
+                    spec["failureDomain"] = zone;
+                }
                 machine["status"]["hostname"] = host.clone().into();
             }
             self.all.insert((kind.to_owned(), name.clone()), machine);

@@ -36,6 +36,11 @@ pub(crate) struct Objects {
     /// The status with which listing drain rules fails: 403, or 404 if the kind does not exist.
     pub(crate) drain_rule_error: Option<u16>,
     pub(crate) is_down: bool,
+    /// The workload cluster rejects the add-ons that contain this text.
+    pub(crate) rejected_addon_text: Option<&'static str>,
+    /// Whether the controller of the add-ons is stopped.
+    pub(crate) ignores_addons: bool,
+    pub(crate) forbidden_kind: Option<&'static str>,
     /// The last server-side apply of each object. Fields that the next apply omits are removed.
     applied: BTreeMap<(String, String), Value>,
     /// System IDs and hostnames of the machines that have not been used yet.
@@ -142,6 +147,12 @@ impl Objects {
             object["metadata"]["managedFields"] = json!([{"manager": "palette-maas"}]);
         }
         merge_patch(&mut object, change);
+        if let Some(Value::Object(texts)) = object.as_object_mut().unwrap().remove("stringData") {
+            let encoded = texts
+                .into_iter()
+                .map(|(key, text)| (key, STANDARD.encode(text.as_str().unwrap())));
+            object["data"] = encoded.collect();
+        }
         default_replicas(&mut object, self.all.get(key));
         object
     }
@@ -180,9 +191,10 @@ impl Objects {
 struct Responder(Arc<Mutex<Objects>>, SimClock);
 
 /// The supported kinds. Paths use the lowercase plural, such as `maasmachinetemplates`.
-const KINDS: [&str; 14] = [
+const KINDS: [&str; 15] = [
     "Cluster",
     "ClusterResourceSet",
+    "ClusterResourceSetBinding",
     "ConfigMap",
     "KubeadmConfigTemplate",
     "KubeadmControlPlane",
@@ -257,6 +269,9 @@ impl Responder {
             .filter(|_| *kind == "MachineDrainRule")
         {
             return error_response(code);
+        }
+        if objects.forbidden_kind == Some(kind) {
+            return error_response(403);
         }
         let query: BTreeMap<_, _> = request.url.query_pairs().into_owned().collect();
         let Some(name) = name.first() else {

@@ -3,5 +3,6 @@
 mod drain;
 mod guarantees;
 mod lifecycle;
+mod outcomes;
 mod repair;
 mod zones;

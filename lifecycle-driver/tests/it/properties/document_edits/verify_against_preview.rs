@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::EditEffect;
 use lifecycle_core::spec::{ClusterDocument, Field, Replaces};
 use lifecycle_driver::{
     APPROVAL_NEEDED, AppliedCluster, ApplyOptions, Change, ClusterPreview, Status,
@@ -91,6 +92,10 @@ pub(crate) async fn verify_edit<B: BackEnd>(
     check_equal("changes", &applied.changes, &preview.changes)?;
     if wanted.name == B::CLUSTER {
         check_replaced_nodes(&preview, &before, &applied)?;
+        if B::MANAGED_BY == ManagedBy::ClusterApi {
+            check_stated_effect(edit, &preview)?;
+            check_nodes_match_document(wanted, &applied)?;
+        }
     }
     if preview.changes.is_empty() && !preview.is_new {
         check_equal("requests for nothing", &back_end.write_count(), &0)
@@ -245,4 +250,73 @@ fn check_replaced_nodes(
     check_equal("announced nodes that did not exist", &has_unknown, &false)?;
     let is_replacing = applied.changes.iter().any(Change::replaces_nodes);
     check_equal("nodes are replaced", &is_replacing, &!announced.is_empty())
+}
+
+/// Checks a feasible plan against the effect that the table states for Cluster API.
+fn check_stated_effect(edit: &Edit, preview: &ClusterPreview) -> Result<(), String> {
+    // The statement is about an edit of one field.
+    let harmless = usize::from(edit.has_harmless_edit);
+    if edit.change.as_object().unwrap().len() > 1 + harmless {
+        return Ok(());
+    }
+
+    let fields = preview.changes.iter().map(|change| match change {
+        Change::Settings { fields, .. } => fields.len(),
+        _ => 1,
+    });
+    let has_changes = fields.sum::<usize>() > harmless;
+    let effect = Field::of_cluster(edit.field)
+        .unwrap()
+        .effect(ManagedBy::ClusterApi);
+    let is_right = match effect {
+        EditEffect::NoEffect(_) | EditEffect::Refused(_) => !has_changes,
+        EditEffect::FutureNodes(_) => {
+            preview.replaces.is_empty()
+                && has_changes == preview.to_string().contains("only future nodes")
+        }
+        EditEffect::InPlace => preview.replaces.is_empty(),
+        // `check_preview_against_table` has required the replacement.
+        _ => true,
+    };
+    is_right
+        .then_some(())
+        .ok_or_else(|| format!("the table says {effect:?}: {preview}"))
+}
+
+/// Each pool has its size, and each node is in one of its pool's zones or is named in a warning.
+fn check_nodes_match_document(
+    wanted: &ClusterDocument,
+    applied: &AppliedCluster,
+) -> Result<(), String> {
+    let control_plane = &wanted.control_plane;
+    let workers = wanted.workers.iter().map(|pool| {
+        (
+            &pool.name,
+            &pool.machines,
+            pool.bounds().unwrap_or((pool.size, pool.size)),
+        )
+    });
+
+    for (name, machines, (least, most)) in workers.chain([(
+        &control_plane.name,
+        &control_plane.machines,
+        (control_plane.size, control_plane.size),
+    )]) {
+        let size = u32::try_from(applied.look.pool(name).count()).unwrap();
+        check_equal(&format!("nodes of {name}"), &size, &size.clamp(least, most))?;
+
+        let zones = &machines.availability_zones;
+        for node in applied.look.pool(name) {
+            let is_named = applied.warnings.iter().any(|warning| {
+                warning.message.contains("outside") && warning.message.contains(&node.name)
+            });
+            let is_outside = !zones.is_empty() && !zones.contains(node.zone.as_ref().unwrap());
+            check_equal(
+                &format!("warning about the zone of {}", node.name),
+                &is_named,
+                &is_outside,
+            )?;
+        }
+    }
+    Ok(())
 }
