@@ -7,10 +7,11 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { test } from 'node:test';
 
-import { maas, palette, PaletteMaasError, testbed } from 'palette-maas';
+import { ANY, maas, palette, PaletteMaasError, Secret, testbed } from 'palette-maas';
+import { PoolDriver } from 'palette-maas/pools';
 import ts from 'typescript';
 
-import { toSnakeCase } from './driver-methods.mjs';
+import { table, toSnakeCase } from './driver-methods.mjs';
 
 const APIS = { maas, palette };
 const UID = '0123456789abcdef01234567';
@@ -184,4 +185,87 @@ test('every filter rejects null and undefined', async (t) => {
   }
   assert.ok(count > 450);
   assert.deepEqual(wrong, []);
+});
+
+test('every filter treats ANY as omitted', async (t) => {
+  const requests = [];
+  const run = await serve(t, (response) => {
+    requests.push([response.req.url, response.req.headers['content-length']]);
+    deny(response);
+  });
+  const filtered = calls.filter(({ parameters }) => parameters.at(-1)?.name === 'filter');
+  assert.ok(filtered.length > 35);
+  for (const call of filtered) {
+    await run(call, {});
+    const omitted = requests.splice(0);
+    const names = alternatives(typeOf(call.parameters.at(-1))).flatMap((type) => type.getProperties()).map(({ name }) => toSnakeCase(name));
+    const filters = names.filter((name) => !['signal', 'timeout_ms', 'extra'].includes(name));
+    const error = await run(call, Object.fromEntries(filters.map((name) => [name, ANY])));
+    assert.deepEqual([error.code, requests.splice(0)], ['FORBIDDEN', omitted], `${call.name}: ${error}`);
+  }
+});
+
+test('an operation keeps its latest 10,000 events', async (t) => {
+  const bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
+  t.after(() => bed.stop());
+  // A real operation takes too long to emit that many events, so more are inserted before its first event.
+  const { prototype } = createRequire(declarationsOf('maas'))('./native.js').CallHandle;
+  const { takeTold } = prototype;
+  const inserted = Array.from({ length: 10_000 }, (_, index) => JSON.stringify({ event: [{ kind: 'step', index }, null] }));
+  t.mock.method(prototype, 'takeTold', function () { return [...inserted.splice(0), ...takeTold.call(this)]; });
+
+  const operation = PoolDriver.fromEnv().apply(table.documents.pools);
+  await operation;
+  const indexes = [];
+  for await (const { index } of operation) indexes.push(index);
+  const ownEvents = indexes.filter((index) => index === undefined).length;
+  assert.ok(ownEvents > 3);
+  assert.deepEqual([indexes.length, indexes[0]], [10_000, ownEvents]);
+});
+
+test('every wait counts its timeout and its delays in milliseconds', async (t) => {
+  const run = await serve(t, (response) => response.writeHead(503).end('unavailable'));
+  const waits = calls.filter(({ name }) => /\.wait\w*$/.test(name));
+  assert.ok(waits.length > 15);
+  const wrong = [];
+  for (const call of waits) {
+    const polls = [];
+    await run(call, {}, { timeoutMs: 10_000, minDelayMs: 4000, maxDelayMs: 4000, onProgress: (it) => polls.push(it.elapsed_ms) });
+    // The delays have jitter.
+    if (!(polls[1] >= 2000 && polls[1] <= 6000 && Math.round(polls.at(-1) / 1000) === 10)) wrong.push(`${call.name}: ${polls}`);
+  }
+  assert.deepEqual(wrong, []);
+});
+
+/** Yields each object in a response. */
+function* listObjects(value) {
+  if (typeof value !== 'object' || value === null) return;
+  if (!Array.isArray(value)) yield value;
+  for (const inner of Object.values(value)) yield* listObjects(inner);
+}
+
+test('every response is a plain object whose accessors are not enumerable', async (t) => {
+  const item = { id: 3, system_id: 'p77gwg', name: 'lab', uid: UID, metadata: { uid: UID, name: 'lab' } };
+  let body;
+  const run = await serve(t, (response) => response.setHeader('content-type', 'application/json').end(JSON.stringify(body)));
+  const checked = new Set();
+  let accessors = 0;
+  // `call` returns a `Response`.
+  for (const call of sendingCalls.filter(({ name, result }) => result !== 'Endless' && !/\.(wait\w*|call)$/.test(name))) {
+    // A call that can decode neither body is skipped.
+    for (body of [{ ...item, items: [item] }, [item]]) {
+      const response = await run(call, {}, { timeoutMs: 60_000 });
+      if (response instanceof PaletteMaasError) continue;
+
+      for (const object of [...listObjects(response)].filter((it) => !(it instanceof Secret || it instanceof Uint8Array))) {
+        const getters = Object.values(Object.getOwnPropertyDescriptors(object)).filter((it) => it.get);
+        assert.equal(Object.getPrototypeOf(object), Object.prototype, call.name);
+        assert.ok(getters.every((it) => !it.enumerable), call.name);
+        accessors += getters.length;
+        checked.add(call);
+      }
+      break;
+    }
+  }
+  assert.ok(checked.size > 350 && accessors > 300, `${checked.size} calls, ${accessors} accessors`);
 });

@@ -3,6 +3,8 @@
 import json
 import os
 import re
+import select
+import signal
 import subprocess
 import sys
 from collections.abc import Mapping
@@ -10,9 +12,12 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
-from test_claims_calls import find_models, hints, list_calls, parameters, parts, sample, serve
+from driver_methods import DOCUMENTS
+from test_claims_calls import ROOT, find_models, hints, list_calls, parameters, parts, sample, serve
 
-from palette_maas import Secret
+from palette_maas import ANY, Secret, maas, testbed
+from palette_maas.driver import Driver
+from palette_maas.pools import PoolDriver
 
 # Starting Python takes several times as long as a command, so one process forks for each command.
 RUNNER = """
@@ -181,3 +186,130 @@ def test_every_each_command_continues_after_a_failure_and_exits_with_status_1(ru
         writes = [path for method, path, _ in server.take_requests() if method != "GET"]
         assert (result.returncode, len(writes), len(json.loads(result.stdout))) == (1, 2, 2), result
         assert all(machine in result.stderr for machine in machines), result
+
+
+def test_every_resource_reads_options_from_a_file(run, server):
+    cases = {}
+    for call in list_calls():
+        has_filters = any(it.default is ANY for it in parameters(call.function).values())
+        if has_filters or call.polls or call.function.__name__ == "call":
+            continue
+        for name, it in parameters(call.function).items():
+            hint = hints(call.function)[name]
+            is_option = it.kind is it.KEYWORD_ONLY and name not in {*SDK_ONLY, *call.arguments}
+            # One option for each resource keeps the test short. The sample is not a valid `stop_mode`.
+            if is_option and name != "stop_mode" and parts(hint)[1:2] in ([str], [int]):
+                cases.setdefault((call.api, call.resource), (call, name, sample(name, hint)))
+    assert len(cases) > 50
+
+    wrong = []
+    for call, name, value in cases.values():
+        run(*command_line(call, **{name: [spell(call, name, value)]}))
+        expected = server.take_requests()
+        write("options.yaml", f"{name}: {json.dumps(value)}")
+        result = run(*command_line(call), "-f", "options.yaml")
+        if server.take_requests() != expected or not expected:
+            wrong.append((call.name, name, result.stderr))
+    assert wrong == []
+
+
+def test_every_vlan_argument_takes_a_name_a_tag_or_an_id(run, server):
+    vlan = {"id": 5002, "vid": 10, "name": "storage", "fabric": "lab", "fabric_id": 3}
+    lists = {"fabrics": [{"id": 3, "name": "lab", "vlans": [vlan]}], "vlans": [vlan]}
+
+    def respond(method, path):
+        if method == "GET":
+            return 200, lists.get(
+                path.split("/")[-2], {"id": 3, "system_id": "p77gwg", "name": "eth0", "type": "physical"}
+            )
+        # MAAS takes only an ID in a form.
+        field = re.search(r"(\w*vlan)=10\b", server.requests[-1][2])
+        return (
+            (400, {field[1]: ["Select a valid choice. That choice is not one of the available choices."]})
+            if field
+            else (403, "denied")
+        )
+
+    server.respond = respond
+    arguments = [
+        (call, name)
+        for call in list_calls()
+        for name in parameters(call.function)
+        if maas.Vlan in find_models(hints(call.function)[name])
+    ]
+    assert len(arguments) > 10
+    wrong = []
+    for call, name in arguments:
+        # After a fabric, a number is always a VLAN tag.
+        ids = [] if (call.resource, name) == ("vlans", "vlan") else ["5002"]
+        for spelling in ["storage", "10", "lab/10", *ids]:
+            run(*command_line(call, **{name: [spelling]}))
+            _, path, body = server.take_requests()[-1]
+            if not path.endswith("/fabrics/3/vlans/10/") and "5002" not in body:
+                wrong.append((call.name, name, spelling, path, body))
+    assert wrong == []
+
+
+def natural_order(text):
+    return re.sub(r"\d+", lambda number: number[0].zfill(20), text.lower())
+
+
+def test_every_list_can_be_sorted_and_printed_as_yaml_or_selected_fields(run, bed):
+    calls = [call for call in list_calls() if call.name.endswith(".list") and not call.keys and not call.arguments]
+    count = 0
+    with testbed.environment(bed):
+        for call in calls:
+            # The simulator lacks some lists, and others are empty.
+            objects = json.loads(run(*command(call), "-o", "json").stdout or "[]")
+            if not objects or not isinstance(objects[0], dict):
+                continue
+            prefix = ".metadata" if "metadata" in objects[0] else ""
+            rows = [it.get("metadata", it) for it in objects]
+            field = next(
+                name
+                for name in ["id", "name", "system_id", *rows[0]]
+                if all(row.get(name) not in (None, "") for row in rows)
+            )
+            path, values = f"{prefix}.{field}", [str(row[field]) for row in rows]
+
+            text = run(*command(call), "-o", "yaml").stdout
+            assert re.findall(r"(?m)^[- ] (\w+):", text) == [name for it in objects for name in it], call.name
+            assert run(*command(call), "-o", f"jsonpath={{{path}}}").stdout.splitlines() == values, call.name
+            table = run(*command(call), "-o", f"custom-columns=VALUE:{path}", f"--sort-by=-{path[1:]}").stdout
+            assert table.splitlines() == ["VALUE", *sorted(values, key=natural_order, reverse=True)], call.name
+            count += 1
+    assert count > 20
+
+
+def list_watches():
+    """Returns the watches that change nothing. `apply` and `repair` have no `-w`."""
+    page = (ROOT / "docs/reference/cli.md").read_text(encoding="utf-8")
+    sections = re.split(r"(?m)^#+ palette-maas ", page)
+    watches = [[*text.splitlines()[0].split(), "--watch"] for text in sections if "`-w, --watch`" in text]
+    for call in list_calls():
+        if call.function.__name__.startswith(("watch", "follow")):
+            watches.append([*command(call), *(DOCUMENTS["cluster"]["name"] for _ in call.keys)])
+    assert len(watches) >= 5
+    return watches
+
+
+def test_every_watch_prints_json_lines_and_ends_on_ctrl_c_or_a_closed_pipe(bed):
+    with testbed.environment(bed):
+        Driver.from_env(maas_api_key=bed.maas_api_key).apply(DOCUMENTS["cluster"]).result()
+        PoolDriver.from_env().apply(DOCUMENTS["pools"]).result()
+        for words in list_watches():
+            for is_interrupted in (True, False):
+                with subprocess.Popen(
+                    [sys.executable, "-m", "palette_maas", *words, "-o", "json"], stdout=subprocess.PIPE
+                ) as watch:
+                    try:
+                        assert select.select([watch.stdout], [], [], 60)[0], words
+                        assert isinstance(json.loads(watch.stdout.readline()), dict), words
+                        if is_interrupted:
+                            watch.send_signal(signal.SIGINT)
+                            watch.communicate(timeout=60)
+                        else:
+                            watch.stdout.close()
+                        assert watch.wait(60) in ((0, 130) if is_interrupted else (0,)), words
+                    finally:
+                        watch.kill()
