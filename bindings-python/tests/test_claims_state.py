@@ -7,7 +7,7 @@ from unittest import mock
 from urllib.parse import parse_qs, urlsplit
 
 import pytest
-from test_claims_calls import code_of, connect, list_calls, list_options, serve
+from test_claims_calls import UID, code_of, connect, list_calls, list_options, serve
 
 from palette_maas import ANY, Error, lifecycle, testbed
 
@@ -107,4 +107,39 @@ def test_every_invalid_planning_argument_is_named(plan, required, value):
         except Error as error:
             if not re.search(rf"`{name}\b", str(error)):
                 wrong.append((name, str(error)))
+    assert wrong == []
+
+
+# The arguments whose samples the simulator rejects.
+CREATION_ARGUMENTS = {
+    "maas.devices.create": {"mac_addresses": ["52:54:00:12:34:56"]},
+    "maas.package_repositories.create": {"url": "http://archive.example/ubuntu"},
+    "maas.subnets.create": {"cidr": "192.0.2.0/24"},
+}
+
+
+def test_leftovers_lists_every_created_object(bed):
+    calls = [call for call in list_calls() if call.name.endswith(".create") and not call.keys]
+    is_listed = {}
+    with testbed.environment(bed):
+        clients = connect(bed)
+        for call in calls:
+            before = len(bed.leftovers())
+            # Some objects need another object, or a later MAAS version.
+            if not isinstance(call.run(clients, **CREATION_ARGUMENTS.get(call.name, {})), Error):
+                is_listed[call.name] = len(bed.leftovers()) > before
+    assert len(is_listed) > 20
+    assert [name for name in is_listed if not is_listed[name]] == ["maas.api_keys.create"]
+
+
+def test_every_get_rejects_a_name_in_the_form_of_an_id_and_gives_the_id(server, bed):
+    clients = connect(bed)
+    names = {3: "99", UID: "f" * 24}
+    gets = [(call, key, names[value]) for call, key, value in list_gets() if value in names]
+    assert len(gets) > 45
+    wrong = []
+    for call, key, name in gets:
+        result = get_by_name(server, clients, call, key, name, matches=1)
+        if code_of(result) != "INVALID_INPUT" or "700" not in str(result):
+            wrong.append((call.name, result))
     assert wrong == []

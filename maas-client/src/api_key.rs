@@ -189,6 +189,8 @@ impl ApiKeys {
     async fn read_all(&self) -> Result<Vec<BTreeMap<String, String>>, Error>;
 
     /// Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
+    ///
+    /// `name` labels the key.
     pub async fn create(&self, name: Option<&str>) -> Result<Secret, Error> {
         let token = self.make(name).await?;
         format_api_key(&token).ok_or_else(|| {

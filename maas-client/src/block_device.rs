@@ -221,6 +221,8 @@ impl BlockDevices {
 
     /// Mounts the filesystem at `mount_point`, with optional mount options.
     ///
+    /// `mount_options` are options for `mount`, such as `noatime`.
+    ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no filesystem or the mount point is already in use.
     #[post("nodes/{system_id}/blockdevices/{device}/", op = "mount", owner)]

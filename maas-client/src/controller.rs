@@ -242,6 +242,8 @@ impl RackControllers {
 
     /// Overrides failed hardware tests so that the controller can be used.
     ///
+    /// `comment` is added to the event log.
+    ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) if no test has failed.
     #[post(
@@ -256,6 +258,8 @@ impl RackControllers {
     ) -> Result<Controller, Error>;
 
     /// Aborts the hardware tests that are running on a rack controller.
+    ///
+    /// `comment` is added to the event log.
     #[post("rackcontrollers/{system_id}/", op = "abort", administrator)]
     pub async fn abort(
         &self,
@@ -294,6 +298,8 @@ impl RackControllers {
     pub async fn power_types(&self) -> Result<List<PowerType>, Error>;
 
     /// Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
+    ///
+    /// `system_ids` limits the result to these nodes.
     #[get("rackcontrollers/", op = "power_parameters", administrator)]
     pub async fn all_power_parameters(
         &self,
@@ -341,6 +347,8 @@ impl RegionControllers {
 
     /// Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
     /// existed.
+    ///
+    /// With `force`, MAAS also deletes a VM host on the controller.
     #[delete("regioncontrollers/{system_id}/", administrator)]
     pub async fn delete(
         &self,

@@ -39,6 +39,8 @@ pub struct ConnectedMac {
 #[calls(networks, noun = "network")]
 impl Networks {
     /// Lists all networks, or only those that the given nodes are connected to.
+    ///
+    /// `nodes` limits the result to the networks of these nodes.
     #[get("networks/")]
     pub async fn list(
         &self,

@@ -148,6 +148,8 @@ impl Partitions {
 
     /// Mounts the filesystem at `mount_point`, with optional mount options.
     ///
+    /// `mount_options` are options for `mount`, such as `noatime`.
+    ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest) if there is no filesystem or the mount point is already in use.
     #[post(

@@ -246,6 +246,8 @@ impl Scripts {
     pub async fn delete(&self, #[of(Script)] script: &str) -> Result<bool, Error>;
 
     /// Downloads the content of a script or of one of its revisions.
+    ///
+    /// `revision` selects an earlier revision.
     #[get("scripts/{script}", op = "download")]
     pub async fn download(
         &self,

@@ -36,6 +36,14 @@ pub struct UploadOptions {
     /// The base image that provides the kernel, such as `ubuntu/jammy`.
     #[since("3.1")]
     pub base_image: Option<String>,
+    /// The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded.
+    pub sha256: Option<String>,
+}
+
+impl UploadOptions {
+    /// The size of each request of an upload.
+    #[doc(hidden)]
+    pub const PART_BYTES: usize = CHUNK_BYTES;
 }
 
 /// MAAS keeps the first base image of a name, and content that it already has is not uploaded again.
@@ -218,6 +226,18 @@ impl BootResources {
         options: &UploadOptions,
     ) -> Result<BootResource, Error> {
         let (sha256, size) = sha256_and_size(&mut content)?;
+        if options
+            .sha256
+            .as_ref()
+            .is_some_and(|expected| !expected.eq_ignore_ascii_case(&sha256))
+        {
+            return Err(Error::invalid_input(format!(
+                "`sha256` differs from the image's checksum, {sha256}"
+            ))
+            .with_hint("check that the file is complete, or correct `sha256`")
+            .with_operation("boot_resource.upload"));
+        }
+
         let image = match self.find_uploaded(name, architecture, &sha256).await? {
             Some(image) => image,
             None => {

@@ -52,7 +52,7 @@ impl ClusterSummary {
 
     /// Returns the attached cluster profiles.
     pub fn profiles(&self) -> &[ProfileSummary] {
-        &self.spec.profiles
+        listed_profiles(&self.spec.profiles, self.spec.profile.as_slice())
     }
 
     /// Returns the packs of all attached profiles.
@@ -87,7 +87,7 @@ impl ClusterOverview {
 
     /// Returns the attached cluster profiles.
     pub fn profiles(&self) -> &[ProfileSummary] {
-        &self.spec.profiles
+        listed_profiles(&self.spec.profiles, self.spec.profile.as_slice())
     }
 
     /// Returns the packs of all attached profiles.
@@ -292,6 +292,14 @@ fn creation_time(metadata: &Reference) -> Option<Timestamp> {
         .as_str()?
         .parse()
         .ok()
+}
+
+/// A search can leave the list of profiles empty, and report only the infrastructure profile.
+fn listed_profiles<'a>(
+    all: &'a [ProfileSummary],
+    infrastructure: &'a [ProfileSummary],
+) -> &'a [ProfileSummary] {
+    if all.is_empty() { infrastructure } else { all }
 }
 
 fn profile_packs(spec: &ClusterProfileSpec) -> &[Pack] {

@@ -78,6 +78,8 @@ pub struct AlertOptions {
 impl Projects {
     /// Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
     ///
+    /// To keep a value, read it with [`Projects::get`], and pass it back with your edits.
+    ///
     /// `component` is the subject of the alert, such as `ClusterHealth`.
     ///
     /// Calls `PUT /v1/projects/{uid}/alerts/{component}`.

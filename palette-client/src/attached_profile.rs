@@ -198,6 +198,8 @@ impl ClusterHandle {
 
     /// Replaces all profiles on the cluster. Profiles that are not listed are detached.
     ///
+    /// To keep a value, read it with [`ClusterHandle::profiles`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/spectroclusters/{uid}/profiles`.
     ///
     /// # Errors

@@ -267,7 +267,9 @@ impl ClusterHandle {
         #[wire("backupRequestUid")] request: Option<&str>,
     ) -> Result<Backups, Error>;
 
-    /// Sets the schedule and content of the cluster's backups.
+    /// Replaces the cluster's whole backup policy: its schedule and its content.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::backups`], and pass it back with your edits.
     pub async fn set_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error> {
         match self.update_backup_policy(policy).await {
             Err(error) if is_palette_not_found(&error) => {

@@ -181,6 +181,8 @@ impl BackupLocations {
 
     /// Replaces the settings of an AWS S3 backup location.
     ///
+    /// To keep a value, read it with [`BackupLocations::s3`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/users/assets/locations/s3/{uid}`.
     #[put("/v1/users/assets/locations/s3/{uid}")]
     pub async fn update_s3(
@@ -190,6 +192,8 @@ impl BackupLocations {
     ) -> Result<(), Error>;
 
     /// Replaces the settings of a MinIO backup location.
+    ///
+    /// To keep a value, read it with [`BackupLocations::minio`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/assets/locations/minio/{uid}`.
     #[put("/v1/users/assets/locations/minio/{uid}")]

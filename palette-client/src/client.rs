@@ -879,6 +879,11 @@ struct PaletteService {
 
 #[async_trait]
 impl Service for PaletteService {
+    // The default retries then take at least 11 seconds. The strictest limit is one profile export in ten seconds.
+    fn rate_limit_backoff(&self) -> u32 {
+        16
+    }
+
     async fn authorize(&self, request: &mut HttpRequest<Bytes>) -> Result<(), Error> {
         if let Some(limiter) = &self.rate_limiter {
             let path = request

@@ -279,6 +279,8 @@ impl CloudAccountHandle {
 
     /// Replaces the cloud account's settings.
     ///
+    /// To keep a value, read it with [`CloudAccountHandle::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/cloudaccounts/maas/{uid}`.
     #[put("/v1/cloudaccounts/maas/{uid}")]
     pub async fn update(&self, options: &CloudAccountOptions) -> Result<(), Error>;

@@ -141,6 +141,8 @@ impl CloudConfigHandle {
 
     /// Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
     ///
+    /// To keep a value, read it with [`CloudConfigHandle::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
     #[put("/v1/cloudconfigs/maas/{uid}/clusterConfig", body = "clusterConfig")]
     pub async fn update(&self, options: &MaasConfigOptions) -> Result<(), Error>;

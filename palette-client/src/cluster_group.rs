@@ -319,6 +319,8 @@ impl ClusterGroups {
 
     /// Replaces a cluster group's host clusters and virtual cluster settings.
     ///
+    /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
     #[put("/v1/clustergroups/{uid}/hostCluster")]
     pub async fn update(
@@ -329,6 +331,8 @@ impl ClusterGroups {
 
     /// Replaces a group's name, labels and annotations.
     ///
+    /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/clustergroups/{uid}/meta`.
     #[put("/v1/clustergroups/{uid}/meta")]
     pub async fn update_metadata(
@@ -338,6 +342,8 @@ impl ClusterGroups {
     ) -> Result<(), Error>;
 
     /// Replaces the profiles that are applied to a group's virtual clusters.
+    ///
+    /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clustergroups/{uid}/profiles`.
     #[put("/v1/clustergroups/{uid}/profiles")]

@@ -249,7 +249,7 @@ impl ClusterProfileOptions {
     }
 }
 
-/// Warns about a version that is not semantic, which Palette 4.10 and later reject.
+/// Warns about a version that is not semantic, which Palette 4.10 and later may reject.
 fn warn_if_not_semver(
     args: &Map<String, Value>,
     _: &mut Map<String, Value>,
@@ -257,7 +257,7 @@ fn warn_if_not_semver(
     let version = args.get("version").and_then(Value::as_str);
     if let Some(version) = version.filter(|version| !is_semantic_version(version)) {
         warn(&format!(
-            "Palette 4.10 and later reject the version {version:?}; use a semantic version such as 1.2.0 or 1.2.0-rc.1"
+            "Palette 4.10 and later may reject the version {version:?}; use a semantic version such as 1.2.0 or 1.2.0-rc.1"
         ));
     }
     Ok(())
@@ -523,6 +523,8 @@ impl ClusterProfiles {
 
     /// Checks whether a name and version are available for a new profile.
     ///
+    /// `version` selects one version of the profile.
+    ///
     /// Calls `GET /v1/clusterprofiles/validate/name`.
     #[get("/v1/clusterprofiles/validate/name")]
     pub async fn validate_name(&self, name: &str, version: Option<&str>) -> Result<(), Error>;
@@ -562,6 +564,10 @@ impl ClusterProfiles {
 
     /// Imports a profile from a file and returns its UID. Use [`ClusterProfileHandle::export`] to create the file.
     ///
+    /// With `publish`, the imported profile is published.
+    ///
+    /// `format` is the format of the file.
+    ///
     /// Calls `POST /v1/clusterprofiles/import/file`.
     #[post("/v1/clusterprofiles/import/file", files, answer = "uid")]
     pub async fn import_file(
@@ -587,6 +593,8 @@ impl ClusterProfiles {
     ) -> Result<BulkDeletion, Error>;
 
     /// Finds a profile by exact name and, optionally, version. Without a version, returns any version of the profile.
+    ///
+    /// `version` selects one version of the profile.
     ///
     /// A list entry shows one version and references the others, so this call resolves the UID of the requested
     /// version.
@@ -653,11 +661,15 @@ impl ClusterProfileHandle {
     /// Replaces the profile's packs and version. Call [`ClusterProfileHandle::publish`] to make the changes available
     /// to clusters.
     ///
+    /// To keep a value, read it with [`ClusterProfileHandle::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/clusterprofiles/{uid}`.
     #[put("/v1/clusterprofiles/{uid}")]
     pub async fn update(&self, options: &UpdateClusterProfile) -> Result<(), Error>;
 
     /// Replaces the profile's name, labels, annotations and version.
+    ///
+    /// To keep a value, read it with [`ClusterProfileHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
     #[patch("/v1/clusterprofiles/{uid}/metadata")]
@@ -704,6 +716,8 @@ impl ClusterProfileHandle {
     async fn send_copy(&self, options: &CopyProfileOptions) -> Result<String, Error>;
 
     /// Exports the profile as a file for [`ClusterProfiles::import_file`]. Palette allows one export every 10 seconds.
+    ///
+    /// `format` is the format of the file.
     ///
     /// Calls `GET /v1/clusterprofiles/{uid}/export`.
     #[get("/v1/clusterprofiles/{uid}/export")]

@@ -303,8 +303,10 @@ impl Clusters {
 
 #[calls(noun = "cluster", part = "cluster_settings")]
 impl ClusterHandle {
-    /// Updates the cluster's name, labels and annotations. To change only tags or the description, use
+    /// Replaces the cluster's name, labels and annotations. To change only tags or the description, use
     /// [`ClusterHandle::set_tags`] or [`ClusterHandle::set_description`].
+    ///
+    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
     #[patch("/v1/spectroclusters/{uid}/metadata", body = "metadata", idempotent)]
@@ -338,7 +340,9 @@ impl ClusterHandle {
         #[wire("clusterMetaAttribute")] text: &str,
     ) -> Result<(), Error>;
 
-    /// Sets the geographic location of the cluster.
+    /// Replaces the geographic location of the cluster.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/location`.
     #[put("/v1/spectroclusters/{uid}/location", body = "location")]
@@ -350,7 +354,9 @@ impl ClusterHandle {
     #[patch("/v1/spectroclusters/{uid}/clusterConfig/timezone")]
     pub async fn set_timezone(&self, timezone: &str) -> Result<(), Error>;
 
-    /// Sets when the nodes get OS patches: on a schedule, at first boot, or once.
+    /// Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
     #[patch(
@@ -359,7 +365,9 @@ impl ClusterHandle {
     )]
     pub async fn set_os_patch_policy(&self, policy: &OsPatchPolicy) -> Result<(), Error>;
 
-    /// Sets whether the cluster hosts virtual clusters and how they are exposed.
+    /// Replaces the settings for hosting and exposing virtual clusters.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
     #[patch(

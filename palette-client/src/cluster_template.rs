@@ -394,6 +394,8 @@ impl ClusterTemplates {
 
     /// Replaces a template's name, labels and annotations.
     ///
+    /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
+    ///
     /// Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
     #[patch("/v1/clusterTemplates/{uid}/metadata")]
     pub async fn update_metadata(
@@ -404,6 +406,8 @@ impl ClusterTemplates {
 
     /// Replaces a template's maintenance policies.
     ///
+    /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
+    ///
     /// Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
     #[patch("/v1/clusterTemplates/{uid}/policies")]
     pub async fn replace_policies(
@@ -413,6 +417,8 @@ impl ClusterTemplates {
     ) -> Result<(), Error>;
 
     /// Replaces a template's profiles. Use [`ClusterTemplates::upgrade`] to roll out the change immediately.
+    ///
+    /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
     #[put("/v1/clusterTemplates/{uid}/profiles")]

@@ -109,6 +109,8 @@ impl DataSinks {
 
     /// Replaces the settings of the audit log's data sink.
     ///
+    /// To keep a value, read it with [`DataSinks::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
     #[put("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant)]
     pub async fn update(&self, options: &DataSinkOptions) -> Result<(), Error>;

@@ -168,6 +168,8 @@ impl EcrRegistries {
 
     /// Adds a registry and returns its UID.
     ///
+    /// With `skip_sync`, Palette does not synchronize the packs at creation.
+    ///
     /// Calls `POST /v1/registries/oci/ecr`.
     #[post("/v1/registries/oci/ecr", answer = "uid")]
     pub async fn create(
@@ -177,6 +179,8 @@ impl EcrRegistries {
     ) -> Result<String, Error>;
 
     /// Replaces a registry's settings.
+    ///
+    /// To keep a value, read it with [`EcrRegistries::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/registries/oci/{uid}/ecr`.
     #[put("/v1/registries/oci/{uid}/ecr")]

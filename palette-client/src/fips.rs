@@ -59,7 +59,9 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn fips(&self) -> Result<FipsSettings, Error>;
 
-    /// Sets which non-FIPS features the tenant allows.
+    /// Replaces the choice of non-FIPS features that the tenant allows.
+    ///
+    /// To keep a value, read it with [`TenantSettings::fips`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
     #[put("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]

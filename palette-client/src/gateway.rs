@@ -367,7 +367,9 @@ impl GatewayHandle {
     #[post("/v1/overlords/maas/{uid}/account", tenant, answer = "uid")]
     pub async fn create_account(&self, options: &GatewayAccountOptions) -> Result<String, Error>;
 
-    /// Updates the gateway's own cloud account.
+    /// Replaces the gateway's own cloud account.
+    ///
+    /// To keep a value, read it with [`CloudAccountHandle::get`](crate::CloudAccountHandle::get), and pass it back with your edits.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/account`.
     #[put("/v1/overlords/maas/{uid}/account", tenant)]
@@ -388,6 +390,8 @@ impl GatewayHandle {
 
     /// Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
     /// nodes.
+    ///
+    /// To keep a value, read it with [`CloudConfigHandle::get`](crate::CloudConfigHandle::get), and pass it back with your edits.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
     ///

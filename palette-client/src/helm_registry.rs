@@ -222,6 +222,8 @@ impl HelmRegistries {
 
     /// Replaces a registry's settings.
     ///
+    /// To keep a value, read it with [`HelmRegistries::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/registries/helm/{uid}`.
     #[put("/v1/registries/helm/{uid}")]
     pub async fn update(

@@ -127,6 +127,8 @@ impl IpPools {
 
     /// Replaces an IP pool.
     ///
+    /// To keep a value, read it with [`IpPools::list`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
     #[put("/v1/overlords/maas/{gateway_uid}/pools/{uid}", tenant)]
     pub async fn update(

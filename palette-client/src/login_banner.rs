@@ -52,6 +52,8 @@ impl TenantSettings {
 
     /// Replaces the login banner.
     ///
+    /// To keep a value, read it with [`TenantSettings::login_banner`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
     #[put("/v1/tenants/{tenant_uid}/loginBanner", tenant)]
     pub async fn set_login_banner(&self, options: &LoginBannerOptions) -> Result<(), Error>;

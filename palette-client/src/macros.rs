@@ -50,6 +50,8 @@ impl ProjectMacros {
 
     /// Replaces all macros with the given list.
     ///
+    /// To keep a value, read it with [`ProjectMacros::list`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/projects/{uid}/macros`.
     #[put("/v1/projects/{project_uid}/macros", tenant)]
     pub async fn replace(&self, macros: &[MacroOptions]) -> Result<(), Error>;
@@ -83,6 +85,8 @@ impl TenantMacros {
     pub async fn update(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
     /// Replaces all macros with the given list.
+    ///
+    /// To keep a value, read it with [`TenantMacros::list`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/macros`.
     #[put("/v1/tenants/{tenant_uid}/macros", tenant)]

@@ -143,6 +143,8 @@ impl MaintenancePolicies {
 
     /// Replaces a maintenance policy.
     ///
+    /// To keep a value, read it with [`MaintenancePolicies::list`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
     #[put("/v1/spcPolicies/maintenance/{uid}")]
     pub async fn update(

@@ -122,6 +122,8 @@ impl ClusterHandle {
     /// Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
     /// namespace that you omit, with everything in it.
     ///
+    /// To keep a value, read it with [`ClusterHandle::namespace_limits`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
     #[put(
         "/v1/spectroclusters/{uid}/config/namespaces",
@@ -144,6 +146,8 @@ impl ClusterHandle {
     }
 
     /// Replaces the resource quota of one namespace. An omitted limit is removed.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::namespace_limits`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
     #[put(

@@ -188,6 +188,8 @@ impl BasicOciRegistries {
 
     /// Adds a registry and returns its UID.
     ///
+    /// With `skip_sync`, Palette does not synchronize the packs at creation.
+    ///
     /// Calls `POST /v1/registries/oci/basic`.
     #[post("/v1/registries/oci/basic", answer = "uid")]
     pub async fn create(
@@ -197,6 +199,8 @@ impl BasicOciRegistries {
     ) -> Result<String, Error>;
 
     /// Replaces a registry's settings.
+    ///
+    /// To keep a value, read it with [`BasicOciRegistries::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/registries/oci/{uid}/basic`.
     #[put("/v1/registries/oci/{uid}/basic")]

@@ -59,6 +59,8 @@ impl Client {
     /// Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
     /// require credentials.
     ///
+    /// `organization` is the name of the tenant.
+    ///
     /// Calls `GET /v1/auth/org`.
     #[get("/v1/auth/org", anonymous, tenant, called = "log_in_methods")]
     pub async fn log_in_methods(

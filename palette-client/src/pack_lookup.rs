@@ -34,6 +34,7 @@ impl Client {
         filter.cloud = Some(cloud.to_owned()).filter(|cloud| !matches!(&**cloud, "" | "all"));
         let mut found = Vec::<(&str, Pack)>::new();
         let mut known_tags = Vec::new();
+        let mut searched = Vec::new();
         for family in families
             .iter()
             .filter(|family| family.spec.name == registry_name)
@@ -51,6 +52,7 @@ impl Client {
                     packs.versions(registry_name, &registry.uid, &filter).await,
                 )?
                 .unwrap_or_default();
+                searched.push(&registry.uid);
                 known_tags.extend(versions.tags.iter().map(|version| version.tag.clone()));
                 found.extend(find_tag(&versions, tag).map(|version| {
                     let pack = Pack {
@@ -90,10 +92,20 @@ impl Client {
             }
         }
 
-        found
-            .pop()
-            .map(|(_, pack)| pack)
-            .ok_or_else(|| missing_pack_error(name, tag, known_tags))
+        if let Some((_, pack)) = found.pop() {
+            return Ok(pack);
+        }
+
+        // Palette lists disabled versions only on request.
+        let filter = filter.states("disabled");
+        for registry in searched {
+            let disabled =
+                ignore_permanent_error(packs.versions(registry_name, registry, &filter).await)?;
+            if disabled.is_some_and(|versions| find_tag(&versions, tag).is_some()) {
+                return Err(Error::new(ErrorKind::NotFound, format!("pack \"{name}\" {tag} is disabled in its registry")).with_hint("use another version or another pack; Palette accepts no disabled pack in a new profile"));
+            }
+        }
+        Err(missing_pack_error(name, tag, known_tags))
     }
 
     /// Returns the values of a pack version in its registry. They are empty if no registry shows them.

@@ -240,6 +240,8 @@ impl Projects {
 
     /// Replaces a project's name, labels, users and teams.
     ///
+    /// To keep a value, read it with [`Projects::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/projects/{uid}`.
     #[put("/v1/projects/{uid}", tenant)]
     pub async fn update(
@@ -271,7 +273,9 @@ impl Projects {
         #[of(Project)] uid: &str,
     ) -> Result<ProjectClusterSettings, Error>;
 
-    /// Sets whether unhealthy nodes are replaced automatically in a project.
+    /// Replaces the settings for the remediation of unhealthy nodes in a project.
+    ///
+    /// To keep a value, read it with [`Projects::cluster_settings`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
     #[put(

@@ -175,6 +175,8 @@ impl ClusterHandle {
 
     /// Replaces all role bindings that Palette manages on the cluster.
     ///
+    /// To keep a value, read it with [`ClusterHandle::rbacs`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
     #[put("/v1/spectroclusters/{uid}/config/rbacs", called = "replace")]
     pub async fn replace_rbacs(&self, options: &RbacsOptions) -> Result<(), Error>;
@@ -185,7 +187,9 @@ impl ClusterHandle {
     #[get("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "get")]
     pub async fn rbac(&self, #[of(Rbac)] rbac: &str) -> Result<Rbac, Error>;
 
-    /// Updates one set of role bindings on the cluster.
+    /// Replaces one set of role bindings on the cluster.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::rbac`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
     #[put("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "update")]

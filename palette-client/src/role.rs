@@ -184,6 +184,8 @@ impl Roles {
 
     /// Replaces a role.
     ///
+    /// To keep a value, read it with [`Roles::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/roles/{uid}`.
     #[put("/v1/roles/{uid}", tenant)]
     pub async fn update(&self, #[of(Role)] uid: &str, options: &RoleOptions) -> Result<(), Error>;
@@ -195,6 +197,8 @@ impl Roles {
     pub async fn delete(&self, #[of(Role)] uid: &str) -> Result<(), Error>;
 
     /// Lists the permissions that can be included in a role.
+    ///
+    /// `scope` limits the result to one scope.
     ///
     /// Calls `GET /v1/permissions`.
     #[get("/v1/permissions", tenant)]

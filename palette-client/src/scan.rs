@@ -143,7 +143,9 @@ impl ClusterHandle {
     )]
     async fn scan_config(&self) -> Result<ScanSchedule, Error>;
 
-    /// Sets the schedules of the cluster's compliance scans.
+    /// Replaces the schedules of all of the cluster's compliance scans.
+    ///
+    /// To keep a value, read it with [`ClusterHandle::scan_schedule`], and pass it back with your edits.
     pub async fn set_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error> {
         match self.update_scan_policy(policy).await {
             Err(error) if is_palette_not_found(&error) => {

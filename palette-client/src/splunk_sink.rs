@@ -137,6 +137,8 @@ impl SplunkSinks {
 
     /// Replaces a Splunk sink.
     ///
+    /// To keep a value, read it with [`SplunkSinks::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
     #[put("/v1/tenants/{tenant_uid}/datasinks/splunk/{uid}", tenant)]
     pub async fn update(

@@ -68,6 +68,8 @@ impl SshKeys {
 
     /// Replaces an SSH key. Existing clusters keep the old key.
     ///
+    /// To keep a value, read it with [`SshKeys::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/users/assets/sshkeys/{uid}`.
     #[put("/v1/users/assets/sshkeys/{uid}")]
     pub async fn update(

@@ -128,6 +128,8 @@ impl TagFilters {
 
     /// Replaces a tag filter.
     ///
+    /// To keep a value, read it with [`TagFilters::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/filters/tag/{uid}`.
     #[put("/v1/filters/tag/{uid}", tenant)]
     pub async fn update(

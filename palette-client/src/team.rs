@@ -94,6 +94,8 @@ impl Teams {
 
     /// Replaces a team.
     ///
+    /// To keep a value, read it with [`Teams::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/teams/{uid}`.
     #[put("/v1/teams/{uid}", tenant)]
     pub async fn update(&self, #[of(Team)] uid: &str, options: &TeamOptions) -> Result<(), Error>;
@@ -128,6 +130,8 @@ impl Teams {
 
     /// Replaces all of the team's project roles.
     ///
+    /// To keep a value, read it with [`Teams::project_roles`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/teams/{uid}/projects`.
     #[put("/v1/teams/{uid}/projects", tenant)]
     pub async fn replace_project_roles(
@@ -152,7 +156,9 @@ impl Teams {
         options: &ResourceRolesOptions,
     ) -> Result<(), Error>;
 
-    /// Updates one of the team's resource role assignments.
+    /// Replaces one of the team's resource role assignments.
+    ///
+    /// To keep a value, read it with [`Teams::resource_roles`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
     #[patch("/v1/teams/{uid}/resourceRoles/{resource_roles}", tenant)]

@@ -86,7 +86,9 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/clusterSettings", tenant)]
     pub async fn clusters(&self) -> Result<TenantClusterSettings, Error>;
 
-    /// Sets whether unhealthy nodes are replaced automatically across the tenant.
+    /// Replaces the settings for the remediation of unhealthy nodes across the tenant.
+    ///
+    /// To keep a value, read it with [`TenantSettings::clusters`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
     #[put(

@@ -239,6 +239,8 @@ impl Users {
 
     /// Replaces a user's name, email address and roles.
     ///
+    /// To keep a value, read it with [`Users::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/users/{uid}`.
     #[put("/v1/users/{uid}", tenant)]
     pub async fn update(
@@ -279,6 +281,8 @@ impl Users {
     ) -> Result<Vec<ProjectRoles>, Error>;
 
     /// Replaces all of the user's project roles.
+    ///
+    /// To keep a value, read it with [`Users::project_roles`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/{uid}/projects`.
     #[put("/v1/users/{uid}/projects", tenant)]

@@ -225,6 +225,8 @@ impl ClusterProfileHandle {
 
     /// Replaces all of the profile's variables.
     ///
+    /// To keep a value, read it with [`ClusterProfileHandle::variables`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/clusterprofiles/{uid}/variables`.
     #[put("/v1/clusterprofiles/{uid}/variables", called = "replace")]
     pub async fn replace_variables(&self, options: &VariablesOptions) -> Result<(), Error>;

@@ -368,6 +368,8 @@ impl Workspaces {
 
     /// Replaces a workspace's clusters, namespaces and quotas.
     ///
+    /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
     #[put("/v1/workspaces/{uid}/clusterNamespaces")]
     pub async fn update(
@@ -377,6 +379,8 @@ impl Workspaces {
     ) -> Result<(), Error>;
 
     /// Replaces a workspace's name, labels and annotations.
+    ///
+    /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/meta`.
     #[put("/v1/workspaces/{uid}/meta")]
@@ -403,6 +407,8 @@ impl Workspaces {
     ) -> Result<String, Error>;
 
     /// Replaces a set of role bindings in a workspace.
+    ///
+    /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
     #[put("/v1/workspaces/{uid}/clusterRbacs/{rbac}")]

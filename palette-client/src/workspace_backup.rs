@@ -169,7 +169,9 @@ impl Workspaces {
     #[get("/v1/workspaces/{uid}/backup", called = "backups")]
     async fn backups_of(&self, uid: &str) -> Result<WorkspaceBackups, Error>;
 
-    /// Sets the schedule and content of a workspace's backups.
+    /// Replaces a workspace's whole backup policy: its schedule and its content.
+    ///
+    /// To keep a value, read it with [`Workspaces::backups`], and pass it back with your edits.
     pub async fn set_backup_policy(
         &self,
         #[of(Workspace)] uid: &str,

@@ -64,6 +64,8 @@ impl Users {
 
     /// Replaces all of the user's workspace roles.
     ///
+    /// To keep a value, read it with [`Users::workspace_roles`], and pass it back with your edits.
+    ///
     /// Calls `PUT /v1/workspaces/users/{userUid}/roles`.
     #[put("/v1/workspaces/users/{uid}/roles", tenant)]
     pub async fn replace_workspace_roles(
@@ -85,6 +87,8 @@ impl Teams {
     ) -> Result<Vec<ProjectWorkspaceRoles>, Error>;
 
     /// Replaces all of the team's workspace roles.
+    ///
+    /// To keep a value, read it with [`Teams::workspace_roles`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
     #[put("/v1/workspaces/teams/{uid}/roles", tenant)]

@@ -90,7 +90,11 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
                 .map(|name| parse_value_as_type(element, name))
                 .collect()
         }
-        Type::List(element) if is_string_like_type(element) => {
+        Type::List(element)
+            if is_string_like_type(element)
+                || matches!(element, Type::Integer | Type::Count)
+                    && texts.iter().any(|text| text.starts_with('@')) =>
+        {
             let names = texts
                 .iter()
                 .map(|text| read_names_from_argument_or_file(text));
@@ -105,7 +109,11 @@ pub(crate) fn parse_argument_values(field: &Field, texts: &[&str]) -> Result<Val
             })
         }
         Type::List(element) => parse_json_object_list(element, texts),
-        Type::CommaList => Ok(json!(texts)),
+        Type::CommaList => texts
+            .iter()
+            .map(|text| read_names_from_argument_or_file(text))
+            .collect::<Result<Vec<_>, _>>()
+            .map(|names| json!(names.concat())),
         Type::Map(element) => parse_key_value_pairs(element, texts),
         Type::Secrets => parse_key_value_pairs(&Type::Secrets, texts),
         // The API parses this text itself, so `007` must not become 7.

@@ -61,6 +61,7 @@ pub(crate) fn convert_key_value_pairs_to_options(
         Some(end) => (words[..end].to_vec(), words[end..].to_vec()),
         None => (words, Vec::new()),
     };
+    let words = join_name_and_domain(words, arguments);
     let first = find_first_key_value_argument(&words, call, arguments)?;
 
     let mut converted = Vec::with_capacity(words.len() + values.len());
@@ -191,7 +192,9 @@ fn find_first_key_value_argument(
         return Ok(None);
     }
 
-    let unknown = positionals[first..].iter().find(|(_, text)| !is_pair(text));
+    let unknown = positionals[first.min(positions)..]
+        .iter()
+        .find(|(_, text)| !is_pair(text));
     let Some((_, unknown)) = unknown else {
         return Ok(Some(positionals[first].0));
     };
@@ -264,6 +267,34 @@ pub(crate) fn convert_extra_positional_to_option(
 
     if let Some(option) = option {
         words[index] = format!("--{}={text}", option.replace('_', "-")).into();
+    }
+    words
+}
+
+/// Turns `name=web domain=lab.test` into `fqdn=web.lab.test` for a call that takes only the latter. A domain's ID stays.
+fn join_name_and_domain(
+    mut words: Vec<OsString>,
+    arguments: &[(&'static Field, bool)],
+) -> Vec<OsString> {
+    let takes = |name| find_argument_by_name(name, arguments).is_some();
+    let [name, domain] = ["name=", "domain="].map(|prefix| {
+        words.iter().enumerate().find_map(|(index, word)| {
+            Some((index, word.to_str()?.strip_prefix(prefix)?.to_owned()))
+        })
+    });
+
+    if let Some(((name_index, name), (domain_index, domain))) = name.zip(domain)
+        && takes("fqdn")
+        && !takes("domain")
+        && domain.parse::<u64>().is_err()
+    {
+        let host = if name == "@" {
+            String::new()
+        } else {
+            format!("{name}.")
+        };
+        words[name_index] = format!("fqdn={host}{domain}").into();
+        words.remove(domain_index);
     }
     words
 }

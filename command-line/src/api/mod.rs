@@ -14,6 +14,7 @@ mod hardware_filter;
 mod help_arguments;
 mod help_examples;
 mod help_summary;
+mod image_upload;
 mod maas_cli_syntax;
 pub(crate) mod machine_display_names;
 mod normalize_args;
@@ -21,6 +22,7 @@ mod object_events;
 mod partial_failure;
 mod pending_change;
 mod power_cut;
+mod removed_settings;
 
 use std::ffi::OsString;
 
@@ -29,11 +31,13 @@ use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, interrupted, 
 use sdk_transport::{ChangeLog, Error, ErrorKind, Report};
 use serde_json::{Map, Value};
 
+use self::removed_settings::{read_replaced_value, warn_about_removed_settings};
 use crate::args::{self, GlobalArgs};
 use crate::context::api_clients::is_object_not_found_error;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::api_response;
 use crate::output::format::OutputArgs;
+use crate::output::secret_masking::reject_masked_urls;
 use crate::output::watch::run_until_stdout_closes;
 use machine_display_names::MachineNames;
 use object_events::{events_call, object_arguments, show_events};
@@ -120,7 +124,24 @@ impl ApiCall {
             if self.is_maas {
                 let client = servers.maas_client()?.with_change_log(changes.clone());
                 let row_filter = self.resolve_hardware_filters(&client).await?;
-                execute_api_call(invocation, client.for_handle(), changes, self, row_filter).await
+                let upload = self
+                    .given
+                    .as_ref()
+                    .ok()
+                    .filter(|_| self.name == image_upload::UPLOAD_CALL);
+                let image = upload.and_then(|given| Some(given.get("path")?.as_str()?.to_owned()));
+
+                let call = execute_api_call(
+                    invocation,
+                    client.for_handle(),
+                    changes.clone(),
+                    self,
+                    row_filter,
+                );
+                match image {
+                    Some(path) => image_upload::with_progress(call, &path, &changes).await,
+                    None => call.await,
+                }
             } else {
                 let client = servers.palette_client()?.with_change_log(changes.clone());
                 execute_api_call(invocation, client.for_handle(), changes, self, None).await
@@ -182,6 +203,7 @@ async fn execute_api_call<A: Api>(
 
     let mut given = CallArgs::from(call.given?);
     let values = given.values().clone();
+    values.values().try_for_each(reject_masked_urls)?;
     // Resolve names here, so that the IDs in the response can be mapped back to them.
     match resolve(&client, &entry.definition, &mut given).await {
         Err(error) if call.ignores_not_found && is_object_not_found_error(&error, call.is_maas) => {
@@ -212,6 +234,12 @@ async fn execute_api_call<A: Api>(
         given.put_field(key, typed);
     }
 
+    let replaced = if call.is_maas {
+        None
+    } else {
+        read_replaced_value(&client, &call.name, given.values()).await
+    };
+
     let mut failed = Vec::new();
     let lists_all_vlans = call.name == "Vlans.list" && !values.contains_key("fabric");
     let parts = lists_all_vlans.then_some(VLANS_OF_ALL_FABRICS);
@@ -240,6 +268,12 @@ async fn execute_api_call<A: Api>(
                 let value: Value = serde_json::from_str(&text)
                     .map_err(|error| Error::decode(error.to_string()))?;
                 failed.extend(request.find_partial_failures(&value));
+                if let Some(before) = &replaced
+                    && let Some(after) = read_replaced_value(&client, name, given.values()).await
+                {
+                    warn_about_removed_settings(before, &after);
+                }
+
                 let written = match PendingChange::from_response(&entry.definition, &value) {
                     Some(change) => change.print(&invocation.output, printer, value),
                     None => printer.print_value(value),
@@ -427,12 +461,23 @@ impl ApiCall {
 
         let is_maas = name == "maas";
         let name = format!("{}.{}", known.class, known.call.function);
+        let (name, given) = match image_upload::image_file(&name, matches) {
+            Some(path) => {
+                let others = parse_api_call_arguments(known, matches, Some(image_upload::CONTENT));
+                (
+                    image_upload::UPLOAD_CALL.to_owned(),
+                    others.and_then(|given| image_upload::to_upload_arguments(given, path)),
+                )
+            }
+            None => (name, parse_api_call_arguments(known, matches, None)),
+        };
+
         Ok(Self {
             is_maas,
             hardware: HardwareFilter::from_clap_matches(&name, matches),
             name,
             options: non_positional_argument_names(&list_api_call_arguments(known)),
-            given: parse_api_call_arguments(known, matches),
+            given,
             input_files: list_input_files(known, matches),
             global_args: parse_global_args(known, matches),
             ignores_not_found: is_delete_call(known.call) && matches.get_flag(IGNORE_NOT_FOUND),
@@ -483,6 +528,7 @@ fn list_input_files(known: &ApiCommand, matches: &ArgMatches) -> Vec<String> {
 fn parse_api_call_arguments(
     known: &ApiCommand,
     matches: &ArgMatches,
+    skipped: Option<&str>,
 ) -> Result<Map<String, Value>, Error> {
     let mut given = Map::new();
     if can_read_options_from_file(known)
@@ -492,6 +538,9 @@ fn parse_api_call_arguments(
         given = argument_values::read_options_file(file, own)?;
     }
     for (field, _) in list_api_call_arguments(known) {
+        if skipped == Some(field.name) {
+            continue;
+        }
         if let Some(texts) = matches.get_many::<String>(field.name) {
             let texts: Vec<&str> = texts.map(String::as_str).collect();
             match (

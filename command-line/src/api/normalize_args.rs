@@ -40,7 +40,7 @@ const MAAS_CLI_CALLS: [(&str, &str, &str, &str); 10] = [
 ];
 
 /// Resource aliases and their targets, both in the form that [`singularize_resource_name`] returns.
-const RESOURCE_ALIASES: [(&str, &str); 21] = [
+const RESOURCE_ALIASES: [(&str, &str); 22] = [
     ("account", "cloudaccount"),
     ("bcachecacheset", "cacheset"),
     ("config", "configuration"),
@@ -62,6 +62,7 @@ const RESOURCE_ALIASES: [(&str, &str); 21] = [
     ("repo", "packagerepository"),
     ("server", "machine"),
     ("setting", "configuration"),
+    ("usergroup", "group"),
 ];
 
 /// The resources whose objects are nodes.

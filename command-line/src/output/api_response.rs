@@ -221,6 +221,14 @@ impl<'a> ResponsePrinter<'a> {
             Some(Format::Name) => self
                 .output
                 .print_lines(reusable_names(&self.row, &rows).into_iter()),
+            Some(Format::Csv) if rows.first().is_some_and(|row| !row.is_object()) => {
+                self.output.print_table(
+                    "VALUE:.value",
+                    rows.iter()
+                        .map(|row| serde_json::json!({"value": row}))
+                        .collect(),
+                )
+            }
             Some(Format::Csv) => self.output.print_text(&self.table_writer.render(&rows)),
             _ if rows.is_empty() => {
                 log!("{}", self.empty_message);
@@ -337,7 +345,11 @@ fn reusable_names(row_type: &Type, rows: &[Value]) -> Vec<String> {
             _ if !is_ambiguous || has_own_key => name.clone(),
             (_, Some(fabric), Value::Number(vid)) => format!("{fabric}/{vid}"),
             (Some(id), ..) => id.to_string(),
-            _ => name.clone(),
+            _ => row["metadata"]["uid"]
+                .as_str()
+                .or(row["uid"].as_str())
+                .unwrap_or(name)
+                .to_owned(),
         }
     });
     reusable.collect()

@@ -17,6 +17,7 @@ pub(crate) mod run_log;
 pub(crate) mod secret_masking;
 pub(crate) mod shell_exports_and_hooks;
 pub(crate) mod table;
+mod text_masking;
 pub(crate) mod watch;
 mod wrapping;
 

@@ -1,44 +1,53 @@
 //! Masks secrets in API responses and passwords in URLs.
 
 use maas_client::PowerParameters;
+use sdk_transport::Error;
 use sdk_transport::definition::{Record, Type};
+use sdk_transport::redact::{MASK, TEXT_MASK, names_secret};
 use serde_json::{Value, json};
 
-const MASK: &str = "***";
+use super::text_masking::{is_credential, mask_credentials};
 
-/// Replaces the secrets in a value of type `kind` with asterisks.
+/// Masks the secrets in a response of type `kind`.
 pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
+    mask_declared_secrets(kind, value);
+
+    // A response without a model is the file or setting that the user has asked for.
+    let is_export = matches!(kind.required().0, Type::Text | Type::Json);
+    mask_undeclared_secrets(value, is_export);
+}
+
+/// Masks the values whose type says that they are secret.
+fn mask_declared_secrets(kind: &Type, value: &mut Value) {
     let by_record = |record: &Record, value: &mut Value| {
         for field in record.fields {
             if let Some(value) = value.get_mut(field.name) {
-                mask_secrets(&field.kind, value);
+                mask_declared_secrets(&field.kind, value);
             }
         }
     };
 
     match (kind.required().0, value) {
-        (_, Value::Null) => {}
-        (Type::Secret, value) => *value = json!(MASK),
+        (Type::Secret, value) if !value.is_null() => *value = json!(MASK),
         (Type::Secrets, Value::Object(parameters)) => {
             for (name, value) in parameters {
                 // The power parameters of several machines are nested under their system IDs.
                 if value.is_object() {
-                    mask_secrets(kind, value);
+                    mask_declared_secrets(kind, value);
                 } else if PowerParameters::is_secret(name) {
                     *value = json!(MASK);
                 }
-                mask_url_passwords_in_json(value);
             }
         }
         (Type::List(kind) | Type::Elements(kind) | Type::Pages(kind), Value::Array(values)) => {
             values
                 .iter_mut()
-                .for_each(|value| mask_secrets(kind, value));
+                .for_each(|value| mask_declared_secrets(kind, value));
         }
         (Type::Map(kind), Value::Object(values)) => {
             values
                 .values_mut()
-                .for_each(|value| mask_secrets(kind, value));
+                .for_each(|value| mask_declared_secrets(kind, value));
         }
         (Type::Record(record), value) => by_record(record(), value),
         (Type::OneOf(records), value) => {
@@ -46,21 +55,90 @@ pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
                 by_record(record(), value);
             }
         }
-        (_, value) => mask_url_passwords_in_json(value),
+        _ => {}
     }
 }
 
-/// Masks URL passwords in every string of a JSON value.
-fn mask_url_passwords_in_json(value: &mut Value) {
+/// Masks passwords in URLs and, except in an export, every value whose name says that it is a credential.
+fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
     match value {
-        Value::String(text) => {
+        Value::String(text) if text.contains([':', '=']) => {
             if let Some(hidden) = mask_url_passwords(text) {
-                *text = hidden;
+                // Pack values can be pasted into a document, so they get the mask that every client refuses.
+                *text = if hidden.contains('\n') {
+                    hidden.replace(&format!(":{MASK}@"), &format!(":{TEXT_MASK}@"))
+                } else {
+                    hidden
+                };
+            }
+            if !is_export {
+                *text = mask_embedded_json(text).unwrap_or_else(|| mask_credentials(text));
             }
         }
-        Value::Array(values) => values.iter_mut().for_each(mask_url_passwords_in_json),
-        Value::Object(fields) => fields.values_mut().for_each(mask_url_passwords_in_json),
+        Value::Array(values) => values
+            .iter_mut()
+            .for_each(|value| mask_undeclared_secrets(value, is_export)),
+        Value::Object(fields) => {
+            let name = fields
+                .get("name")
+                .and_then(Value::as_str)
+                .unwrap_or_default();
+            let holds_credential = names_secret(name)
+                || fields.get("is_sensitive") == Some(&json!(true))
+                || fields.get("type") == Some(&json!("password"));
+
+            for (name, value) in fields {
+                if !is_export {
+                    let is_own_value = holds_credential && VALUE_FIELDS.contains(&name.as_str());
+                    mask_named_value(if is_own_value { "password" } else { name }, value);
+                }
+                mask_undeclared_secrets(value, is_export);
+            }
+        }
         _ => {}
+    }
+}
+
+/// The fields that hold the value of a variable, a macro or a script parameter.
+const VALUE_FIELDS: [&str; 3] = ["value", "default", "default_value"];
+
+fn mask_named_value(name: &str, value: &mut Value) {
+    match value {
+        Value::String(text) if is_credential(name, text) => TEXT_MASK.clone_into(text),
+        Value::Object(fields) => {
+            let own = fields
+                .iter_mut()
+                .filter(|(field, _)| VALUE_FIELDS.contains(&field.as_str()));
+            own.for_each(|(_, value)| mask_named_value(name, value));
+        }
+        _ => {}
+    }
+}
+
+/// Returns `None` unless the text is a JSON object or list.
+fn mask_embedded_json(text: &str) -> Option<String> {
+    let original: Value = text.starts_with(['{', '[']).then(|| text.parse().ok())??;
+    let mut masked = original.clone();
+    mask_undeclared_secrets(&mut masked, false);
+    Some(if masked == original {
+        text.to_owned()
+    } else {
+        masked.to_string()
+    })
+}
+
+/// Rejects an argument with a URL whose password this CLI has masked.
+pub(crate) fn reject_masked_urls(argument: &Value) -> Result<(), Error> {
+    match argument {
+        Value::String(text) if text.contains("://") && text.contains(&format!(":{MASK}@")) => {
+            Err(Error::invalid_input(format!(
+                "a URL has the mask `{MASK}` in place of its password"
+            ))
+            .with_hint("restore the password, or print the value again with `--show-secrets`"))
+        }
+        Value::Array(values) => values.iter().try_for_each(reject_masked_urls),
+        Value::Object(fields) => fields.values().try_for_each(reject_masked_urls),
+        _ => Ok(()),
     }
 }
 
@@ -98,6 +176,28 @@ mod tests {
         let mut listed = json!([{"metadata": {"name": "lab"}, "spec": {"api_key": "a:b:c"}}]);
         mask_secrets(&entry.definition.answer, &mut listed);
         assert!(!listed.to_string().contains("a:b:c"), "{listed}");
+    }
+
+    #[test]
+    fn pack_values_in_a_notification_are_masked() {
+        let values = "db:\n  password: tulip\n  url: postgres://app:tulip@db/shop\n";
+        let mut notification = json!({"action": {"events": {"web": {"values": values, "pack": json!({"values": values}).to_string()}}}});
+        mask_secrets(
+            &<palette_client::Notification as sdk_transport::definition::Described>::TYPE,
+            &mut notification,
+        );
+        assert_eq!(
+            notification.to_string().matches(TEXT_MASK).count(),
+            4,
+            "{notification}"
+        );
+    }
+
+    #[test]
+    fn masked_url_is_refused_as_an_argument() {
+        let url = "http://eve:tulip@proxy:3128/";
+        assert!(reject_masked_urls(&json!([url])).is_ok());
+        assert!(reject_masked_urls(&json!([mask_url_passwords(url)])).is_err());
     }
 
     #[test]

@@ -1,90 +1,38 @@
 //! Recognizes the keys, values and arguments that may be secret. In doubt, they are.
 
+pub(crate) use untrusted_text::secret_names::is_command_name;
+use untrusted_text::secret_names::{Secrecy, classify, in_stored_digests};
+
 use crate::value::{Map, Value};
 
 /// A run of this many letters and digits may be a token.
 const MIN_TOKEN_CHARS: usize = 16;
-/// A name with one of these parts is that of a credential, such as `dbpass` and `authkey`.
-const CREDENTIAL_PARTS: [&str; 12] = [
-    "pass", "pwd", "secret", "token", "cred", "key", "auth", "bearer", "cookie", "licens",
-    "licenc", "jwt",
-];
-/// These are too short to count inside a word, but they do at its end, as in `bindpw`.
-const CREDENTIAL_ENDINGS: [&str; 5] = ["pw", "pin", "psk", "salt", "dsn"];
-/// Common names that contain such a part by chance.
-const HARMLESS_PARTS: [&str; 13] = [
-    "passthrough",
-    "bypass",
-    "passive",
-    "compass",
-    "keycloak",
-    "keyboard",
-    "keystone",
-    "valkey",
-    "monkey",
-    "topologykey",
-    "authentik",
-    "authelia",
-    "oauth2-proxy",
-];
-/// Settings that often carry a credential.
-const CARRIER_WORDS: [&str; 7] = [
-    "header",
-    "connection",
-    "connectionstring",
-    "community",
-    "webhook",
-    "hook",
-    "env",
-];
-const COMMAND_WORDS: [&str; 5] = ["command", "cmd", "runcmd", "bootcmd", "script"];
 /// Options that take a password in common clients, although their names do not say so.
 const PASSWORD_OPTIONS: [&str; 6] = ["-p", "-P", "-a", "-w", "-u", "--user"];
 
-/// Returns whether a word of a name, such as `extra` or `env` in `extraEnvs`, matches.
-fn has_word(name: &str, matches: impl Fn(&str) -> bool) -> bool {
-    let mut spaced = String::new();
-    for character in name.chars() {
-        if character.is_uppercase() && spaced.ends_with(char::is_lowercase) {
-            spaced.push(' ');
-        }
-        spaced.push(character);
-    }
-    spaced
-        .to_lowercase()
-        .split(|letter: char| !letter.is_alphabetic())
-        .any(|word| matches(word.trim_end_matches('s')))
-}
-
 pub(crate) fn is_credential_name(name: &str) -> bool {
-    let rest = HARMLESS_PARTS
-        .iter()
-        .fold(name.to_lowercase(), |name, part| name.replace(part, " "));
-    CREDENTIAL_PARTS.iter().any(|part| rest.contains(part))
-        || has_word(name, |word| {
-            CREDENTIAL_ENDINGS
-                .iter()
-                .any(|ending| word.ends_with(ending))
-        })
-}
-
-pub(crate) fn is_command_name(name: &str) -> bool {
-    has_word(name, |word| COMMAND_WORDS.contains(&word))
+    classify(name) >= Secrecy::Possible
 }
 
 pub(crate) fn is_secret_name(name: &str) -> bool {
-    is_credential_name(name)
-        || is_command_name(name)
-        || has_word(name, |word| CARRIER_WORDS.contains(&word))
+    classify(name) >= Secrecy::Carrier
+}
+
+fn is_omitted_from_digests(name: &str) -> bool {
+    in_stored_digests(name) >= Secrecy::Possible
 }
 
 /// Returns whether the list entry after this one may be a password.
 pub(crate) fn precedes_password(entry: &Value) -> bool {
+    is_password_option(entry, classify)
+}
+
+fn is_password_option(entry: &Value, secrecy: fn(&str) -> Secrecy) -> bool {
     let Value::Text(text) = entry else {
         return false;
     };
     let has_argument = text.trim_end_matches('=').contains('=');
-    PASSWORD_OPTIONS.contains(&&**text) || (is_secret_name(text) && !has_argument)
+    PASSWORD_OPTIONS.contains(&&**text) || (secrecy(text) >= Secrecy::Carrier && !has_argument)
 }
 
 pub(crate) fn has_token(text: &str) -> bool {
@@ -151,28 +99,27 @@ pub(crate) fn may_split_password<'a>(
     parent: &[String],
     mut entries: impl Iterator<Item = (&'a String, &'a Value)>,
 ) -> bool {
-    let is_password = |key: &String| {
-        ["password", "pass", "pw", "token", "key"]
-            .iter()
-            .any(|ending| key.to_lowercase().ends_with(ending))
-    };
+    let is_password = |key: &String| classify(key) == Secrecy::Credential;
     parent.last().is_some_and(is_password) || entries.any(|(key, value)| is_credential(key, value))
 }
 
 pub(crate) fn is_credential(key: &str, value: &Value) -> bool {
-    let is_set = match value {
+    is_set(value) && is_credential_name(key)
+}
+
+fn is_set(value: &Value) -> bool {
+    match value {
         Value::Literal(text) | Value::Text(text) => !matches!(&**text, "" | "true" | "false"),
         _ => false,
-    };
-    is_set && is_credential_name(key)
+    }
 }
 
 /// Empties each credential, and moves its text to `taken`.
 pub(crate) fn take_credentials(map: &mut Map, taken: &mut Vec<String>) {
     let names_credential =
-        matches!(map.get("name"), Some(Value::Text(name)) if is_credential_name(name));
+        matches!(map.get("name"), Some(Value::Text(name)) if is_omitted_from_digests(name));
     for (key, value) in map {
-        if is_credential(key, value) || (names_credential && key == "value") {
+        if (is_set(value) && is_omitted_from_digests(key)) || (names_credential && key == "value") {
             take_scalar(value, taken);
         }
         take_nested_credentials(value, taken);
@@ -185,7 +132,10 @@ fn take_nested_credentials(value: &mut Value, taken: &mut Vec<String>) {
         Value::List(items) => {
             let mut is_password = false;
             for item in items {
-                if std::mem::replace(&mut is_password, precedes_password(item)) {
+                if std::mem::replace(
+                    &mut is_password,
+                    is_password_option(item, in_stored_digests),
+                ) {
                     take_scalar(item, taken);
                 }
                 take_nested_credentials(item, taken);
@@ -213,7 +163,7 @@ pub fn split_credentials(text: &str) -> (String, Vec<String>) {
 
     // A template has no tree, so its lines are read one by one.
     let lines = text.trim().lines().map(|line| match line.split_once(':') {
-        Some((key, value)) if is_credential_name(key) => {
+        Some((key, value)) if is_omitted_from_digests(key) => {
             taken.push(value.trim().trim_matches(['"', '\'']).to_owned());
             key
         }

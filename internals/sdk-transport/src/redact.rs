@@ -9,6 +9,7 @@ use std::{
 use memchr::memmem::Finder;
 use secrecy::{ExposeSecret, SecretString};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use untrusted_text::secret_names::{Secrecy, classify, names_credential};
 
 use crate::error::MAX_ERROR_BODY;
 
@@ -89,30 +90,19 @@ impl<'de> Deserialize<'de> for Secret {
 ///
 /// Addresses and usernames do not count, because they also appear in harmless text.
 pub fn gives_access(name: &str) -> bool {
-    ["pass", "secret", "token", "key"]
-        .iter()
-        .any(|part| name.contains(part))
+    classify(name) >= Secrecy::Possible
 }
 
 /// Returns whether the last word of a name marks its value as a secret, as in `power_pass`, `--api-key` or `fw.pw`.
 pub fn names_secret(name: &str) -> bool {
-    const SECRET_NAME_WORDS: [&str; 10] = [
-        "apikey",
-        "credentials",
-        "key",
-        "pass",
-        "passphrase",
-        "passwd",
-        "password",
-        "pw",
-        "secret",
-        "token",
-    ];
-    let last = name.rsplit(['-', '_', '.']).next().unwrap_or(name);
-    SECRET_NAME_WORDS
-        .iter()
-        .any(|word| word.eq_ignore_ascii_case(last))
+    names_credential(name)
 }
+
+/// Stands for a credential inside a printed text, such as pack values. No request may contain it.
+///
+/// It is a plain word in YAML, JSON and forms. Asterisks would not do, because default values use them as placeholders.
+#[doc(hidden)]
+pub const TEXT_MASK: &str = "MASKED-BY-PALETTE-MAAS";
 
 /// Minimum length of a secret to redact, in bytes. Redacting shorter strings would make text unreadable.
 pub const SHORTEST_SECRET: usize = 4;

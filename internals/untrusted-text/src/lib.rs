@@ -4,6 +4,9 @@
 
 extern crate alloc;
 
+#[doc(hidden)]
+pub mod secret_names;
+
 use alloc::{borrow::Cow, format, string::String, string::ToString};
 use core::fmt::{self, Display, Write};
 

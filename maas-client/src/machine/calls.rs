@@ -285,6 +285,8 @@ impl Machines {
     pub async fn list_allocated(&self) -> Result<List<Machine>, Error>;
 
     /// Gets the power parameters of several machines, including passwords. The result is keyed by system ID.
+    ///
+    /// `system_ids` limits the result to these nodes.
     #[get("machines/", op = "power_parameters", administrator)]
     pub async fn power_parameters(
         &self,
@@ -417,6 +419,8 @@ impl MachineHandle {
 
     /// Overrides failed hardware tests so that the machine can be used.
     ///
+    /// `comment` is added to the event log.
+    ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if no test has failed.
     #[post(
@@ -486,6 +490,8 @@ impl MachineHandle {
     ) -> Result<Machine, Error>;
 
     /// Mounts a special filesystem that has no backing device, such as `tmpfs`.
+    ///
+    /// `mount_options` are options for `mount`, such as `noatime`.
     ///
     /// # Errors
     /// [`BadRequest`](ErrorKind::BadRequest) if the mount point is already in use.
@@ -656,6 +662,8 @@ impl MachineHandle {
     /// Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the old
     /// status. An aborted deployment leaves the machine Allocated.
     ///
+    /// `comment` is added to the event log.
+    ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if no operation is in progress.
     #[post("machines/{system_id}/", op = "abort", owner)]
@@ -689,12 +697,16 @@ impl MachineHandle {
 
     /// Locks a Deployed or Deploying machine to prevent release, deletion and power changes.
     ///
+    /// `comment` is added to the event log.
+    ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if the machine has any other status.
     #[post("machines/{system_id}/", op = "lock", owner, already = "locked=true")]
     pub async fn lock(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
     /// Unlocks the machine to allow release, deletion and power changes again.
+    ///
+    /// `comment` is added to the event log.
     ///
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) if the machine belongs to another user.
@@ -708,6 +720,8 @@ impl MachineHandle {
 
     /// Marks the machine as Broken and releases it. Only the machine's owner can do this.
     ///
+    /// `comment` is added to the event log.
+    ///
     /// # Errors
     /// [`Forbidden`](ErrorKind::Forbidden) if you are not the owner, even if you are an admin.
     #[post(
@@ -718,6 +732,8 @@ impl MachineHandle {
     pub async fn mark_broken(&self, comment: Option<&str>) -> Result<Machine, Error>;
 
     /// Marks a Broken machine as fixed, which makes it Ready.
+    ///
+    /// `comment` is added to the event log.
     ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) if the machine is neither Broken nor Ready.

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use sdk_transport::definition::Problem;
 use sdk_transport::{
     Patch, Secret,
     definition::{open_enum, options},
 };
+use serde_json::{Map, Value};
 
 use super::{
     Machine, PowerParameters, UserData,
@@ -246,6 +248,19 @@ pub struct AllocateOptions {
     pub verbose: Option<bool>,
 }
 
+fn check_deploy_options(
+    given: &Map<String, Value>,
+    body: &mut Map<String, Value>,
+) -> Result<(), Problem> {
+    let is_given = |name: &str| given.get(name).is_some_and(|value| !value.is_null());
+    if is_given("osystem") && !is_given("distro_series") {
+        sdk_transport::warning::warn(
+            "MAAS ignores `osystem` and deploys its default image; set `distro_series` to choose one",
+        );
+    }
+    user_data::validate_in_options(given, body)
+}
+
 /// Options for deploying a machine. With no options set, MAAS deploys its default operating system.
 ///
 /// ```
@@ -254,10 +269,13 @@ pub struct AllocateOptions {
 ///
 /// let options = DeployOptions::new().distro_series("jammy").user_data("#cloud-config\npackages: [jq]\n").wait(true);
 /// ```
-#[options(finish = user_data::validate_in_options)]
+#[options(finish = check_deploy_options)]
 pub struct DeployOptions {
     /// The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image.
     pub distro_series: Option<String>,
+    /// Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
+    #[wire("-")]
+    pub osystem: Option<String>,
     /// The kernel to deploy, such as `ga-22.04`.
     pub hwe_kernel: Option<String>,
     /// The cloud-init user data, as plain text or bytes.

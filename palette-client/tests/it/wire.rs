@@ -398,3 +398,64 @@ async fn node_pool_resize_preserves_unknown_fields() {
         "{error}"
     );
 }
+
+#[tokio::test]
+async fn default_retries_outlast_the_limit_on_profile_exports() {
+    let server = MockServer::start().await;
+    let first_request = std::sync::OnceLock::new();
+    Mock::given(method("GET"))
+        .respond_with(move |_: &wiremock::Request| {
+            let is_limited = first_request.get_or_init(std::time::Instant::now).elapsed()
+                < Duration::from_secs(10);
+            ResponseTemplate::new(if is_limited { 429 } else { 200 }).set_body_json(json!({}))
+        })
+        .mount(&server)
+        .await;
+
+    let client = Client::builder(server.uri())
+        .api_key(PALETTE_KEY)
+        .project(PROJECT_UID)
+        .build()
+        .unwrap();
+    client
+        .cluster_profile(PROJECT_UID)
+        .export(None)
+        .await
+        .unwrap();
+    assert!(server.received_requests().await.unwrap().len() > 1);
+}
+
+#[tokio::test]
+async fn disabled_pack_is_named_as_such() {
+    let server = MockServer::start().await;
+    let ok = |body| ResponseTemplate::new(200).set_body_json(body);
+    let families =
+        json!({"items": [{"spec": {"name": "nginx", "registries": [{"uid": PROJECT_UID}]}}]});
+    Mock::given(method("POST"))
+        .respond_with(ok(families))
+        .mount(&server)
+        .await;
+    Mock::given(wiremock::matchers::query_param("states", "disabled"))
+        .respond_with(ok(json!({"tags": [{"tag": "1.13.1"}]})))
+        .mount(&server)
+        .await;
+    Mock::given(method("GET"))
+        .respond_with(ok(json!({})))
+        .mount(&server)
+        .await;
+
+    let error = client_for_server(&server)
+        .find_pack("nginx", "1.13.1", None, "maas")
+        .await
+        .unwrap_err();
+    assert!(error.message().contains("is disabled"), "{error}");
+}
+
+#[test]
+fn listed_cluster_falls_back_on_its_infrastructure_profile() {
+    let profile = json!({"packs": [{"name": "kubernetes", "layer": "k8s", "tag": "1.32.8", "version": "1.32.8"}]});
+    let listed: palette_client::ClusterSummary =
+        serde_json::from_value(json!({"specSummary": {"clusterProfileTemplate": profile}}))
+            .unwrap();
+    assert_eq!(listed.kubernetes_version(), Some("1.32.8"));
+}

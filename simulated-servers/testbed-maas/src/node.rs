@@ -189,6 +189,10 @@ impl Node {
         self.kind == Kind::Machine
     }
 
+    pub(crate) fn is_device(&self) -> bool {
+        self.kind == Kind::Device
+    }
+
     pub(crate) fn is_controller(&self) -> bool {
         matches!(self.kind, Kind::RackController | Kind::RegionController)
     }

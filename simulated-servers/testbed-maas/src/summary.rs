@@ -97,9 +97,10 @@ impl State {
         let machines = self
             .nodes
             .iter()
-            .filter(|node| node.is_machine())
+            .filter(|node| node.is_machine() || node.is_device())
             .filter_map(|machine| {
                 let detail = match &machine.initial_state {
+                    None if machine.is_device() => "was created".to_owned(),
                     None => format!("was added and is {}", machine.status().label()),
                     Some((status, owner))
                         if *status != machine.status() || owner.as_deref() != machine.owner() =>
@@ -117,7 +118,11 @@ impl State {
                     Some(_) => return None,
                 };
                 Some(Leftover::new(
-                    "machine",
+                    if machine.is_device() {
+                        "device"
+                    } else {
+                        "machine"
+                    },
                     machine.system_id(),
                     machine.hostname(),
                     &detail,
@@ -128,7 +133,10 @@ impl State {
         let objects = kinds.flat_map(|kind| {
             self.objects_of(kind).iter().filter_map(|object| {
                 let uri = object["resource_uri"].as_str().unwrap_or_default();
-                let name = object["name"].as_str().unwrap_or_default();
+                let name = object["name"]
+                    .as_str()
+                    .or(object["username"].as_str())
+                    .unwrap_or_default();
                 let id = object["id"]
                     .as_u64()
                     .map_or_else(|| name.to_owned(), |id| id.to_string());

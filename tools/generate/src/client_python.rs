@@ -873,7 +873,10 @@ impl<'a> Package<'a> {
         let mut doc = self.translate_doc(field.doc)?.text;
         let default = match field.kind {
             Type::Patch(_) => {
-                doc += " `None` clears it.";
+                // This released field has the type of a clearable one, but MAAS cannot clear it.
+                if field.name != "forward_dns_servers" {
+                    doc += " `None` clears it.";
+                }
                 kind += " | None";
                 Some("KEEP")
             }

@@ -432,3 +432,27 @@ async fn deploy_commands_need_no_options_and_print_hostnames() {
         assert_eq!(hostnames.count(), count, "{out}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn replacing_a_policy_names_the_removed_settings() {
+    let shell = crate::support::Shell::start().await;
+    shell.write(
+        "cluster.yaml",
+        include_str!("../../../../examples/cluster.yaml"),
+    );
+    shell.succeed("apply cluster.yaml --yes").await;
+
+    for (call, removed) in [
+        (
+            "set-os-patch-policy edge-lab --on-boot",
+            "os_patch_config.schedule",
+        ),
+        ("set-scan-policy edge-lab", "kube-bench"),
+    ] {
+        let (code, _, log) = run(shell.command(&format!("palette cluster {call}"))).await;
+        assert!(
+            code == 0 && log.contains("has removed") && log.contains(removed),
+            "{log}"
+        );
+    }
+}

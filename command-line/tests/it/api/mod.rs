@@ -7,3 +7,4 @@ mod hostname_resolution;
 mod listed_names;
 mod on_call;
 mod partial_failure;
+mod vendor_commands;

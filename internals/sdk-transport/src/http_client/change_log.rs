@@ -89,9 +89,7 @@ impl ChangeLog {
                 format!("interrupted after the request{about} was sent; it may have taken effect")
             }
             (done, []) if is_itself(done) => {
-                format!(
-                    "interrupted after the request{about} took effect; only the response was lost"
-                )
+                format!("interrupted after the request{about} took effect")
             }
             (done, []) => format!("interrupted; completed: {}", format_operations(done)),
             ([], sent) => format!(

@@ -18,6 +18,7 @@ use super::{
 use crate::error::MAX_ERROR_BODY;
 use crate::file::size_text;
 use crate::list_size::{ListSize, check_response, limit_exceeded_error};
+use crate::redact::TEXT_MASK;
 use crate::{
     BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::format_duration,
 };
@@ -227,6 +228,7 @@ impl HttpClient {
         let clock = shared.options.clock.for_delays(&shared.options.wall_clock);
         let started = clock.now();
         let mut corrected = false;
+        reject_masked_body(call)?;
 
         for attempt in 1.. {
             let attempted = self.send_once(call, attempt, timeouts, receiver, change);
@@ -255,7 +257,13 @@ impl HttpClient {
             }
 
             change.in_doubt |= matches!(failed.outcome, Outcome::Unknown { .. });
-            match shared.options.retry.next(
+            let mut policy = shared.options.retry.clone();
+            if error.kind() == ErrorKind::RateLimited {
+                policy.base_delay = policy
+                    .base_delay
+                    .saturating_mul(shared.service.rate_limit_backoff());
+            }
+            match policy.next(
                 attempt,
                 clock.since(started),
                 call.idempotent,
@@ -460,4 +468,17 @@ fn timeout_failure(message: String) -> FailedAttempt {
         corrected: false,
         status: None,
     }
+}
+
+/// Keeps printed text from overwriting the credentials that were masked in it. A binary upload can contain anything.
+fn reject_masked_body(call: &Call) -> Result<(), Error> {
+    if !std::str::from_utf8(call.request.body()).is_ok_and(|body| body.contains(TEXT_MASK)) {
+        return Ok(());
+    }
+
+    Err(Error::invalid_input(format!(
+        "the request has the mask {TEXT_MASK} in place of a secret"
+    ))
+    .with_operation(call.operation.clone())
+    .with_hint("restore the secret, or print the value again with the CLI's `--show-secrets`"))
 }

@@ -22,6 +22,12 @@ pub trait Service: Send + Sync + 'static {
     /// Interprets an error response, which is any response that is not a success or a redirect.
     fn failure(&self, call: &Call, response: &Response<Bytes>) -> Failure;
 
+    /// The factor by which the delays after HTTP 429 exceed those of other retries.
+    #[doc(hidden)]
+    fn rate_limit_backoff(&self) -> u32 {
+        1
+    }
+
     /// Returns a hint that describes the expected base URL, for use when a different service responds.
     fn url_hint(&self) -> &'static str {
         "check the server's URL"

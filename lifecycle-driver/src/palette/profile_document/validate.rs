@@ -14,6 +14,7 @@ use super::variables::omits_secret_default;
 use crate::Problem;
 use crate::palette::context::Context;
 use crate::palette::profiles::values::check_variable_references;
+use crate::palette::profiles::versions::parse_version;
 use crate::palette::validation::Validation;
 
 /// Checks a version before it is written. `desired` has every pack of the document.
@@ -155,7 +156,7 @@ pub(super) fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec
                 .hint("set `scope: project` or `scope: tenant`"),
         );
     }
-    if is_new && semver::Version::parse(&document.version).is_err() {
+    if is_new && !may_be_valid_version(&document.version) {
         problems.push(
             Problem::new(
                 Code::Invalid,
@@ -166,6 +167,12 @@ pub(super) fn validate_identity(document: &ProfileDocument, is_new: bool) -> Vec
         );
     }
     problems
+}
+
+/// The vendor's sources disagree about `1.2` and `v1.2.3`, so Palette decides. They all reject `V1.2.3` and `1.2.3.develop`.
+fn may_be_valid_version(version: &str) -> bool {
+    let numbers = version.split(['-', '+']).next().unwrap_or_default();
+    numbers.split('.').count() <= 3 && parse_version(version).is_some()
 }
 
 /// Checks manifests and macros. A name or a manifest that Palette has accepted in `current` passes.

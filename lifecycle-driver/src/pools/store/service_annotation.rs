@@ -11,6 +11,7 @@ use lifecycle_core::repair::{self, Step};
 use lifecycle_core::spec::RepairStep;
 use maas_client::Script;
 use sdk_transport::redact::{MASK, names_secret};
+use sdk_transport::text::secret_names::is_masked_in_service_plans;
 use serde::{Deserialize, Serialize};
 use url::Url;
 
@@ -143,9 +144,22 @@ pub(crate) type Parameters = BTreeMap<String, BTreeMap<String, String>>;
 
 /// Masks passwords, and the credentials and query strings of URLs.
 pub(crate) fn mask_parameters(parameters: &Parameters, scripts: &[Script]) -> Parameters {
+    mask_parameters_by(names_secret, parameters, scripts)
+}
+
+/// Masks the parameters as the fingerprints of saved plans require.
+pub(crate) fn parameters_in_plans(parameters: &Parameters, scripts: &[Script]) -> Parameters {
+    mask_parameters_by(is_masked_in_service_plans, parameters, scripts)
+}
+
+fn mask_parameters_by(
+    is_secret_name: fn(&str) -> bool,
+    parameters: &Parameters,
+    scripts: &[Script],
+) -> Parameters {
     let mut masked = parameters.clone();
     for (name, value) in masked.values_mut().flatten() {
-        *value = if is_secret_parameter(name, scripts) {
+        *value = if is_secret_name(name) || has_password_type(name, scripts) {
             MASK.to_owned()
         } else {
             strip_url_credentials(value).into_owned()
@@ -159,7 +173,7 @@ pub(crate) fn secret_parameters<'a>(
     scripts: &'a [Script],
 ) -> impl Iterator<Item = &'a str> {
     let all = parameters.values().flatten();
-    all.filter(|(name, _)| is_secret_parameter(name, scripts))
+    all.filter(|(name, _)| names_secret(name) || has_password_type(name, scripts))
         .map(|(_, value)| &**value)
 }
 
@@ -176,11 +190,11 @@ fn parameters_match(one: &Parameters, other: &Parameters) -> bool {
 }
 
 /// Checks all scripts, so that a password stays secret if its script name is misspelled.
-fn is_secret_parameter(name: &str, scripts: &[Script]) -> bool {
+fn has_password_type(name: &str, scripts: &[Script]) -> bool {
     let mut declarations = scripts
         .iter()
         .filter_map(|script| script.parameters.get(name));
-    names_secret(name) || declarations.any(|declaration| declaration["type"] == "password")
+    declarations.any(|declaration| declaration["type"] == "password")
 }
 
 fn strip_url_credentials(value: &str) -> Cow<'_, str> {

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use sdk_transport::Error;
-use sdk_transport::redact::names_secret;
+use sdk_transport::text::secret_names::{Secrecy, classify};
 
 use super::RELEASE_EVENTS;
 use super::annotations::{PREFIX, parse_event_comment};
@@ -19,10 +19,6 @@ const USER_ANNOTATIONS: &str = "palette-maas.annotations";
 const MAX_PLAIN_VALUE_CHARS: usize = 200;
 /// A longer run of letters and digits may be a token.
 const MAX_PLAIN_WORD_CHARS: usize = 15;
-/// Parts of a key that mark its value as secret, wherever they stand.
-const SECRET_KEY_PARTS: [&str; 9] = [
-    "auth", "cert", "cred", "key", "login", "pass", "private", "secret", "token",
-];
 
 #[derive(Clone, Default, PartialEq, Eq)]
 pub(crate) struct UserAnnotations(BTreeMap<String, String>);
@@ -87,9 +83,7 @@ impl UserAnnotations {
 
 /// Only short, plain text under an ordinary key counts as harmless.
 fn may_be_secret(key: &str, value: &str) -> bool {
-    let key = key.to_lowercase();
-    let has_secret_key =
-        names_secret(&key) || SECRET_KEY_PARTS.iter().any(|part| key.contains(part));
+    let has_secret_key = classify(key) >= Secrecy::Possible;
 
     let is_plain =
         |character: char| character.is_alphanumeric() || " -_.,:/@()#'".contains(character);

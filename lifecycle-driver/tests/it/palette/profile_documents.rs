@@ -223,7 +223,10 @@ async fn mistakes_are_reported_before_any_write() {
             |it| it.kind = ProfileType::AddOn,
             "cannot have pack \"kubernetes\"",
         ),
-        (|it| it.version = "1.0".to_owned(), "not a semantic version"),
+        (
+            |it| it.version = "V1.0.0".to_owned(),
+            "not a semantic version",
+        ),
         (
             |it| it.packs[4].manifests[0].content = "missing.yaml".to_owned(),
             "cannot read missing.yaml",

@@ -85,6 +85,7 @@ fn may_concern_key<A: Api>(
 
     let is_blamed = |record: &RecordOf| error.message().contains(record().name);
     rest.is_empty()
+        || definition.function == "get"
         || is_deletion(definition)
         || is_sent_as_name(field, text)
         || field.of.iter().any(is_blamed)

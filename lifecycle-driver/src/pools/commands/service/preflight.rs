@@ -36,7 +36,9 @@ use crate::pools::plan::saved_plan::effect_on_members;
 use crate::pools::plan::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::obstacles::list_vm_host_ids;
-use crate::pools::store::service_annotation::{JobSpec, Phase, mask_parameters, secret_parameters};
+use crate::pools::store::service_annotation::{
+    JobSpec, Phase, mask_parameters, parameters_in_plans, secret_parameters,
+};
 use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
 
 const MAX_LISTED_NAMES: usize = 5;
@@ -408,13 +410,12 @@ impl ServicePlanner<'_> {
             ctx,
             options,
             snapshot,
-            job,
             ..
         } = *self;
         let is_planned =
             |machine: &Member| pending.iter().any(|job| job.system_id == machine.system_id);
         let masked = ServiceOptions {
-            parameters: job.parameters.clone(),
+            parameters: parameters_in_plans(&options.parameters, self.scripts),
             ..options.clone()
         };
         let digest = fingerprint(&masked);
