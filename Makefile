@@ -1,12 +1,13 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node docs manual site live prove explore bench packages image licences clean
+.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node docs manual site live prove explore bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
 lint lint-benchmarks rust-quick rust-long python python-hosts node docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
-lint lint-benchmarks rust-quick rust-long python python-hosts node docs: export CLIPPY_ARGS = -Dwarnings
+# A newer Clippy adds lints, so only CI and `DENY_WARNINGS=1` fail on them.
+lint lint-benchmarks rust-quick rust-long python python-hosts node docs: export CLIPPY_ARGS = $(if $(CI)$(DENY_WARNINGS),-Dwarnings,--cap-lints=warn)
 # Huge pages make the compiler about 10% faster.
 ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
 export MALLOC_CONF ?= thp:always,metadata_thp:always
@@ -22,9 +23,12 @@ demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only
 	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
 
 # The suites run side by side, so a failure can be far from the end of the output.
-test: lint-scripts lint ## Run the linters and the test suites of all languages.
+test: prerequisites lint-scripts lint ## Run the linters and the test suites of all languages.
 	@set -o pipefail; $(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node docs manual 2>&1 \
 		| tee $(programs)/test.log || { echo 'Failed suites:'; grep -a -B40 '\*\*\* \[' $(programs)/test.log; exit 2; }
+
+prerequisites:
+	@bash tools/build/prerequisites.sh
 
 test-long: rust-long python-hosts ## Run the long searches, the exhaustive tables and the Python host programs, which `make test` leaves out.
 

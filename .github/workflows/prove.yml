@@ -52,7 +52,8 @@ jobs:
           persist-credentials: false
       - uses: Swatinem/rust-cache@c19371144df3bb44fab255c43d04cbc2ab54d1c4 # v2.9.1
       - run: PATH=$PATH:$CONDA/bin make kubernetes
-      - run: $CONDA/bin/conda create --yes --prefix "$RUNNER_TEMP/helm" --override-channels --channel conda-forge kubernetes-helm
+      - run: |
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/helm" --override-channels --channel conda-forge kubernetes-helm
       - run: PATH=$RUNNER_TEMP/helm/bin:$PATH make helm
 
   rust-api:

@@ -13,5 +13,5 @@ export PALETTE_MAAS_BINARY PYTHONPATH=tools/manual:tools/packages PYTHONPYCACHEP
 "$tools/python" tools/manual/links.py
 "$tools/python" tools/manual/source_names.py
 "$tools/python" -m pytest --quiet --timeout "${TEST_TIME_LIMIT:-1200}" -p no:cacheprovider tools/manual/tests tools/build
-PYTHONPATH='' "$tools/python" -m mypy --strict --cache-dir target/manual/mypy tools/manual tools/packages/set_repository.py tools/build/time_limit.py
+PYTHONPATH='' "$tools/python" -m mypy --strict --cache-dir target/manual/mypy tools/manual tools/packages/set_repository.py tools/build/time_limit.py tools/lint/check.py
 "$tools/python" tools/manual/capture.py --check --binary "$PALETTE_MAAS_BINARY"
