@@ -83,7 +83,7 @@ macro_rules! cluster_node_methods {
         /// causes a warning.
         ///
         /// # Errors
-        /// Errors of [`PoolDriver::begin_maintenance`](crate::pools::PoolDriver::begin_maintenance).
+        /// Errors of [`PoolDriver::begin_maintenance`].
         pub async fn begin_maintenance(
             &self,
             machines: &lifecycle_core::MachineSet,
@@ -108,7 +108,7 @@ macro_rules! cluster_node_methods {
             is_on: bool,
         ) -> Result<Vec<String>, Error> {
             let context = &self.context;
-            let mut pools = crate::pools::PoolDriver::new(context.maas.clone());
+            let mut pools = PoolDriver::new(context.maas.clone());
             pools.context.policy = context.policy.clone();
             pools.context.limits = context.limits.clone();
             Box::pin(pools.set_maintenance(context, machines, is_on)).await

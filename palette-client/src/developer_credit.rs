@@ -46,7 +46,9 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]
     pub async fn developer_credit(&self) -> Result<DeveloperCredit, Error>;
 
-    /// Sets the resource quota for each user's virtual clusters.
+    /// Replaces the quota for each user's virtual clusters.
+    ///
+    /// To keep a value, read it with [`TenantSettings::developer_credit`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
     #[put("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]

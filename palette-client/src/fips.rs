@@ -59,7 +59,7 @@ impl TenantSettings {
     #[get("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn fips(&self) -> Result<FipsSettings, Error>;
 
-    /// Replaces the choice of non-FIPS features that the tenant allows.
+    /// Replaces the non-FIPS features that the tenant allows.
     ///
     /// To keep a value, read it with [`TenantSettings::fips`], and pass it back with your edits.
     ///

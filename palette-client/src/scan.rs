@@ -143,7 +143,7 @@ impl ClusterHandle {
     )]
     async fn scan_config(&self) -> Result<ScanSchedule, Error>;
 
-    /// Replaces the schedules of all of the cluster's compliance scans.
+    /// Replaces all of the cluster's compliance scan schedules.
     ///
     /// To keep a value, read it with [`ClusterHandle::scan_schedule`], and pass it back with your edits.
     pub async fn set_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error> {

@@ -18,7 +18,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ("json-input", &[]),
     ("untrusted-text", &[]),
     ("user-data-checks", &[]),
-    ("pack-values", &[]),
+    ("pack-values", &["untrusted-text"]),
     (
         "lifecycle-core",
         &[

@@ -17,7 +17,11 @@ export class ApiKeys extends Calls {
     return this._value('ApiKeys.list', {}, {}, call);
   }
 
-  /** Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder. */
+  /**
+   * Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
+   *
+   * `name` labels the key.
+   */
   async create(options?: { name?: string | undefined } & CallOptions, call?: CallOptions): Promise<Secret> {
     return this._secret('ApiKeys.create', {}, options, call);
   }

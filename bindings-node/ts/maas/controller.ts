@@ -237,6 +237,8 @@ export class RackControllers extends Calls {
   /**
    * Overrides failed hardware tests so that the controller can be used. Requires an administrator.
    *
+   * `comment` is added to the event log.
+   *
    * @throws `STATE_CONFLICT` if no test has failed.
    */
   async overrideFailedTesting(
@@ -249,6 +251,8 @@ export class RackControllers extends Calls {
 
   /**
    * Aborts the hardware tests that are running on a rack controller. Requires an administrator.
+   *
+   * `comment` is added to the event log.
    *
    * @throws `NOT_FOUND` if there is no such rack controller.
    */
@@ -299,6 +303,8 @@ export class RackControllers extends Calls {
   /**
    * Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
    * Requires an administrator.
+   *
+   * `system_ids` limits the result to these nodes.
    *
    * @throws The errors that any API call can return.
    */
@@ -364,6 +370,8 @@ export class RegionControllers extends Calls {
   /**
    * Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
    * existed. Requires an administrator.
+   *
+   * With `force`, MAAS also deletes a VM host on the controller.
    *
    * @throws `NOT_FOUND` if there is no such region controller.
    */

@@ -504,6 +504,8 @@ export interface DeployCheck {
 export interface DeployOptions {
   /** The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image. */
   distro_series?: string | undefined;
+  /** Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`. */
+  osystem?: string | undefined;
   /** The kernel to deploy, such as `ga-22.04`. */
   hwe_kernel?: string | undefined;
   /** The cloud-init user data, as plain text or bytes. */
@@ -1259,6 +1261,8 @@ export class MachineHandle extends Calls {
   /**
    * Overrides failed hardware tests so that the machine can be used. Requires an administrator.
    *
+   * `comment` is added to the event log.
+   *
    * @throws `STATE_CONFLICT` if no test has failed.
    */
   async overrideFailedTesting(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
@@ -1306,6 +1310,8 @@ export class MachineHandle extends Calls {
 
   /**
    * Mounts a special filesystem that has no backing device, such as `tmpfs`. Requires the owner or an administrator.
+   *
+   * `mount_options` are options for `mount`, such as `noatime`.
    *
    * @throws `BAD_REQUEST` if the mount point is already in use.
    */
@@ -1436,6 +1442,8 @@ export class MachineHandle extends Calls {
    * Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the old
    * status. An aborted deployment leaves the machine Allocated. Requires the owner or an administrator.
    *
+   * `comment` is added to the event log.
+   *
    * @throws `STATE_CONFLICT` if no operation is in progress.
    */
   async abort(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
@@ -1483,6 +1491,8 @@ export class MachineHandle extends Calls {
    * Locks a Deployed or Deploying machine to prevent release, deletion and power changes. Requires the owner or an
    * administrator.
    *
+   * `comment` is added to the event log.
+   *
    * @throws `STATE_CONFLICT` if the machine has any other status.
    */
   async lock(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
@@ -1491,6 +1501,8 @@ export class MachineHandle extends Calls {
 
   /**
    * Unlocks the machine to allow release, deletion and power changes again. Requires the owner or an administrator.
+   *
+   * `comment` is added to the event log.
    *
    * @throws `FORBIDDEN` if the machine belongs to another user.
    */
@@ -1501,6 +1513,8 @@ export class MachineHandle extends Calls {
   /**
    * Marks the machine as Broken and releases it. Only the machine's owner can do this.
    *
+   * `comment` is added to the event log.
+   *
    * @throws `FORBIDDEN` if you are not the owner, even if you are an admin.
    */
   async markBroken(options?: { comment?: string | undefined } & CallOptions, call?: CallOptions): Promise<Machine> {
@@ -1509,6 +1523,8 @@ export class MachineHandle extends Calls {
 
   /**
    * Marks a Broken machine as fixed, which makes it Ready. Requires an administrator.
+   *
+   * `comment` is added to the event log.
    *
    * @throws `STATE_CONFLICT` if the machine is neither Broken nor Ready.
    */
@@ -1959,6 +1975,8 @@ export class Machines extends BorrowCalls {
   /**
    * Gets the power parameters of several machines, including passwords. The result is keyed by system ID. Requires
    * an administrator.
+   *
+   * `system_ids` limits the result to these nodes.
    *
    * @throws The errors that any API call can return.
    */

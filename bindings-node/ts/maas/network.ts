@@ -34,6 +34,8 @@ export class Networks extends Calls {
   /**
    * Lists all networks, or only those that the given nodes are connected to.
    *
+   * `nodes` limits the result to the networks of these nodes.
+   *
    * @throws The errors that any API call can return.
    */
   async list(options?: { nodes?: Many<string | Pick<Machine, 'system_id'>> } & CallOptions, call?: CallOptions): Promise<List<Network>> {

@@ -142,6 +142,8 @@ export class Partitions extends Calls {
   /**
    * Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
    *
+   * `mount_options` are options for `mount`, such as `noatime`.
+   *
    * @throws `BAD_REQUEST` if there is no filesystem or the mount point is already in use.
    */
   async mount(

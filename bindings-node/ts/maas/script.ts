@@ -345,6 +345,8 @@ export class Scripts extends Calls {
   /**
    * Downloads the content of a script or of one of its revisions.
    *
+   * `revision` selects an earlier revision.
+   *
    * @throws `NOT_FOUND` if there is no such script.
    */
   async download(

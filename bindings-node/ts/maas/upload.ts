@@ -11,6 +11,8 @@ export interface UploadOptions {
   filetype?: string | undefined;
   /** The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later. */
   base_image?: string | undefined;
+  /** The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded. */
+  sha256?: string | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -214,6 +214,8 @@ export class BackupLocations extends Calls {
   /**
    * Replaces the settings of an AWS S3 backup location.
    *
+   * To keep a value, read it with `BackupLocations.s3`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/users/assets/locations/s3/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such backup location.
@@ -228,6 +230,8 @@ export class BackupLocations extends Calls {
 
   /**
    * Replaces the settings of a MinIO backup location.
+   *
+   * To keep a value, read it with `BackupLocations.minio`, and pass it back with your edits.
    *
    * Calls `PUT /v1/users/assets/locations/minio/{uid}`.
    *

@@ -264,6 +264,8 @@ export abstract class ClientCalls extends AnyClient {
    * Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
    * require credentials.
    *
+   * `organization` is the name of the tenant.
+   *
    * Calls `GET /v1/auth/org`.
    *
    * @throws The errors that any API call can return.

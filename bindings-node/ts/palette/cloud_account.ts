@@ -170,6 +170,8 @@ export class CloudAccountHandle extends Calls {
   /**
    * Replaces the cloud account's settings.
    *
+   * To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/cloudaccounts/maas/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cloud account.

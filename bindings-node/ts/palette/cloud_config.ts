@@ -122,6 +122,8 @@ export class CloudConfigHandle extends Calls {
   /**
    * Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
    *
+   * To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
    *
    * @throws `NOT_FOUND` if there is no such cloud config.

@@ -312,7 +312,11 @@ export class ClusterHandle extends Calls {
     return this._value('ClusterHandle.backups', {}, {}, call);
   }
 
-  /** Sets the schedule and content of the cluster's backups. */
+  /**
+   * Replaces the cluster's whole backup policy: its schedule and its content.
+   *
+   * To keep a value, read it with `ClusterHandle.backups`, and pass it back with your edits.
+   */
   async setBackupPolicy(policy: AnyCase<BackupPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_backup_policy', {}, policy, call);
   }
@@ -543,8 +547,10 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Updates the cluster's name, labels and annotations. To change only tags or the description, use
+   * Replaces the cluster's name, labels and annotations. To change only tags or the description, use
    * `ClusterHandle.setTags` or `ClusterHandle.setDescription`.
+   *
+   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
    *
@@ -576,7 +582,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Sets the geographic location of the cluster.
+   * Replaces the geographic location of the cluster.
+   *
+   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/location`.
    *
@@ -598,7 +606,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Sets when the nodes get OS patches: on a schedule, at first boot, or once.
+   * Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+   *
+   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
    *
@@ -609,7 +619,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Sets whether the cluster hosts virtual clusters and how they are exposed.
+   * Replaces the settings for hosting and exposing virtual clusters.
+   *
+   * To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
    *
    * Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
    *
@@ -775,6 +787,8 @@ export class ClusterHandle extends Calls {
    * Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
    * namespace that you omit, with everything in it.
    *
+   * To keep a value, read it with `ClusterHandle.namespaceLimits`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
    *
    * @throws `NOT_FOUND` if there is no such namespace.
@@ -794,6 +808,8 @@ export class ClusterHandle extends Calls {
 
   /**
    * Replaces the resource quota of one namespace. An omitted limit is removed.
+   *
+   * To keep a value, read it with `ClusterHandle.namespaceLimits`, and pass it back with your edits.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
    *
@@ -914,6 +930,8 @@ export class ClusterHandle extends Calls {
   /**
    * Replaces all profiles on the cluster. Profiles that are not listed are detached.
    *
+   * To keep a value, read it with `ClusterHandle.profiles`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/spectroclusters/{uid}/profiles`.
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.
@@ -1001,6 +1019,8 @@ export class ClusterHandle extends Calls {
   /**
    * Replaces all role bindings that Palette manages on the cluster.
    *
+   * To keep a value, read it with `ClusterHandle.rbacs`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
    *
    * @throws `NOT_FOUND` if there is no such rbac.
@@ -1021,7 +1041,9 @@ export class ClusterHandle extends Calls {
   }
 
   /**
-   * Updates one set of role bindings on the cluster.
+   * Replaces one set of role bindings on the cluster.
+   *
+   * To keep a value, read it with `ClusterHandle.rbac`, and pass it back with your edits.
    *
    * Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
    *
@@ -1069,7 +1091,11 @@ export class ClusterHandle extends Calls {
     return this._value('ClusterHandle.scan_schedule', {}, {}, call);
   }
 
-  /** Sets the schedules of the cluster's compliance scans. */
+  /**
+   * Replaces all of the cluster's compliance scan schedules.
+   *
+   * To keep a value, read it with `ClusterHandle.scanSchedule`, and pass it back with your edits.
+   */
   async setScanPolicy(policy?: AnyCase<ScanPolicy> & CallOptions, call?: CallOptions): Promise<void> {
     await this._value('ClusterHandle.set_scan_policy', {}, policy, call);
   }

@@ -287,6 +287,8 @@ export class ClusterGroups extends Calls {
   /**
    * Replaces a cluster group's host clusters and virtual cluster settings.
    *
+   * To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
@@ -302,6 +304,8 @@ export class ClusterGroups extends Calls {
   /**
    * Replaces a group's name, labels and annotations.
    *
+   * To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/clustergroups/{uid}/meta`.
    *
    * @throws `NOT_FOUND` if there is no such cluster group.
@@ -312,6 +316,8 @@ export class ClusterGroups extends Calls {
 
   /**
    * Replaces the profiles that are applied to a group's virtual clusters.
+   *
+   * To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/clustergroups/{uid}/profiles`.
    *

@@ -463,6 +463,8 @@ export class ClusterProfileHandle extends Calls {
    * Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available to
    * clusters.
    *
+   * To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/clusterprofiles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such cluster profile.
@@ -473,6 +475,8 @@ export class ClusterProfileHandle extends Calls {
 
   /**
    * Replaces the profile's name, labels, annotations and version.
+   *
+   * To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
    *
    * Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
    *
@@ -519,6 +523,8 @@ export class ClusterProfileHandle extends Calls {
 
   /**
    * Exports the profile as a file for `ClusterProfiles.importFile`. Palette allows one export every 10 seconds.
+   *
+   * `format` is the format of the file.
    *
    * Calls `GET /v1/clusterprofiles/{uid}/export`.
    *
@@ -618,6 +624,8 @@ export class ClusterProfileHandle extends Calls {
   /**
    * Replaces all of the profile's variables.
    *
+   * To keep a value, read it with `ClusterProfileHandle.variables`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/clusterprofiles/{uid}/variables`.
    *
    * @throws `NOT_FOUND` if there is no such profile variable.
@@ -687,6 +695,8 @@ export class ClusterProfiles extends Calls {
   /**
    * Checks whether a name and version are available for a new profile.
    *
+   * `version` selects one version of the profile.
+   *
    * Calls `GET /v1/clusterprofiles/validate/name`.
    *
    * @throws The errors that any API call can return.
@@ -726,6 +736,10 @@ export class ClusterProfiles extends Calls {
   /**
    * Imports a profile from a file and returns its UID. Use `ClusterProfileHandle.export` to create the file.
    *
+   * With `publish`, the imported profile is published.
+   *
+   * `format` is the format of the file.
+   *
    * Calls `POST /v1/clusterprofiles/import/file`.
    *
    * @throws The errors that any API call can return.
@@ -762,6 +776,8 @@ export class ClusterProfiles extends Calls {
 
   /**
    * Finds a profile by exact name and, optionally, version. Without a version, returns any version of the profile.
+   *
+   * `version` selects one version of the profile.
    *
    * A list entry shows one version and references the others, so this call resolves the UID of the requested
    * version.

@@ -395,6 +395,8 @@ export class ClusterTemplates extends Calls {
   /**
    * Replaces a template's name, labels and annotations.
    *
+   * To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+   *
    * Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
@@ -410,6 +412,8 @@ export class ClusterTemplates extends Calls {
   /**
    * Replaces a template's maintenance policies.
    *
+   * To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+   *
    * Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
    *
    * @throws `NOT_FOUND` if there is no such cluster template.
@@ -424,6 +428,8 @@ export class ClusterTemplates extends Calls {
 
   /**
    * Replaces a template's profiles. Use `ClusterTemplates.upgrade` to roll out the change immediately.
+   *
+   * To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
    *

@@ -118,6 +118,8 @@ export class DataSinks extends Calls {
   /**
    * Replaces the settings of the audit log's data sink.
    *
+   * To keep a value, read it with `DataSinks.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
    *
    * @throws `NOT_FOUND` if there is no such data sink.

@@ -153,6 +153,8 @@ export class EcrRegistries extends Calls {
   /**
    * Adds a registry and returns its UID.
    *
+   * With `skip_sync`, Palette does not synchronize the packs at creation.
+   *
    * Calls `POST /v1/registries/oci/ecr`.
    *
    * @throws The errors that any API call can return.
@@ -163,6 +165,8 @@ export class EcrRegistries extends Calls {
 
   /**
    * Replaces a registry's settings.
+   *
+   * To keep a value, read it with `EcrRegistries.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/registries/oci/{uid}/ecr`.
    *

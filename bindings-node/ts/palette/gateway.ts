@@ -247,7 +247,9 @@ export class GatewayHandle extends Calls {
   }
 
   /**
-   * Updates the gateway's own cloud account.
+   * Replaces the gateway's own cloud account.
+   *
+   * To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/overlords/maas/{uid}/account`.
    *
@@ -286,6 +288,8 @@ export class GatewayHandle extends Calls {
   /**
    * Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
    * nodes.
+   *
+   * To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
    *

@@ -239,6 +239,8 @@ export class HelmRegistries extends Calls {
   /**
    * Replaces a registry's settings.
    *
+   * To keep a value, read it with `HelmRegistries.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/registries/helm/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such helm registry.

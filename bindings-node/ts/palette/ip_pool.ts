@@ -133,6 +133,8 @@ export class IpPools extends Calls {
   /**
    * Replaces an IP pool.
    *
+   * To keep a value, read it with `IpPools.list`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
    *
    * @throws `NOT_FOUND` if there is no such ip pool.

@@ -66,6 +66,8 @@ export class ProjectMacros extends Calls {
   /**
    * Replaces all macros with the given list.
    *
+   * To keep a value, read it with `ProjectMacros.list`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/projects/{uid}/macros`.
    *
    * @throws `NOT_FOUND` if there is no such project macro.
@@ -131,6 +133,8 @@ export class TenantMacros extends Calls {
 
   /**
    * Replaces all macros with the given list.
+   *
+   * To keep a value, read it with `TenantMacros.list`, and pass it back with your edits.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/macros`.
    *

@@ -151,6 +151,8 @@ export class MaintenancePolicies extends Calls {
   /**
    * Replaces a maintenance policy.
    *
+   * To keep a value, read it with `MaintenancePolicies.list`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such maintenance policy.

@@ -309,6 +309,8 @@ export class NodePoolHandle extends Calls {
    * Replaces the whole node pool. Fields that you omit are reset, so start from the values that `NodePoolHandle.get`
    * returns.
    *
+   * To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
    *
    * @throws `STATE_CONFLICT` while the cluster is being provisioned.

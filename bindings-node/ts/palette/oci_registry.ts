@@ -184,6 +184,8 @@ export class BasicOciRegistries extends Calls {
   /**
    * Adds a registry and returns its UID.
    *
+   * With `skip_sync`, Palette does not synchronize the packs at creation.
+   *
    * Calls `POST /v1/registries/oci/basic`.
    *
    * @throws The errors that any API call can return.
@@ -197,6 +199,8 @@ export class BasicOciRegistries extends Calls {
 
   /**
    * Replaces a registry's settings.
+   *
+   * To keep a value, read it with `BasicOciRegistries.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/registries/oci/{uid}/basic`.
    *

@@ -197,6 +197,8 @@ export class Projects extends Calls {
   /**
    * Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
    *
+   * To keep a value, read it with `Projects.get`, and pass it back with your edits.
+   *
    * `component` is the subject of the alert, such as `ClusterHealth`.
    *
    * Calls `PUT /v1/projects/{uid}/alerts/{component}`.
@@ -257,6 +259,8 @@ export class Projects extends Calls {
   /**
    * Replaces a project's name, labels, users and teams.
    *
+   * To keep a value, read it with `Projects.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/projects/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such project.
@@ -292,7 +296,9 @@ export class Projects extends Calls {
   }
 
   /**
-   * Sets whether unhealthy nodes are replaced automatically in a project.
+   * Replaces the settings for the remediation of unhealthy nodes in a project.
+   *
+   * To keep a value, read it with `Projects.clusterSettings`, and pass it back with your edits.
    *
    * Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
    *

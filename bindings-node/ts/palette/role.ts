@@ -193,6 +193,8 @@ export class Roles extends Calls {
   /**
    * Replaces a role.
    *
+   * To keep a value, read it with `Roles.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/roles/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such role.
@@ -214,6 +216,8 @@ export class Roles extends Calls {
 
   /**
    * Lists the permissions that can be included in a role.
+   *
+   * `scope` limits the result to one scope.
    *
    * Calls `GET /v1/permissions`.
    *

@@ -139,6 +139,8 @@ export class SplunkSinks extends Calls {
   /**
    * Replaces a Splunk sink.
    *
+   * To keep a value, read it with `SplunkSinks.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such splunk sink.

@@ -83,6 +83,8 @@ export class SshKeys extends Calls {
   /**
    * Replaces an SSH key. Existing clusters keep the old key.
    *
+   * To keep a value, read it with `SshKeys.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/users/assets/sshkeys/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such ssh key.

@@ -155,6 +155,8 @@ export class TagFilters extends Calls {
   /**
    * Replaces a tag filter.
    *
+   * To keep a value, read it with `TagFilters.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/filters/tag/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such tag filter.

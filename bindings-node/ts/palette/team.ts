@@ -100,6 +100,8 @@ export class Teams extends Calls {
   /**
    * Replaces a team.
    *
+   * To keep a value, read it with `Teams.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/teams/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such team.
@@ -155,6 +157,8 @@ export class Teams extends Calls {
   /**
    * Replaces all of the team's project roles.
    *
+   * To keep a value, read it with `Teams.projectRoles`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/teams/{uid}/projects`.
    *
    * @throws `NOT_FOUND` if there is no such team.
@@ -186,7 +190,9 @@ export class Teams extends Calls {
   }
 
   /**
-   * Updates one of the team's resource role assignments.
+   * Replaces one of the team's resource role assignments.
+   *
+   * To keep a value, read it with `Teams.resourceRoles`, and pass it back with your edits.
    *
    * Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
    *
@@ -214,6 +220,8 @@ export class Teams extends Calls {
 
   /**
    * Replaces all of the team's workspace roles.
+   *
+   * To keep a value, read it with `Teams.workspaceRoles`, and pass it back with your edits.
    *
    * Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
    *

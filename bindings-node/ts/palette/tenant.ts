@@ -105,7 +105,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Sets whether unhealthy nodes are replaced automatically across the tenant.
+   * Replaces the settings for the remediation of unhealthy nodes across the tenant.
+   *
+   * To keep a value, read it with `TenantSettings.clusters`, and pass it back with your edits.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
    *
@@ -149,7 +151,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Sets the resource quota for each user's virtual clusters.
+   * Replaces the quota for each user's virtual clusters.
+   *
+   * To keep a value, read it with `TenantSettings.developerCredit`, and pass it back with your edits.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
    *
@@ -193,7 +197,9 @@ export class TenantSettings extends Calls {
   }
 
   /**
-   * Sets which non-FIPS features the tenant allows.
+   * Replaces the non-FIPS features that the tenant allows.
+   *
+   * To keep a value, read it with `TenantSettings.fips`, and pass it back with your edits.
    *
    * Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
    *
@@ -217,6 +223,8 @@ export class TenantSettings extends Calls {
   /**
    * Replaces the login banner.
    *
+   * To keep a value, read it with `TenantSettings.loginBanner`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
    *
    * @throws `NOT_FOUND` if there is no such tenant.
@@ -238,6 +246,8 @@ export class TenantSettings extends Calls {
 
   /**
    * Replaces the password policy.
+   *
+   * To keep a value, read it with `TenantSettings.passwordPolicy`, and pass it back with your edits.
    *
    * Calls `POST /v1/tenants/{tenantUid}/password/policy`.
    *

@@ -213,6 +213,8 @@ export class Users extends Calls {
   /**
    * Replaces a user's name, email address and roles.
    *
+   * To keep a value, read it with `Users.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/users/{uid}`.
    *
    * @throws `NOT_FOUND` if there is no such user.
@@ -267,6 +269,8 @@ export class Users extends Calls {
 
   /**
    * Replaces all of the user's project roles.
+   *
+   * To keep a value, read it with `Users.projectRoles`, and pass it back with your edits.
    *
    * Calls `PUT /v1/users/{uid}/projects`.
    *
@@ -334,6 +338,8 @@ export class Users extends Calls {
 
   /**
    * Replaces all of the user's workspace roles.
+   *
+   * To keep a value, read it with `Users.workspaceRoles`, and pass it back with your edits.
    *
    * Calls `PUT /v1/workspaces/users/{userUid}/roles`.
    *

@@ -287,7 +287,11 @@ export class Workspaces extends Calls {
     return this._value('Workspaces.backups', { uid }, {}, call);
   }
 
-  /** Sets the schedule and content of a workspace's backups. */
+  /**
+   * Replaces a workspace's whole backup policy: its schedule and its content.
+   *
+   * To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
+   */
   async setBackupPolicy(
     uid: string | Pick<Workspace, 'metadata'>,
     policy: AnyCase<WorkspaceBackupPolicy> & CallOptions,
@@ -341,6 +345,8 @@ export class Workspaces extends Calls {
   /**
    * Replaces a workspace's clusters, namespaces and quotas.
    *
+   * To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+   *
    * Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
    *
    * @throws `NOT_FOUND` if there is no such workspace.
@@ -351,6 +357,8 @@ export class Workspaces extends Calls {
 
   /**
    * Replaces a workspace's name, labels and annotations.
+   *
+   * To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/workspaces/{uid}/meta`.
    *
@@ -384,6 +392,8 @@ export class Workspaces extends Calls {
 
   /**
    * Replaces a set of role bindings in a workspace.
+   *
+   * To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
    *
    * Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
    *

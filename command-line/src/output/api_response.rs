@@ -6,6 +6,7 @@ use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
 use serde_json::Value;
 
+use super::secret_masking::SECRECY_FIELDS;
 use crate::api::RowFilter;
 use crate::api::machine_display_names::MachineNames;
 use crate::invocation::ExitReason;
@@ -69,6 +70,7 @@ impl<'a> ResponsePrinter<'a> {
                 fields
                     .into_iter()
                     .chain(OUTCOME_FIELDS.map(str::to_owned))
+                    .chain(SECRECY_FIELDS.map(str::to_owned))
                     .collect()
             }),
             output,
@@ -345,6 +347,8 @@ fn reusable_names(row_type: &Type, rows: &[Value]) -> Vec<String> {
             _ if !is_ambiguous || has_own_key => name.clone(),
             (_, Some(fabric), Value::Number(vid)) => format!("{fabric}/{vid}"),
             (Some(id), ..) => id.to_string(),
+            // A number cannot be mistaken for a UID.
+            _ if counts[name.as_str()] == 1 => name.clone(),
             _ => row["metadata"]["uid"]
                 .as_str()
                 .or(row["uid"].as_str())

@@ -63,6 +63,11 @@ fn mask_declared_secrets(kind: &Type, value: &mut Value) {
 fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
     match value {
         Value::String(text) if text.contains([':', '=']) => {
+            if !is_export && let Some(masked) = mask_embedded_json(text) {
+                *text = masked;
+                return;
+            }
+
             if let Some(hidden) = mask_url_passwords(text) {
                 // Pack values can be pasted into a document, so they get the mask that every client refuses.
                 *text = if hidden.contains('\n') {
@@ -72,7 +77,7 @@ fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
                 };
             }
             if !is_export {
-                *text = mask_embedded_json(text).unwrap_or_else(|| mask_credentials(text));
+                *text = mask_credentials(text);
             }
         }
         Value::Array(values) => values
@@ -98,6 +103,9 @@ fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
         _ => {}
     }
 }
+
+/// The fields that say whether an object's value is secret. A row needs them until it is masked.
+pub(super) const SECRECY_FIELDS: [&str; 3] = ["name", "is_sensitive", "type"];
 
 /// The fields that hold the value of a variable, a macro or a script parameter.
 const VALUE_FIELDS: [&str; 3] = ["value", "default", "default_value"];

@@ -486,7 +486,8 @@ mod tests {
             }
         }
         assert!(
-            stall_warnings(&observed)[0].contains("its API server is unreachable at 127.0.0.1:")
+            stall_warnings(&observed)[0]
+                .contains("its API server is unreachable at fail-bb65e8.lab.test:6443")
         );
     }
 

@@ -8,8 +8,8 @@ use sdk_transport::Error;
 
 use crate::driver_methods::cluster_node_methods;
 use crate::pools::{
-    RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview, ServiceTargets,
-    ServicedPools,
+    PoolDriver, RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview,
+    ServiceTargets, ServicedPools,
 };
 use crate::{ClusterApiDriver, ObservedNode, Operation};
 

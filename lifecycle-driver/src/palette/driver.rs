@@ -52,8 +52,8 @@ use crate::ffi::start_operation_without_hooks;
 use crate::gate::Assessment;
 use crate::plan::steps;
 use crate::pools::{
-    RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview, ServiceTargets,
-    ServicedPools,
+    PoolDriver, RepairOptions, RepairPreview, RepairedMachines, ServiceOptions, ServicePreview,
+    ServiceTargets, ServicedPools,
 };
 use crate::preflight::Preflight;
 use crate::{

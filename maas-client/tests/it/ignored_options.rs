@@ -21,6 +21,11 @@ const PARAMETERS: &str = include_str!("../../../tests/fixtures/maas-write-parame
 const UNREAD_FIELDS: &[(&str, &str, &str)] = &[
     ("machine.commission", "wait", "the client waits"),
     ("machine.deploy", "keep_disks", "the client hides the disks"),
+    (
+        "machine.deploy",
+        "osystem",
+        "the client warns unless `distro_series` selects the system",
+    ),
     ("machine.deploy", "wait", "the client waits"),
     ("machine.release", "wait", "the client waits"),
     ("machine.test", "wait", "the client waits"),

@@ -315,7 +315,13 @@ fn every_argument_is_sent() {
                 || body.contains_key(wire)
                 || request.query.iter().any(|(name, _)| name == wire)
                 || files.iter().any(|(name, _)| *name == wire);
-            assert!(is_sent, "{}: `{}` is not sent", call.name, field.name);
+            assert_eq!(
+                is_sent,
+                !field.is_local(),
+                "{}: whether `{}` is sent",
+                call.name,
+                field.name
+            );
         }
     }
 }

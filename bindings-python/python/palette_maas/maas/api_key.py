@@ -47,6 +47,8 @@ class ApiKeys(Calls):
     def create(self, name: str | None = None, *, timeout: float | timedelta | None = None) -> Secret[str]:
         """Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
 
+        `name` labels the key.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -94,6 +96,8 @@ class AsyncApiKeys(Calls):
     @checked
     async def create(self, name: str | None = None, *, timeout: float | timedelta | None = None) -> Secret[str]:
         """Creates an API key and returns it as `consumer:token:secret`. You can pass the result to the client builder.
+
+        `name` labels the key.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

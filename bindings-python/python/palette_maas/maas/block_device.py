@@ -396,6 +396,8 @@ class BlockDevices(Handle):
     ) -> BlockDevice:
         """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
 
+        `mount_options` are options for `mount`, such as `noatime`.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -682,6 +684,8 @@ class AsyncBlockDevices(Handle):
         timeout: float | timedelta | None = None,
     ) -> BlockDevice:
         """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
+
+        `mount_options` are options for `mount`, such as `noatime`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

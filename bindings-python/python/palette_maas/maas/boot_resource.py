@@ -341,6 +341,7 @@ class BootResources(Calls):
         title: str | None = None,
         filetype: str | None = None,
         base_image: str | None = None,
+        sha256: str | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
@@ -354,6 +355,7 @@ class BootResources(Calls):
             filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
                 `ddgz`, `ddxz` or `ddraw`.
             base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
+            sha256: The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -368,6 +370,7 @@ class BootResources(Calls):
             "title": title,
             "filetype": filetype,
             "base_image": base_image,
+            "sha256": sha256,
             "extra": extra,
         }, timeout)
 
@@ -550,6 +553,7 @@ class AsyncBootResources(Calls):
         title: str | None = None,
         filetype: str | None = None,
         base_image: str | None = None,
+        sha256: str | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
@@ -563,6 +567,7 @@ class AsyncBootResources(Calls):
             filetype: The image format: `tgz` (the default), `tbz`, `txz`, `ddtgz`, `ddtbz`, `ddtxz`, `ddtar`, `ddbz2`,
                 `ddgz`, `ddxz` or `ddraw`.
             base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
+            sha256: The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -577,6 +582,7 @@ class AsyncBootResources(Calls):
             "title": title,
             "filetype": filetype,
             "base_image": base_image,
+            "sha256": sha256,
             "extra": extra,
         }, timeout)
 

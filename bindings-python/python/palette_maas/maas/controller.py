@@ -626,6 +626,8 @@ class RackControllers(Calls):
     ) -> Controller:
         """Overrides failed hardware tests so that the controller can be used. Requires an administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -646,6 +648,8 @@ class RackControllers(Calls):
         timeout: float | timedelta | None = None,
     ) -> Controller:
         """Aborts the hardware tests that are running on a rack controller. Requires an administrator.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -716,6 +720,8 @@ class RackControllers(Calls):
     ) -> Secret[dict[str, Any]]:
         """Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
         Requires an administrator.
+
+        `system_ids` limits the result to these nodes.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1126,6 +1132,8 @@ class AsyncRackControllers(Calls):
     ) -> Controller:
         """Overrides failed hardware tests so that the controller can be used. Requires an administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -1146,6 +1154,8 @@ class AsyncRackControllers(Calls):
         timeout: float | timedelta | None = None,
     ) -> Controller:
         """Aborts the hardware tests that are running on a rack controller. Requires an administrator.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1216,6 +1226,8 @@ class AsyncRackControllers(Calls):
     ) -> Secret[dict[str, Any]]:
         """Gets the power parameters of several rack controllers, including passwords. The result is keyed by system ID.
         Requires an administrator.
+
+        `system_ids` limits the result to these nodes.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1459,6 +1471,8 @@ class RegionControllers(Calls):
     ) -> bool:
         """Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
         existed. Requires an administrator.
+
+        With `force`, MAAS also deletes a VM host on the controller.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1740,6 +1754,8 @@ class AsyncRegionControllers(Calls):
     ) -> bool:
         """Removes a region controller from MAAS. A controller that is still running registers again. Returns whether it
         existed. Requires an administrator.
+
+        With `force`, MAAS also deletes a VM host on the controller.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

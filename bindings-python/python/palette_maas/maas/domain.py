@@ -134,7 +134,7 @@ class Domains(Calls):
             ttl: The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. `None` clears
                 it.
             forward_dns_servers: DNS servers to add as forwarders, used if MAAS is not authoritative for the domain.
-                MAAS cannot remove forwarders. Requires version 3.1 or later. `None` clears it.
+                MAAS cannot remove forwarders. Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -265,7 +265,7 @@ class AsyncDomains(Calls):
             ttl: The default TTL of the domain's records, in seconds. Clear it to use the MAAS default. `None` clears
                 it.
             forward_dns_servers: DNS servers to add as forwarders, used if MAAS is not authoritative for the domain.
-                MAAS cannot remove forwarders. Requires version 3.1 or later. `None` clears it.
+                MAAS cannot remove forwarders. Requires version 3.1 or later.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 

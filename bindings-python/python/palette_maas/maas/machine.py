@@ -343,6 +343,8 @@ class DeployOptions(TypedDict):
 
     distro_series: NotRequired[str]
     """The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an uploaded image."""
+    osystem: NotRequired[str]
+    """Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`."""
     hwe_kernel: NotRequired[str]
     """The kernel to deploy, such as `ga-22.04`."""
     user_data: NotRequired[str | bytes]
@@ -1530,6 +1532,8 @@ class MachineHandle(Handle):
     ) -> Machine:
         """Overrides failed hardware tests so that the machine can be used. Requires an administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -1632,6 +1636,8 @@ class MachineHandle(Handle):
     ) -> Machine:
         """Mounts a special filesystem that has no backing device, such as `tmpfs`. Requires the owner or an
         administrator.
+
+        `mount_options` are options for `mount`, such as `noatime`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -1758,6 +1764,7 @@ class MachineHandle(Handle):
         self,
         *,
         distro_series: str | None = None,
+        osystem: str | None = None,
         hwe_kernel: str | None = None,
         user_data: str | bytes | None = None,
         user_data_base64: str | Secret[str] | None = None,
@@ -1791,6 +1798,7 @@ class MachineHandle(Handle):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -1831,6 +1839,7 @@ class MachineHandle(Handle):
         return self._client.invoke("MachineHandle.deploy", {
             "system_id": self.system_id,
             "distro_series": distro_series,
+            "osystem": osystem,
             "hwe_kernel": hwe_kernel,
             "user_data": user_data,
             "user_data_base64": user_data_base64,
@@ -1907,6 +1916,8 @@ class MachineHandle(Handle):
     def abort(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
         """Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the
         old status. An aborted deployment leaves the machine Allocated. Requires the owner or an administrator.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -2004,6 +2015,8 @@ class MachineHandle(Handle):
         """Locks a Deployed or Deploying machine to prevent release, deletion and power changes. Requires the owner or
         an administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -2017,6 +2030,8 @@ class MachineHandle(Handle):
         """Unlocks the machine to allow release, deletion and power changes again. Requires the owner or an
         administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -2028,6 +2043,8 @@ class MachineHandle(Handle):
     @checked
     def mark_broken(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
         """Marks the machine as Broken and releases it. Only the machine's owner can do this.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -2043,6 +2060,8 @@ class MachineHandle(Handle):
     @checked
     def mark_fixed(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
         """Marks a Broken machine as fixed, which makes it Ready. Requires an administrator.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -2882,6 +2901,8 @@ class AsyncMachineHandle(Handle):
     ) -> Machine:
         """Overrides failed hardware tests so that the machine can be used. Requires an administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -2984,6 +3005,8 @@ class AsyncMachineHandle(Handle):
     ) -> Machine:
         """Mounts a special filesystem that has no backing device, such as `tmpfs`. Requires the owner or an
         administrator.
+
+        `mount_options` are options for `mount`, such as `noatime`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3110,6 +3133,7 @@ class AsyncMachineHandle(Handle):
         self,
         *,
         distro_series: str | None = None,
+        osystem: str | None = None,
         hwe_kernel: str | None = None,
         user_data: str | bytes | None = None,
         user_data_base64: str | Secret[str] | None = None,
@@ -3143,6 +3167,7 @@ class AsyncMachineHandle(Handle):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -3183,6 +3208,7 @@ class AsyncMachineHandle(Handle):
         return await self._client.invoke("MachineHandle.deploy", {
             "system_id": self.system_id,
             "distro_series": distro_series,
+            "osystem": osystem,
             "hwe_kernel": hwe_kernel,
             "user_data": user_data,
             "user_data_base64": user_data_base64,
@@ -3259,6 +3285,8 @@ class AsyncMachineHandle(Handle):
     async def abort(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
         """Aborts the current commissioning, deployment, testing or disk erasure. The returned machine still shows the
         old status. An aborted deployment leaves the machine Allocated. Requires the owner or an administrator.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -3359,6 +3387,8 @@ class AsyncMachineHandle(Handle):
         """Locks a Deployed or Deploying machine to prevent release, deletion and power changes. Requires the owner or
         an administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -3375,6 +3405,8 @@ class AsyncMachineHandle(Handle):
         """Unlocks the machine to allow release, deletion and power changes again. Requires the owner or an
         administrator.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -3390,6 +3422,8 @@ class AsyncMachineHandle(Handle):
     async def mark_broken(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
         """Marks the machine as Broken and releases it. Only the machine's owner can do this.
 
+        `comment` is added to the event log.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -3404,6 +3438,8 @@ class AsyncMachineHandle(Handle):
     @checked
     async def mark_fixed(self, comment: str | None = None, *, timeout: float | timedelta | None = None) -> Machine:
         """Marks a Broken machine as fixed, which makes it Ready. Requires an administrator.
+
+        `comment` is added to the event log.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
@@ -4962,6 +4998,8 @@ class Machines(_borrow.Machines):
         """Gets the power parameters of several machines, including passwords. The result is keyed by system ID.
         Requires an administrator.
 
+        `system_ids` limits the result to these nodes.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -5319,6 +5357,7 @@ class Machines(_borrow.Machines):
         system_ids: str | maas.Applied | DeployCheck | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | DeployCheck | Machine | MachineChange | Outcome | maas.Planned],
         *,
         distro_series: str | None = None,
+        osystem: str | None = None,
         hwe_kernel: str | None = None,
         user_data: str | bytes | None = None,
         user_data_base64: str | Secret[str] | None = None,
@@ -5346,6 +5385,7 @@ class Machines(_borrow.Machines):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -5382,6 +5422,7 @@ class Machines(_borrow.Machines):
         return self._client.invoke("Machines.deploy_each", {
             "system_ids": system_ids,
             "distro_series": distro_series,
+            "osystem": osystem,
             "hwe_kernel": hwe_kernel,
             "user_data": user_data,
             "user_data_base64": user_data_base64,
@@ -6527,6 +6568,8 @@ class AsyncMachines(_borrow.AsyncMachines):
         """Gets the power parameters of several machines, including passwords. The result is keyed by system ID.
         Requires an administrator.
 
+        `system_ids` limits the result to these nodes.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -6887,6 +6930,7 @@ class AsyncMachines(_borrow.AsyncMachines):
         system_ids: str | maas.Applied | DeployCheck | Machine | MachineChange | Outcome | maas.Planned | Sequence[str | maas.Applied | DeployCheck | Machine | MachineChange | Outcome | maas.Planned],
         *,
         distro_series: str | None = None,
+        osystem: str | None = None,
         hwe_kernel: str | None = None,
         user_data: str | bytes | None = None,
         user_data_base64: str | Secret[str] | None = None,
@@ -6914,6 +6958,7 @@ class AsyncMachines(_borrow.AsyncMachines):
         Args:
             distro_series: The OS release to deploy, such as `jammy` or `ubuntu/jammy`. Use `custom/name` for an
                 uploaded image.
+            osystem: Accepted as in the MAAS manual, but not sent: MAAS takes the operating system from `distro_series`.
             hwe_kernel: The kernel to deploy, such as `ga-22.04`.
             user_data: The cloud-init user data, as plain text or bytes.
             user_data_base64: The cloud-init user data, already base64-encoded. An alternative to `user_data`.
@@ -6950,6 +6995,7 @@ class AsyncMachines(_borrow.AsyncMachines):
         return await self._client.invoke("Machines.deploy_each", {
             "system_ids": system_ids,
             "distro_series": distro_series,
+            "osystem": osystem,
             "hwe_kernel": hwe_kernel,
             "user_data": user_data,
             "user_data_base64": user_data_base64,

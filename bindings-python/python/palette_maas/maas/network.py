@@ -85,6 +85,8 @@ class Networks(Calls):
     ) -> List[Network]:
         """Lists all networks, or only those that the given nodes are connected to.
 
+        `nodes` limits the result to the networks of these nodes.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
         """
@@ -128,6 +130,8 @@ class AsyncNetworks(Calls):
         timeout: float | timedelta | None = None,
     ) -> List[Network]:
         """Lists all networks, or only those that the given nodes are connected to.
+
+        `nodes` limits the result to the networks of these nodes.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

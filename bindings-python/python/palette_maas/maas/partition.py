@@ -288,6 +288,8 @@ class Partitions(Handle):
     ) -> Partition:
         """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
 
+        `mount_options` are options for `mount`, such as `noatime`.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -519,6 +521,8 @@ class AsyncPartitions(Handle):
         timeout: float | timedelta | None = None,
     ) -> Partition:
         """Mounts the filesystem at `mount_point`, with optional mount options. Requires the owner or an administrator.
+
+        `mount_options` are options for `mount`, such as `noatime`.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

@@ -624,6 +624,8 @@ class Scripts(Calls):
     ) -> bytes:
         """Downloads the content of a script or of one of its revisions.
 
+        `revision` selects an earlier revision.
+
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -893,6 +895,8 @@ class AsyncScripts(Calls):
         timeout: float | timedelta | None = None,
     ) -> bytes:
         """Downloads the content of a script or of one of its revisions.
+
+        `revision` selects an earlier revision.
 
         Args:
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.

@@ -401,6 +401,8 @@ class BackupLocations(Calls):
     ) -> None:
         """Replaces the settings of an AWS S3 backup location.
 
+        To keep a value, read it with `BackupLocations.s3`, and pass it back with your edits.
+
         Calls `PUT /v1/users/assets/locations/s3/{uid}`.
 
         Args:
@@ -454,6 +456,8 @@ class BackupLocations(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the settings of a MinIO backup location.
+
+        To keep a value, read it with `BackupLocations.minio`, and pass it back with your edits.
 
         Calls `PUT /v1/users/assets/locations/minio/{uid}`.
 
@@ -751,6 +755,8 @@ class AsyncBackupLocations(Calls):
     ) -> None:
         """Replaces the settings of an AWS S3 backup location.
 
+        To keep a value, read it with `BackupLocations.s3`, and pass it back with your edits.
+
         Calls `PUT /v1/users/assets/locations/s3/{uid}`.
 
         Args:
@@ -804,6 +810,8 @@ class AsyncBackupLocations(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the settings of a MinIO backup location.
+
+        To keep a value, read it with `BackupLocations.minio`, and pass it back with your edits.
 
         Calls `PUT /v1/users/assets/locations/minio/{uid}`.
 

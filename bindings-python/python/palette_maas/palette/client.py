@@ -195,6 +195,8 @@ class Client(_by_hand.Blocking):
         """Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
         require credentials.
 
+        `organization` is the name of the tenant.
+
         Calls `GET /v1/auth/org`.
 
         Args:
@@ -810,6 +812,8 @@ class AsyncClient(_by_hand.Awaited):
     ) -> palette.LogInMethods:
         """Gets the login methods of an organization. Without a name, gets those of the Palette installation. Does not
         require credentials.
+
+        `organization` is the name of the tenant.
 
         Calls `GET /v1/auth/org`.
 

@@ -240,6 +240,8 @@ class CloudAccountHandle(Handle):
     ) -> None:
         """Replaces the cloud account's settings.
 
+        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
+
         Calls `PUT /v1/cloudaccounts/maas/{uid}`.
 
         Args:
@@ -437,6 +439,8 @@ class AsyncCloudAccountHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the cloud account's settings.
+
+        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/cloudaccounts/maas/{uid}`.
 

@@ -222,6 +222,8 @@ class CloudConfigHandle(Handle):
     ) -> None:
         """Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
 
+        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
+
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
 
         Args:
@@ -453,6 +455,8 @@ class AsyncCloudConfigHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the cluster-wide settings, such as SSH keys and NTP servers. This repaves all nodes, one at a time.
+
+        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
 

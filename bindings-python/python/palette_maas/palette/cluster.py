@@ -555,7 +555,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the schedule and content of the cluster's backups.
+        """Replaces the cluster's whole backup policy: its schedule and its content.
+
+        To keep a value, read it with `ClusterHandle.backups`, and pass it back with your edits.
 
         Args:
             location_uid: The UID of the backup location.
@@ -1051,8 +1053,10 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the cluster's name, labels and annotations. To change only tags or the description, use
+        """Replaces the cluster's name, labels and annotations. To change only tags or the description, use
         `ClusterHandle.set_tags` or `ClusterHandle.set_description`.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
 
@@ -1120,7 +1124,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the geographic location of the cluster.
+        """Replaces the geographic location of the cluster.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/spectroclusters/{uid}/location`.
 
@@ -1173,7 +1179,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets when the nodes get OS patches: on a schedule, at first boot, or once.
+        """Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
 
@@ -1211,7 +1219,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets whether the cluster hosts virtual clusters and how they are exposed.
+        """Replaces the settings for hosting and exposing virtual clusters.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
 
@@ -1546,6 +1556,8 @@ class ClusterHandle(Handle):
         """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
         namespace that you omit, with everything in it.
 
+        To keep a value, read it with `ClusterHandle.namespace_limits`, and pass it back with your edits.
+
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
@@ -1588,6 +1600,8 @@ class ClusterHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the resource quota of one namespace. An omitted limit is removed.
+
+        To keep a value, read it with `ClusterHandle.namespace_limits`, and pass it back with your edits.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
@@ -1925,6 +1939,8 @@ class ClusterHandle(Handle):
     ) -> None:
         """Replaces all profiles on the cluster. Profiles that are not listed are detached.
 
+        To keep a value, read it with `ClusterHandle.profiles`, and pass it back with your edits.
+
         Calls `PUT /v1/spectroclusters/{uid}/profiles`.
 
         Args:
@@ -2074,6 +2090,8 @@ class ClusterHandle(Handle):
     ) -> None:
         """Replaces all role bindings that Palette manages on the cluster.
 
+        To keep a value, read it with `ClusterHandle.rbacs`, and pass it back with your edits.
+
         Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
 
         Args:
@@ -2110,7 +2128,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates one set of role bindings on the cluster.
+        """Replaces one set of role bindings on the cluster.
+
+        To keep a value, read it with `ClusterHandle.rbac`, and pass it back with your edits.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
@@ -2204,7 +2224,9 @@ class ClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the schedules of the cluster's compliance scans.
+        """Replaces all of the cluster's compliance scan schedules.
+
+        To keep a value, read it with `ClusterHandle.scan_schedule`, and pass it back with your edits.
 
         Args:
             kube_bench: The cron schedule for kube-bench, the CIS configuration security scan.
@@ -2521,7 +2543,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the schedule and content of the cluster's backups.
+        """Replaces the cluster's whole backup policy: its schedule and its content.
+
+        To keep a value, read it with `ClusterHandle.backups`, and pass it back with your edits.
 
         Args:
             location_uid: The UID of the backup location.
@@ -3021,8 +3045,10 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the cluster's name, labels and annotations. To change only tags or the description, use
+        """Replaces the cluster's name, labels and annotations. To change only tags or the description, use
         `ClusterHandle.set_tags` or `ClusterHandle.set_description`.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
 
@@ -3090,7 +3116,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the geographic location of the cluster.
+        """Replaces the geographic location of the cluster.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/spectroclusters/{uid}/location`.
 
@@ -3143,7 +3171,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets when the nodes get OS patches: on a schedule, at first boot, or once.
+        """Replaces the whole OS patch policy: patches on a schedule, at first boot, or once.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
 
@@ -3181,7 +3211,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets whether the cluster hosts virtual clusters and how they are exposed.
+        """Replaces the settings for hosting and exposing virtual clusters.
+
+        To keep a value, read it with `ClusterHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
 
@@ -3523,6 +3555,8 @@ class AsyncClusterHandle(Handle):
         """Replaces all namespace quotas on the cluster. Namespaces that do not exist are created. Palette deletes each
         namespace that you omit, with everything in it.
 
+        To keep a value, read it with `ClusterHandle.namespace_limits`, and pass it back with your edits.
+
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
 
         Args:
@@ -3565,6 +3599,8 @@ class AsyncClusterHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the resource quota of one namespace. An omitted limit is removed.
+
+        To keep a value, read it with `ClusterHandle.namespace_limits`, and pass it back with your edits.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
 
@@ -3908,6 +3944,8 @@ class AsyncClusterHandle(Handle):
     ) -> None:
         """Replaces all profiles on the cluster. Profiles that are not listed are detached.
 
+        To keep a value, read it with `ClusterHandle.profiles`, and pass it back with your edits.
+
         Calls `PUT /v1/spectroclusters/{uid}/profiles`.
 
         Args:
@@ -4064,6 +4102,8 @@ class AsyncClusterHandle(Handle):
     ) -> None:
         """Replaces all role bindings that Palette manages on the cluster.
 
+        To keep a value, read it with `ClusterHandle.rbacs`, and pass it back with your edits.
+
         Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
 
         Args:
@@ -4104,7 +4144,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates one set of role bindings on the cluster.
+        """Replaces one set of role bindings on the cluster.
+
+        To keep a value, read it with `ClusterHandle.rbac`, and pass it back with your edits.
 
         Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
 
@@ -4198,7 +4240,9 @@ class AsyncClusterHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the schedules of the cluster's compliance scans.
+        """Replaces all of the cluster's compliance scan schedules.
+
+        To keep a value, read it with `ClusterHandle.scan_schedule`, and pass it back with your edits.
 
         Args:
             kube_bench: The cron schedule for kube-bench, the CIS configuration security scan.

@@ -441,6 +441,8 @@ class ClusterGroups(Calls):
     ) -> None:
         """Replaces a cluster group's host clusters and virtual cluster settings.
 
+        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+
         Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
 
         Args:
@@ -484,6 +486,8 @@ class ClusterGroups(Calls):
     ) -> None:
         """Replaces a group's name, labels and annotations.
 
+        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+
         Calls `PUT /v1/clustergroups/{uid}/meta`.
 
         Args:
@@ -514,6 +518,8 @@ class ClusterGroups(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the profiles that are applied to a group's virtual clusters.
+
+        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
 
         Calls `PUT /v1/clustergroups/{uid}/profiles`.
 
@@ -682,6 +688,8 @@ class AsyncClusterGroups(Calls):
     ) -> None:
         """Replaces a cluster group's host clusters and virtual cluster settings.
 
+        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+
         Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
 
         Args:
@@ -725,6 +733,8 @@ class AsyncClusterGroups(Calls):
     ) -> None:
         """Replaces a group's name, labels and annotations.
 
+        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
+
         Calls `PUT /v1/clustergroups/{uid}/meta`.
 
         Args:
@@ -755,6 +765,8 @@ class AsyncClusterGroups(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the profiles that are applied to a group's virtual clusters.
+
+        To keep a value, read it with `ClusterGroups.get`, and pass it back with your edits.
 
         Calls `PUT /v1/clustergroups/{uid}/profiles`.
 

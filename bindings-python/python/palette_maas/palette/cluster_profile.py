@@ -625,6 +625,8 @@ class ClusterProfileHandle(Handle):
         """Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available
         to clusters.
 
+        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+
         Calls `PUT /v1/clusterprofiles/{uid}`.
 
         Args:
@@ -663,6 +665,8 @@ class ClusterProfileHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the profile's name, labels, annotations and version.
+
+        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
 
@@ -750,6 +754,8 @@ class ClusterProfileHandle(Handle):
     @checked
     def export(self, format: FileFormat | None = None, *, timeout: float | timedelta | None = None) -> bytes:
         """Exports the profile as a file for `ClusterProfiles.import_file`. Palette allows one export every 10 seconds.
+
+        `format` is the format of the file.
 
         Calls `GET /v1/clusterprofiles/{uid}/export`.
 
@@ -922,6 +928,8 @@ class ClusterProfileHandle(Handle):
     ) -> None:
         """Replaces all of the profile's variables.
 
+        To keep a value, read it with `ClusterProfileHandle.variables`, and pass it back with your edits.
+
         Calls `PUT /v1/clusterprofiles/{uid}/variables`.
 
         Args:
@@ -1035,6 +1043,8 @@ class AsyncClusterProfileHandle(Handle):
         """Replaces the profile's packs and version. Call `ClusterProfileHandle.publish` to make the changes available
         to clusters.
 
+        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
+
         Calls `PUT /v1/clusterprofiles/{uid}`.
 
         Args:
@@ -1073,6 +1083,8 @@ class AsyncClusterProfileHandle(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the profile's name, labels, annotations and version.
+
+        To keep a value, read it with `ClusterProfileHandle.get`, and pass it back with your edits.
 
         Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
 
@@ -1160,6 +1172,8 @@ class AsyncClusterProfileHandle(Handle):
     @checked
     async def export(self, format: FileFormat | None = None, *, timeout: float | timedelta | None = None) -> bytes:
         """Exports the profile as a file for `ClusterProfiles.import_file`. Palette allows one export every 10 seconds.
+
+        `format` is the format of the file.
 
         Calls `GET /v1/clusterprofiles/{uid}/export`.
 
@@ -1332,6 +1346,8 @@ class AsyncClusterProfileHandle(Handle):
     ) -> None:
         """Replaces all of the profile's variables.
 
+        To keep a value, read it with `ClusterProfileHandle.variables`, and pass it back with your edits.
+
         Calls `PUT /v1/clusterprofiles/{uid}/variables`.
 
         Args:
@@ -1465,6 +1481,8 @@ class ClusterProfiles(Calls):
     def validate_name(self, name: str, version: str | None = None, *, timeout: float | timedelta | None = None) -> None:
         """Checks whether a name and version are available for a new profile.
 
+        `version` selects one version of the profile.
+
         Calls `GET /v1/clusterprofiles/validate/name`.
 
         Args:
@@ -1576,6 +1594,10 @@ class ClusterProfiles(Calls):
     ) -> str:
         """Imports a profile from a file and returns its UID. Use `ClusterProfileHandle.export` to create the file.
 
+        With `publish`, the imported profile is published.
+
+        `format` is the format of the file.
+
         Calls `POST /v1/clusterprofiles/import/file`.
 
         Args:
@@ -1624,6 +1646,8 @@ class ClusterProfiles(Calls):
     ) -> ClusterProfile:
         """Finds a profile by exact name and, optionally, version. Without a version, returns any version of the
         profile.
+
+        `version` selects one version of the profile.
 
         A list entry shows one version and references the others, so this call resolves the UID of the requested
         version.
@@ -1718,6 +1742,8 @@ class AsyncClusterProfiles(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Checks whether a name and version are available for a new profile.
+
+        `version` selects one version of the profile.
 
         Calls `GET /v1/clusterprofiles/validate/name`.
 
@@ -1830,6 +1856,10 @@ class AsyncClusterProfiles(Calls):
     ) -> str:
         """Imports a profile from a file and returns its UID. Use `ClusterProfileHandle.export` to create the file.
 
+        With `publish`, the imported profile is published.
+
+        `format` is the format of the file.
+
         Calls `POST /v1/clusterprofiles/import/file`.
 
         Args:
@@ -1878,6 +1908,8 @@ class AsyncClusterProfiles(Calls):
     ) -> ClusterProfile:
         """Finds a profile by exact name and, optionally, version. Without a version, returns any version of the
         profile.
+
+        `version` selects one version of the profile.
 
         A list entry shows one version and references the others, so this call resolves the UID of the requested
         version.

@@ -599,6 +599,8 @@ class ClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's name, labels and annotations.
 
+        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+
         Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
 
         Args:
@@ -630,6 +632,8 @@ class ClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's maintenance policies.
 
+        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+
         Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
 
         Args:
@@ -656,6 +660,8 @@ class ClusterTemplates(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a template's profiles. Use `ClusterTemplates.upgrade` to roll out the change immediately.
+
+        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
 
         Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
 
@@ -844,6 +850,8 @@ class AsyncClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's name, labels and annotations.
 
+        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+
         Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
 
         Args:
@@ -875,6 +883,8 @@ class AsyncClusterTemplates(Calls):
     ) -> None:
         """Replaces a template's maintenance policies.
 
+        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
+
         Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
 
         Args:
@@ -901,6 +911,8 @@ class AsyncClusterTemplates(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a template's profiles. Use `ClusterTemplates.upgrade` to roll out the change immediately.
+
+        To keep a value, read it with `ClusterTemplates.get`, and pass it back with your edits.
 
         Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
 

@@ -201,6 +201,8 @@ class DataSinks(Handle):
     ) -> None:
         """Replaces the settings of the audit log's data sink.
 
+        To keep a value, read it with `DataSinks.get`, and pass it back with your edits.
+
         Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
 
         Args:
@@ -301,6 +303,8 @@ class AsyncDataSinks(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the settings of the audit log's data sink.
+
+        To keep a value, read it with `DataSinks.get`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
 

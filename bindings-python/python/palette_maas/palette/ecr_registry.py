@@ -234,6 +234,8 @@ class EcrRegistries(Calls):
     ) -> str:
         """Adds a registry and returns its UID.
 
+        With `skip_sync`, Palette does not synchronize the packs at creation.
+
         Calls `POST /v1/registries/oci/ecr`.
 
         Args:
@@ -305,6 +307,8 @@ class EcrRegistries(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a registry's settings.
+
+        To keep a value, read it with `EcrRegistries.get`, and pass it back with your edits.
 
         Calls `PUT /v1/registries/oci/{uid}/ecr`.
 
@@ -554,6 +558,8 @@ class AsyncEcrRegistries(Calls):
     ) -> str:
         """Adds a registry and returns its UID.
 
+        With `skip_sync`, Palette does not synchronize the packs at creation.
+
         Calls `POST /v1/registries/oci/ecr`.
 
         Args:
@@ -625,6 +631,8 @@ class AsyncEcrRegistries(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a registry's settings.
+
+        To keep a value, read it with `EcrRegistries.get`, and pass it back with your edits.
 
         Calls `PUT /v1/registries/oci/{uid}/ecr`.
 

@@ -327,7 +327,9 @@ class GatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the gateway's own cloud account.
+        """Replaces the gateway's own cloud account.
+
+        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/overlords/maas/{uid}/account`.
 
@@ -467,6 +469,8 @@ class GatewayHandle(Handle):
     ) -> None:
         """Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
         nodes.
+
+        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 
@@ -756,7 +760,9 @@ class AsyncGatewayHandle(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates the gateway's own cloud account.
+        """Replaces the gateway's own cloud account.
+
+        To keep a value, read it with `CloudAccountHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/overlords/maas/{uid}/account`.
 
@@ -896,6 +902,8 @@ class AsyncGatewayHandle(Handle):
     ) -> None:
         """Replaces the configuration of the gateway's cluster. Use it to retry after a failure or to scale from 1 to 3
         nodes.
+
+        To keep a value, read it with `CloudConfigHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/overlords/maas/{uid}/cloudconfig`.
 

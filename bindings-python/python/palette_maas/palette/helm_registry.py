@@ -392,6 +392,8 @@ class HelmRegistries(Calls):
     ) -> None:
         """Replaces a registry's settings.
 
+        To keep a value, read it with `HelmRegistries.get`, and pass it back with your edits.
+
         Calls `PUT /v1/registries/helm/{uid}`.
 
         Args:
@@ -689,6 +691,8 @@ class AsyncHelmRegistries(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a registry's settings.
+
+        To keep a value, read it with `HelmRegistries.get`, and pass it back with your edits.
 
         Calls `PUT /v1/registries/helm/{uid}`.
 

@@ -258,6 +258,8 @@ class IpPools(Handle):
     ) -> None:
         """Replaces an IP pool.
 
+        To keep a value, read it with `IpPools.list`, and pass it back with your edits.
+
         Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
 
         Args:
@@ -412,6 +414,8 @@ class AsyncIpPools(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces an IP pool.
+
+        To keep a value, read it with `IpPools.list`, and pass it back with your edits.
 
         Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
 

@@ -115,6 +115,8 @@ class ProjectMacros(Handle):
     ) -> None:
         """Replaces all macros with the given list.
 
+        To keep a value, read it with `ProjectMacros.list`, and pass it back with your edits.
+
         Calls `PUT /v1/projects/{uid}/macros`.
 
         Args:
@@ -217,6 +219,8 @@ class AsyncProjectMacros(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all macros with the given list.
+
+        To keep a value, read it with `ProjectMacros.list`, and pass it back with your edits.
 
         Calls `PUT /v1/projects/{uid}/macros`.
 
@@ -321,6 +325,8 @@ class TenantMacros(Handle):
     ) -> None:
         """Replaces all macros with the given list.
 
+        To keep a value, read it with `TenantMacros.list`, and pass it back with your edits.
+
         Calls `PUT /v1/tenants/{tenantUid}/macros`.
 
         Args:
@@ -423,6 +429,8 @@ class AsyncTenantMacros(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all macros with the given list.
+
+        To keep a value, read it with `TenantMacros.list`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/macros`.
 

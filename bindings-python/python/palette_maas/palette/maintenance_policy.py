@@ -279,6 +279,8 @@ class MaintenancePolicies(Calls):
     ) -> None:
         """Replaces a maintenance policy.
 
+        To keep a value, read it with `MaintenancePolicies.list`, and pass it back with your edits.
+
         Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
 
         Args:
@@ -417,6 +419,8 @@ class AsyncMaintenancePolicies(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a maintenance policy.
+
+        To keep a value, read it with `MaintenancePolicies.list`, and pass it back with your edits.
 
         Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
 

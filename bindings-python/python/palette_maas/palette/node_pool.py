@@ -502,6 +502,8 @@ class NodePoolHandle(Handle):
         """Replaces the whole node pool. Fields that you omit are reset, so start from the values that
         `NodePoolHandle.get` returns.
 
+        To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
+
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 
         Args:
@@ -815,6 +817,8 @@ class AsyncNodePoolHandle(Handle):
     ) -> None:
         """Replaces the whole node pool. Fields that you omit are reset, so start from the values that
         `NodePoolHandle.get` returns.
+
+        To keep a value, read it with `NodePoolHandle.get`, and pass it back with your edits.
 
         Calls `PUT /v1/cloudconfigs/maas/{configUid}/machinePools/{machinePoolName}`.
 

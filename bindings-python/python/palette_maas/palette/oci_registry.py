@@ -305,6 +305,8 @@ class BasicOciRegistries(Calls):
     ) -> str:
         """Adds a registry and returns its UID.
 
+        With `skip_sync`, Palette does not synchronize the packs at creation.
+
         Calls `POST /v1/registries/oci/basic`.
 
         Args:
@@ -358,6 +360,8 @@ class BasicOciRegistries(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a registry's settings.
+
+        To keep a value, read it with `BasicOciRegistries.get`, and pass it back with your edits.
 
         Calls `PUT /v1/registries/oci/{uid}/basic`.
 
@@ -571,6 +575,8 @@ class AsyncBasicOciRegistries(Calls):
     ) -> str:
         """Adds a registry and returns its UID.
 
+        With `skip_sync`, Palette does not synchronize the packs at creation.
+
         Calls `POST /v1/registries/oci/basic`.
 
         Args:
@@ -624,6 +630,8 @@ class AsyncBasicOciRegistries(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a registry's settings.
+
+        To keep a value, read it with `BasicOciRegistries.get`, and pass it back with your edits.
 
         Calls `PUT /v1/registries/oci/{uid}/basic`.
 

@@ -331,6 +331,8 @@ class Projects(Calls):
     ) -> None:
         """Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
 
+        To keep a value, read it with `Projects.get`, and pass it back with your edits.
+
         `component` is the subject of the alert, such as `ClusterHealth`.
 
         Calls `PUT /v1/projects/{uid}/alerts/{component}`.
@@ -445,6 +447,8 @@ class Projects(Calls):
     ) -> None:
         """Replaces a project's name, labels, users and teams.
 
+        To keep a value, read it with `Projects.get`, and pass it back with your edits.
+
         Calls `PUT /v1/projects/{uid}`.
 
         Args:
@@ -536,7 +540,9 @@ class Projects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets whether unhealthy nodes are replaced automatically in a project.
+        """Replaces the settings for the remediation of unhealthy nodes in a project.
+
+        To keep a value, read it with `Projects.cluster_settings`, and pass it back with your edits.
 
         Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
@@ -573,6 +579,8 @@ class AsyncProjects(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the notification channels of a project alert. Use `get` to read a project's alerts.
+
+        To keep a value, read it with `Projects.get`, and pass it back with your edits.
 
         `component` is the subject of the alert, such as `ClusterHealth`.
 
@@ -688,6 +696,8 @@ class AsyncProjects(Calls):
     ) -> None:
         """Replaces a project's name, labels, users and teams.
 
+        To keep a value, read it with `Projects.get`, and pass it back with your edits.
+
         Calls `PUT /v1/projects/{uid}`.
 
         Args:
@@ -779,7 +789,9 @@ class AsyncProjects(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets whether unhealthy nodes are replaced automatically in a project.
+        """Replaces the settings for the remediation of unhealthy nodes in a project.
+
+        To keep a value, read it with `Projects.cluster_settings`, and pass it back with your edits.
 
         Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 

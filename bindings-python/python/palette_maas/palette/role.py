@@ -293,6 +293,8 @@ class Roles(Calls):
     ) -> None:
         """Replaces a role.
 
+        To keep a value, read it with `Roles.get`, and pass it back with your edits.
+
         Calls `PUT /v1/roles/{uid}`.
 
         Args:
@@ -341,6 +343,8 @@ class Roles(Calls):
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Permission]:
         """Lists the permissions that can be included in a role.
+
+        `scope` limits the result to one scope.
 
         Calls `GET /v1/permissions`.
 
@@ -451,6 +455,8 @@ class AsyncRoles(Calls):
     ) -> None:
         """Replaces a role.
 
+        To keep a value, read it with `Roles.get`, and pass it back with your edits.
+
         Calls `PUT /v1/roles/{uid}`.
 
         Args:
@@ -499,6 +505,8 @@ class AsyncRoles(Calls):
         timeout: float | timedelta | None = None,
     ) -> builtins.list[Permission]:
         """Lists the permissions that can be included in a role.
+
+        `scope` limits the result to one scope.
 
         Calls `GET /v1/permissions`.
 

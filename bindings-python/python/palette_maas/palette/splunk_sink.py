@@ -244,6 +244,8 @@ class SplunkSinks(Handle):
     ) -> None:
         """Replaces a Splunk sink.
 
+        To keep a value, read it with `SplunkSinks.get`, and pass it back with your edits.
+
         Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 
         Args:
@@ -387,6 +389,8 @@ class AsyncSplunkSinks(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a Splunk sink.
+
+        To keep a value, read it with `SplunkSinks.get`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
 

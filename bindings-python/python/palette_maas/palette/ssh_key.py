@@ -137,6 +137,8 @@ class SshKeys(Calls):
     ) -> None:
         """Replaces an SSH key. Existing clusters keep the old key.
 
+        To keep a value, read it with `SshKeys.get`, and pass it back with your edits.
+
         Calls `PUT /v1/users/assets/sshkeys/{uid}`.
 
         Args:
@@ -251,6 +253,8 @@ class AsyncSshKeys(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces an SSH key. Existing clusters keep the old key.
+
+        To keep a value, read it with `SshKeys.get`, and pass it back with your edits.
 
         Calls `PUT /v1/users/assets/sshkeys/{uid}`.
 

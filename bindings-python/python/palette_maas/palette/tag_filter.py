@@ -257,6 +257,8 @@ class TagFilters(Calls):
     ) -> None:
         """Replaces a tag filter.
 
+        To keep a value, read it with `TagFilters.get`, and pass it back with your edits.
+
         Calls `PUT /v1/filters/tag/{uid}`.
 
         Args:
@@ -367,6 +369,8 @@ class AsyncTagFilters(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a tag filter.
+
+        To keep a value, read it with `TagFilters.get`, and pass it back with your edits.
 
         Calls `PUT /v1/filters/tag/{uid}`.
 

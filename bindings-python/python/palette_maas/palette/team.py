@@ -175,6 +175,8 @@ class Teams(Calls):
     ) -> None:
         """Replaces a team.
 
+        To keep a value, read it with `Teams.get`, and pass it back with your edits.
+
         Calls `PUT /v1/teams/{uid}`.
 
         Args:
@@ -284,6 +286,8 @@ class Teams(Calls):
     ) -> None:
         """Replaces all of the team's project roles.
 
+        To keep a value, read it with `Teams.project_roles`, and pass it back with your edits.
+
         Calls `PUT /v1/teams/{uid}/projects`.
 
         Args:
@@ -360,7 +364,9 @@ class Teams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates one of the team's resource role assignments.
+        """Replaces one of the team's resource role assignments.
+
+        To keep a value, read it with `Teams.resource_roles`, and pass it back with your edits.
 
         Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
 
@@ -412,6 +418,8 @@ class Teams(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all of the team's workspace roles.
+
+        To keep a value, read it with `Teams.workspace_roles`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
 
@@ -531,6 +539,8 @@ class AsyncTeams(Calls):
     ) -> None:
         """Replaces a team.
 
+        To keep a value, read it with `Teams.get`, and pass it back with your edits.
+
         Calls `PUT /v1/teams/{uid}`.
 
         Args:
@@ -640,6 +650,8 @@ class AsyncTeams(Calls):
     ) -> None:
         """Replaces all of the team's project roles.
 
+        To keep a value, read it with `Teams.project_roles`, and pass it back with your edits.
+
         Calls `PUT /v1/teams/{uid}/projects`.
 
         Args:
@@ -720,7 +732,9 @@ class AsyncTeams(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Updates one of the team's resource role assignments.
+        """Replaces one of the team's resource role assignments.
+
+        To keep a value, read it with `Teams.resource_roles`, and pass it back with your edits.
 
         Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
 
@@ -772,6 +786,8 @@ class AsyncTeams(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all of the team's workspace roles.
+
+        To keep a value, read it with `Teams.workspace_roles`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
 

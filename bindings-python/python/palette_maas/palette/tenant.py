@@ -137,7 +137,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets whether unhealthy nodes are replaced automatically across the tenant.
+        """Replaces the settings for the remediation of unhealthy nodes across the tenant.
+
+        To keep a value, read it with `TenantSettings.clusters`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
@@ -218,7 +220,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the resource quota for each user's virtual clusters.
+        """Replaces the quota for each user's virtual clusters.
+
+        To keep a value, read it with `TenantSettings.developer_credit`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
@@ -299,7 +303,9 @@ class TenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets which non-FIPS features the tenant allows.
+        """Replaces the non-FIPS features that the tenant allows.
+
+        To keep a value, read it with `TenantSettings.fips`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
 
@@ -346,6 +352,8 @@ class TenantSettings(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the login banner.
+
+        To keep a value, read it with `TenantSettings.login_banner`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
 
@@ -398,6 +406,8 @@ class TenantSettings(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the password policy.
+
+        To keep a value, read it with `TenantSettings.password_policy`, and pass it back with your edits.
 
         Calls `POST /v1/tenants/{tenantUid}/password/policy`.
 
@@ -534,7 +544,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets whether unhealthy nodes are replaced automatically across the tenant.
+        """Replaces the settings for the remediation of unhealthy nodes across the tenant.
+
+        To keep a value, read it with `TenantSettings.clusters`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
 
@@ -617,7 +629,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the resource quota for each user's virtual clusters.
+        """Replaces the quota for each user's virtual clusters.
+
+        To keep a value, read it with `TenantSettings.developer_credit`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
 
@@ -698,7 +712,9 @@ class AsyncTenantSettings(Handle):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets which non-FIPS features the tenant allows.
+        """Replaces the non-FIPS features that the tenant allows.
+
+        To keep a value, read it with `TenantSettings.fips`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
 
@@ -745,6 +761,8 @@ class AsyncTenantSettings(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the login banner.
+
+        To keep a value, read it with `TenantSettings.login_banner`, and pass it back with your edits.
 
         Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
 
@@ -797,6 +815,8 @@ class AsyncTenantSettings(Handle):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces the password policy.
+
+        To keep a value, read it with `TenantSettings.password_policy`, and pass it back with your edits.
 
         Calls `POST /v1/tenants/{tenantUid}/password/policy`.
 

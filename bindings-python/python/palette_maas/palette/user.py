@@ -364,6 +364,8 @@ class Users(Calls):
     ) -> None:
         """Replaces a user's name, email address and roles.
 
+        To keep a value, read it with `Users.get`, and pass it back with your edits.
+
         Calls `PUT /v1/users/{uid}`.
 
         Args:
@@ -470,6 +472,8 @@ class Users(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all of the user's project roles.
+
+        To keep a value, read it with `Users.project_roles`, and pass it back with your edits.
 
         Calls `PUT /v1/users/{uid}/projects`.
 
@@ -584,6 +588,8 @@ class Users(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all of the user's workspace roles.
+
+        To keep a value, read it with `Users.workspace_roles`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/users/{userUid}/roles`.
 
@@ -741,6 +747,8 @@ class AsyncUsers(Calls):
     ) -> None:
         """Replaces a user's name, email address and roles.
 
+        To keep a value, read it with `Users.get`, and pass it back with your edits.
+
         Calls `PUT /v1/users/{uid}`.
 
         Args:
@@ -847,6 +855,8 @@ class AsyncUsers(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all of the user's project roles.
+
+        To keep a value, read it with `Users.project_roles`, and pass it back with your edits.
 
         Calls `PUT /v1/users/{uid}/projects`.
 
@@ -968,6 +978,8 @@ class AsyncUsers(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces all of the user's workspace roles.
+
+        To keep a value, read it with `Users.workspace_roles`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/users/{userUid}/roles`.
 

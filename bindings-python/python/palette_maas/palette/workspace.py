@@ -471,7 +471,9 @@ class Workspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the schedule and content of a workspace's backups.
+        """Replaces a workspace's whole backup policy: its schedule and its content.
+
+        To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
 
         Args:
             backup: The schedule and content of the backups.
@@ -594,6 +596,8 @@ class Workspaces(Calls):
     ) -> None:
         """Replaces a workspace's clusters, namespaces and quotas.
 
+        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+
         Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
 
         Args:
@@ -630,6 +634,8 @@ class Workspaces(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a workspace's name, labels and annotations.
+
+        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/{uid}/meta`.
 
@@ -713,6 +719,8 @@ class Workspaces(Calls):
     ) -> None:
         """Replaces a set of role bindings in a workspace.
 
+        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+
         Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 
         Args:
@@ -783,7 +791,9 @@ class AsyncWorkspaces(Calls):
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> None:
-        """Sets the schedule and content of a workspace's backups.
+        """Replaces a workspace's whole backup policy: its schedule and its content.
+
+        To keep a value, read it with `Workspaces.backups`, and pass it back with your edits.
 
         Args:
             backup: The schedule and content of the backups.
@@ -906,6 +916,8 @@ class AsyncWorkspaces(Calls):
     ) -> None:
         """Replaces a workspace's clusters, namespaces and quotas.
 
+        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
+
         Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
 
         Args:
@@ -942,6 +954,8 @@ class AsyncWorkspaces(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a workspace's name, labels and annotations.
+
+        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/{uid}/meta`.
 
@@ -1024,6 +1038,8 @@ class AsyncWorkspaces(Calls):
         timeout: float | timedelta | None = None,
     ) -> None:
         """Replaces a set of role bindings in a workspace.
+
+        To keep a value, read it with `Workspaces.get`, and pass it back with your edits.
 
         Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
 

@@ -165,7 +165,7 @@ async fn mistyped_arguments_fail_with_a_suggestion() {
         ),
         (
             &["maas", "subnet", "update", "lab-ten", "mtu=9", "name=x"],
-            "'mtu=9'",
+            "unknown argument `mtu=",
         ),
         (
             &["maas", "subnet", "update", "lab-ten", "name=x", "mtu=9"],

@@ -13,7 +13,9 @@ use super::state::{State, array_items, string_field};
 /// Rejects an invalid version, or a version that already exists.
 fn check_version(state: &State, call: &Call, name: &str, version: &str) -> Result<(), ApiError> {
     let core = version.split(['-', '+']).next().unwrap_or_default();
-    if core.parse::<lifecycle_core::Version>().is_err() {
+    // The reference of the vendor's Terraform provider lists `1.2` as valid.
+    let is_version = |text: &str| text.parse::<lifecycle_core::Version>().is_ok();
+    if !is_version(core) && !is_version(&format!("{core}.0")) {
         let message = format!("spec.version: '{version}' is not a version such as 1.0.0");
         return Err(ApiError::forbidden_by_rule("VersionParseFailure", message));
     }

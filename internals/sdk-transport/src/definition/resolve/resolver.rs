@@ -37,6 +37,15 @@ fn path_after<'a>(definition: &'a Definition, field: &Field) -> &'a str {
     rest.unwrap_or_default().trim_matches('/')
 }
 
+/// Whether the call gets an object by one key, even if its path continues, as in `/oci/{uid}/ecr`.
+fn is_only_key_of_get(definition: &Definition) -> bool {
+    let has_one_key = definition
+        .operation
+        .as_ref()
+        .is_some_and(|operation| operation.path.matches('{').count() == 1);
+    definition.function == "get" && !definition.arguments.is_empty() && has_one_key
+}
+
 /// Returns whether a key that is sent unchanged is looked up as a name, if the server does not find it.
 fn may_also_be_name<A: Api>(
     client: &A,
@@ -67,7 +76,7 @@ fn may_also_be_name<A: Api>(
         !path.contains('{') || path.ends_with(&format!("{{{}}}", field.name))
     });
     let is_list = matches!(field.kind.required().0, Type::List(_));
-    !is_list && (is_deletion(definition) || is_subject)
+    !is_list && (is_deletion(definition) || is_subject || is_only_key_of_get(definition))
 }
 
 /// Returns whether a not-found error may mean that the server has not found this key.
@@ -85,7 +94,7 @@ fn may_concern_key<A: Api>(
 
     let is_blamed = |record: &RecordOf| error.message().contains(record().name);
     rest.is_empty()
-        || definition.function == "get"
+        || is_only_key_of_get(definition)
         || is_deletion(definition)
         || is_sent_as_name(field, text)
         || field.of.iter().any(is_blamed)
