@@ -233,7 +233,12 @@ fn every_operation_is_generated() {
         "../../../src/palette/profile_document/driver.rs"
     )));
     let source = String::from_iter(
-        concat!(include_str!("commands.rs"), include_str!("profiles.rs")).split_whitespace(),
+        concat!(
+            include_str!("commands.rs"),
+            include_str!("other_people.rs"),
+            include_str!("profiles.rs")
+        )
+        .split_whitespace(),
     );
     let is_generated = |name: &str| {
         ["driver.", "workers.", ").", "=Driver::"]

@@ -1,7 +1,9 @@
-//! What other people do in Palette and MAAS without palette-maas, and the failures of both.
+//! What other people do in Palette and MAAS beside the commands under test, and the failures of both.
 
 use http::Method;
-use maas_client::{CreateTag, UpdateTagNodes};
+use lifecycle_core::MachineSet;
+use lifecycle_driver::Driver;
+use maas_client::CreateTag;
 use palette_client::{
     BindingType, ClusterHandle, NamespaceLimits, NamespaceOptions, NamespacesOptions, Rbac,
     RbacOptions, RbacsOptions, RoleBindingOptions, RoleKind, SubjectOptions, SubjectType,
@@ -139,18 +141,16 @@ async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>
                 .create(MAINTENANCE, &CreateTag::new())
                 .await
                 .ok();
-            let update = UpdateTagNodes::new().add([&*target?.system_id]);
-            lab.maas
-                .tags()
-                .update_nodes(MAINTENANCE, &update)
+            let driver = Driver::new(lab.maas.clone(), lab.palette.clone());
+            driver
+                .begin_maintenance(&MachineSet::Machine(target?.system_id.clone()))
                 .await
                 .ok()?;
         }
         EndMaintenance(_) => {
-            let update = UpdateTagNodes::new().remove([&*target?.system_id]);
-            lab.maas
-                .tags()
-                .update_nodes(MAINTENANCE, &update)
+            let driver = Driver::new(lab.maas.clone(), lab.palette.clone());
+            driver
+                .end_maintenance(&MachineSet::Machine(target?.system_id.clone()))
                 .await
                 .ok()?;
         }
