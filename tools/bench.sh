@@ -14,6 +14,7 @@ done
 "$work/ours/bin/pip" install --quiet --disable-pip-version-check "$work"/*.whl
 "$work/libmaas/bin/pip" install --quiet --disable-pip-version-check python-libmaas==0.6.8
 
+"$work/ours/bin/python" bindings-python/bench_waits.py
 BENCH_PYTHON="$work/ours/bin/python $root/bindings-python/bench.py" BENCH_NODE="node $root/bindings-node/bench.mjs" \
     cargo bench --locked --quiet -p lifecycle-core --bench languages
 clients=$root/maas-client/benches/clients

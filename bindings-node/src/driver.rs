@@ -38,7 +38,9 @@ struct Options {
 impl Options {
     fn watch_options(&self) -> WatchOptions {
         let mut watch = WatchOptions::default();
-        watch.interval_ms = self.interval_ms.unwrap_or(watch.interval_ms);
+        if let Some(interval_ms) = self.interval_ms {
+            watch = watch.interval(std::time::Duration::from_millis(interval_ms));
+        }
         watch.timeout_ms = self.timeout_ms.unwrap_or(watch.timeout_ms);
         watch
     }

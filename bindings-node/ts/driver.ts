@@ -79,7 +79,7 @@ export interface DriverOptions {
    * `check()` and `preview()` test that cluster. Default: you apply the manifest.
    */
   bootstrapKubeconfig?: string | undefined;
-  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000. */
+  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000, and 50,000 in a long wait. */
   intervalMs?: number | undefined;
   /**
    * Maximum duration of an operation, in milliseconds. Default: 24 hours, or twice the planned duration if that is
@@ -106,7 +106,7 @@ export interface ClusterApiOptions {
    * `default`.
    */
   namespace?: string;
-  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000. */
+  /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000, and 50,000 in a long wait. */
   intervalMs?: number | undefined;
   /**
    * Maximum duration of an operation, in milliseconds. Default: 24 hours, or twice the planned duration if that is

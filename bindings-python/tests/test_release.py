@@ -103,6 +103,10 @@ def find_breaking_changes(old: Any, new: Any, renamed_arguments: re.Pattern[str]
             return True
         if renamed_arguments and renamed_arguments.search(breakage.obj.path):
             return breakage.kind in (griffe.BreakageKind.PARAMETER_REMOVED, griffe.BreakageKind.PARAMETER_ADDED_REQUIRED)
+        # griffe compares source text, so a constant is compared by its value here.
+        if breakage.kind is griffe.BreakageKind.PARAMETER_CHANGED_DEFAULT and isinstance(breakage.new_value.default, griffe.ExprName):
+            constant = getattr(importlib.import_module(breakage.obj.module.path), breakage.new_value.default.name)
+            return repr(constant) == str(breakage.old_value.default)
         if breakage.kind is not griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE:
             return False
         # A required field can gain a default.

@@ -424,6 +424,10 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
         Ok(Requeue::Now)
     }
 
+    fn may_poll_less_often(&self) -> bool {
+        true
+    }
+
     fn progress(&self) -> Option<(u8, u32, u32)> {
         let machines = &self.last_status.machines;
         let back = count(machines.iter().filter(|machine| machine.back));

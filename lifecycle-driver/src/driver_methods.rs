@@ -3,7 +3,7 @@
 /// Defines the setters of a driver that has `context.watch`.
 macro_rules! polling_setters {
     () => {
-        /// Sets the time between two polls. Default: 20 seconds.
+        /// Sets the time between two polls. Default: 20 seconds, and 50 seconds in a long wait for a cluster or gateway.
         #[must_use]
         pub fn interval(mut self, interval: std::time::Duration) -> Self {
             self.context.watch = self.context.watch.interval(interval);

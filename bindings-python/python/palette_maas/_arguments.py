@@ -24,6 +24,21 @@ def _milliseconds(name: str, value: float | timedelta) -> int:
     return round(seconds * 1000)
 
 
+class _DefaultSeconds(int):
+    """A default that can be told from the same number passed by the caller."""
+
+
+_DEFAULT_INTERVAL = _DefaultSeconds(20)
+
+
+def _watch_options(interval: float | timedelta, timeout: float | timedelta) -> dict[str, int]:
+    return {
+        "interval_ms": _milliseconds("interval", interval),
+        "is_interval_fixed": not isinstance(interval, _DefaultSeconds),
+        "timeout_ms": _milliseconds("timeout", timeout),
+    }
+
+
 def _limits(
     timeout: float | timedelta | None = None,
     plan: object = ANY,

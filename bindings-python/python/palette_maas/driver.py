@@ -27,7 +27,7 @@ from typing import Any, cast, overload
 
 from . import _native, errors, maas, palette
 from ._arguments import Agreed as Agreed
-from ._arguments import _limits, _machines, _milliseconds, _repair, _service
+from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _service, _watch_options
 from ._calls import checked, decisive
 from ._data import given
 from ._deprecated import deprecated
@@ -219,7 +219,7 @@ class _Driver(Patchable):
         maas_endpoint: str | None = None,
         maas_api_key: str | Secret[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
-        interval: float | timedelta = 20,
+        interval: float | timedelta = _DEFAULT_INTERVAL,
         timeout: float | timedelta = 24 * 3600,
     ) -> None:
         """Creates a driver from a MAAS client and a Palette client.
@@ -232,13 +232,13 @@ class _Driver(Patchable):
                 account. Palette stores this key.
             bootstrap_kubeconfig: Kubeconfig, with one context, of the temporary cluster to which the driver applies a
                 new gateway's manifest. `check()` and `preview()` test that cluster. Default: you apply the manifest.
-            interval: Polling interval during an operation, in seconds or as a timedelta.
+            interval: Polling interval during an operation, in seconds or as a timedelta. Default: 20 seconds, and 50 in a long wait.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         key = maas_api_key.expose() if isinstance(maas_api_key, Secret) else maas_api_key
         if key is not None and not isinstance(key, str):
             raise errors.InvalidInputError(f"`maas_api_key`: expected a str or a Secret, not {type(key).__name__}")
-        watch = {"interval_ms": _milliseconds("interval", interval), "timeout_ms": _milliseconds("timeout", timeout)}
+        watch = _watch_options(interval, timeout)
         try:
             clients = maas._client, palette._client
         except AttributeError:
@@ -254,7 +254,7 @@ class _Driver(Patchable):
         maas_endpoint: str | None = None,
         maas_api_key: str | Secret[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
-        interval: float | timedelta = 20,
+        interval: float | timedelta = _DEFAULT_INTERVAL,
         timeout: float | timedelta = 24 * 3600,
     ) -> Self:
         """Creates a driver from environment variables.
@@ -267,7 +267,7 @@ class _Driver(Patchable):
                 account. Palette stores this key, so it does not default to your own `MAAS_API_KEY`.
             bootstrap_kubeconfig: Kubeconfig, with one context, of the temporary cluster to which the driver applies a
                 new gateway's manifest. `check()` and `preview()` test that cluster. Default: you apply the manifest.
-            interval: Polling interval during an operation, in seconds or as a timedelta.
+            interval: Polling interval during an operation, in seconds or as a timedelta. Default: 20 seconds, and 50 in a long wait.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         client: maas.Client | maas.AsyncClient = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
@@ -294,7 +294,7 @@ class _Driver(Patchable):
         kubeconfig: str | os.PathLike[str] | None = None,
         context: str | None = None,
         namespace: str | None = None,
-        interval: float | timedelta = 20,
+        interval: float | timedelta = _DEFAULT_INTERVAL,
         timeout: float | timedelta = 24 * 3600,
     ) -> Self:
         """Creates a driver that manages clusters through Cluster API and its MAAS provider, without Palette.
@@ -318,12 +318,12 @@ class _Driver(Patchable):
             context: The kubeconfig context to use. Default: the current context.
             namespace: The namespace for the Cluster API objects, created if it does not exist. Default: the namespace
                 of the context, or `default`.
-            interval: Polling interval during an operation, in seconds or as a timedelta.
+            interval: Polling interval during an operation, in seconds or as a timedelta. Default: 20 seconds, and 50 in a long wait.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         places = {"kubeconfig": None if kubeconfig is None else os.fspath(kubeconfig), "context": context, "namespace": namespace}
         management = {name: place for name, place in places.items() if place is not None}
-        watch = {"interval_ms": _milliseconds("interval", interval), "timeout_ms": _milliseconds("timeout", timeout)}
+        watch = _watch_options(interval, timeout)
         try:
             client = maas._client
         except AttributeError:

@@ -54,6 +54,8 @@ struct ApplyReconciler<'a> {
     awaited: Awaited,
     /// Whether the last step failed partway. The remaining changes are then computed again.
     is_interrupted: bool,
+    /// Whether the last comparison found nothing left to send.
+    has_sent_everything: bool,
     settled_polls: u32,
     required_polls: u32,
     /// The approved [`ReplacementTargets`](crate::plan::approval::ReplacementTargets), as text.
@@ -102,6 +104,7 @@ impl<'a> ApplyReconciler<'a> {
             staged: Some(staged),
             awaited: Awaited::Cluster,
             is_interrupted: false,
+            has_sent_everything: false,
             settled_polls: 0,
             required_polls: 1,
             approved: String::new(),
@@ -131,6 +134,12 @@ impl<'a> ApplyReconciler<'a> {
         limits.check_request(effect, has_started.then_some(&sizes))?;
         limits.check_nodes_by_name(effect, &self.unchanged_pools)?;
         self.initial_sizes.check(self.source.name(), &sizes)
+    }
+
+    fn awaits_addons(&self) -> bool {
+        self.addons
+            .as_ref()
+            .is_some_and(|addons| addons.outcome().is_none())
     }
 
     /// Waits for `awaited` from now on. Returns whether it has already settled.
@@ -260,7 +269,8 @@ impl Reconciler for ApplyReconciler<'_> {
         let polls = self.settled_polls + 1;
         self.settled_polls = if is_settled { polls } else { 0 };
         let is_due = self.settled_polls >= self.required_polls || self.is_interrupted;
-        if self.staged.is_none() && is_due {
+        let awaits_only_addons = self.has_sent_everything && self.awaits_addons();
+        if self.staged.is_none() && is_due && !awaits_only_addons {
             let staged = plan_changes(self.ctx, self.source, None).await?;
             let proposal = staged.to_proposal(self.source.document, Endpoints::default());
             let blockers = proposal.blockers_during_run();
@@ -297,11 +307,8 @@ impl Reconciler for ApplyReconciler<'_> {
                 return Ok(Next::Wait);
             }
             if staged.surplus.is_empty() {
-                let awaits_addons = self
-                    .addons
-                    .as_ref()
-                    .is_some_and(|addons| addons.outcome().is_none());
-                return Ok(if awaits_addons {
+                self.has_sent_everything = true;
+                return Ok(if self.awaits_addons() {
                     Next::Wait
                 } else {
                     Next::Done
@@ -337,6 +344,7 @@ impl Reconciler for ApplyReconciler<'_> {
         self.settled_polls = 0;
         self.required_polls = SETTLED_POLLS;
         self.is_interrupted = true;
+        self.has_sent_everything = false;
         match step {
             Step::Apply(stage, leaving) => {
                 self.apply_rollout_stage(stage, &leaving, report).await?;
@@ -355,6 +363,10 @@ impl Reconciler for ApplyReconciler<'_> {
         }
         self.is_interrupted = false;
         Ok(Requeue::Now)
+    }
+
+    fn may_poll_less_often(&self) -> bool {
+        self.settled_polls == 0 && !self.watch.suspects_fatal_stall()
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {

@@ -107,6 +107,11 @@ impl<'a> ClusterWatcher<'a> {
         Ok(observed)
     }
 
+    /// Returns whether the next polls may confirm a stall that ends the operation.
+    pub(super) const fn suspects_fatal_stall(&self) -> bool {
+        self.fatal_polls > 0
+    }
+
     pub(super) fn timeout_error(&self) -> Error {
         let elapsed_ms = self.ctx.now_ms().saturating_sub(self.started_ms);
         let error = cluster_timeout_error(self.name, elapsed_ms, &self.last);
@@ -159,6 +164,10 @@ impl Reconciler for FollowReconciler<'_> {
             Err(error) if error.kind() == ErrorKind::FailedState => Ok(true),
             observed => Ok(observed?.cluster.is_some()),
         }
+    }
+
+    fn may_poll_less_often(&self) -> bool {
+        true
     }
 
     fn plan(&mut self, exists: bool) -> Result<Next<Infallible>, Error> {

@@ -133,6 +133,16 @@ impl Context {
         self
     }
 
+    /// Returns a context that sends each read only once. Use it for one observation, and never for a write.
+    pub(crate) fn reading_once(&self) -> Self {
+        let responses = self.forecast.responses().unwrap_or_default();
+        Self {
+            maas: self.maas.with_read_cache(responses.clone()),
+            palette: self.palette.with_read_cache(responses),
+            ..self.clone()
+        }
+    }
+
     pub(crate) fn now_ms(&self) -> Millis {
         self.clock.now().as_millisecond()
     }

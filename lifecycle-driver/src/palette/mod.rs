@@ -32,6 +32,7 @@ mod profile_document;
 pub(crate) mod profiles;
 mod project;
 mod readiness;
+mod recheck_schedule;
 mod reconciler;
 mod region;
 mod repave;

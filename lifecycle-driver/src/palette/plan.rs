@@ -241,11 +241,7 @@ pub(crate) fn blocked_plan_error(blockers: &[Problem]) -> Option<Error> {
 #[derive(Clone)]
 pub(crate) struct ObservedCluster {
     digest_key: Option<DigestKey>,
-    stored: StoredCluster,
-    details: ClusterDetails,
-    profiles: ObservedProfiles,
-    gateways: Vec<Gateway>,
-    locations: Vec<BackupLocation>,
+    settings: ObservedSettings,
     machines: Vec<Machine>,
     reserved: Vec<Machine>,
     subnets: Vec<Subnet>,
@@ -280,24 +276,26 @@ pub(crate) async fn observe_profiles(
     Ok((stored, details, profiles))
 }
 
-async fn observe_cluster(
+/// The settings that Palette stores for a cluster, and the objects that they refer to.
+#[derive(Clone)]
+struct ObservedSettings {
+    stored: StoredCluster,
+    details: ClusterDetails,
+    profiles: ObservedProfiles,
+    gateways: Vec<Gateway>,
+    locations: Vec<BackupLocation>,
+}
+
+async fn observe_settings(
     context: &Context,
     document: &ClusterDocument,
     uid: &str,
-) -> Result<ObservedCluster, Error> {
-    let ((stored, mut details, mut profiles), mut maas, mut gateways, locations, in_maintenance) =
-        tokio::try_join!(
-            Box::pin(observe_profiles(context, document, uid)),
-            MaasInventory::fetch_cached(
-                &context.maas,
-                document,
-                &context.machine_cache,
-                &context.forecast
-            ),
-            list_gateways(&context.palette),
-            list_backup_locations(&context.palette, document),
-            system_ids_in_maintenance(&context.maas, &context.policy),
-        )?;
+) -> Result<ObservedSettings, Error> {
+    let ((stored, mut details, profiles), mut gateways, locations) = tokio::try_join!(
+        Box::pin(observe_profiles(context, document, uid)),
+        list_gateways(&context.palette),
+        list_backup_locations(&context.palette, document),
+    )?;
     add_planned_gateway(context, document, &mut gateways);
     if document.namespaces.is_some() {
         details.namespaces = Box::pin(fetch_namespaces(&context.palette, &stored)).await?;
@@ -319,7 +317,80 @@ async fn observe_cluster(
             none_if_unavailable(account)?.map(|account| account.spec.api_endpoint);
     }
 
-    let status = poll_status_once(context, &document.name, &stored).await?;
+    Ok(ObservedSettings {
+        stored,
+        details,
+        profiles,
+        gateways,
+        locations,
+    })
+}
+
+/// Returns whether Palette's settings match the document. Unlike a plan, this reads nothing from MAAS.
+pub(crate) async fn settings_match(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+    status: &Status,
+) -> Result<bool, Error> {
+    let settings = Box::pin(observe_settings(&context.reading_once(), document, uid)).await?;
+    let (_, changes) = compare_settings(&settings, status, document);
+    Ok(changes.steps.is_empty() && !changes.problems.iter().any(Problem::is_error))
+}
+
+/// Returns the document with its autoscaled sizes and its profile resolved, and the changes that lead to it.
+fn compare_settings(
+    settings: &ObservedSettings,
+    status: &Status,
+    document: &ClusterDocument,
+) -> (ClusterDocument, ChangeSet) {
+    let ObservedSettings {
+        stored,
+        details,
+        profiles,
+        gateways,
+        locations,
+    } = settings;
+    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, stored);
+    if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
+        scaled.cluster_profile = Some(resolved.entry.desired.clone());
+    }
+
+    let sources = DiffSources {
+        stored,
+        details,
+        gateways,
+        profiles,
+        locations,
+        status,
+    };
+    let mut changes = compute_changes(&sources, &scaled);
+    changes.problems.extend(profiles.missing.iter().cloned());
+    changes.problems.extend(size_warnings);
+    (scaled, changes)
+}
+
+async fn observe_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+) -> Result<ObservedCluster, Error> {
+    let context = &context.reading_once();
+    let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
+        Box::pin(observe_settings(context, document, uid)),
+        MaasInventory::fetch_cached(
+            &context.maas,
+            document,
+            &context.machine_cache,
+            &context.forecast
+        ),
+        system_ids_in_maintenance(&context.maas, &context.policy),
+    )?;
+    let ObservedSettings {
+        stored, profiles, ..
+    } = &mut settings;
+
+    let status = poll_status_once(context, &document.name, stored).await?;
     let repave_reasons = if status.repave_pending {
         fetch_repave_reasons(context, uid).await?
     } else {
@@ -359,11 +430,7 @@ async fn observe_cluster(
 
     Ok(ObservedCluster {
         digest_key,
-        stored,
-        details,
-        profiles,
-        gateways,
-        locations,
+        settings,
         machines: maas.machines?,
         reserved: maas.reserved,
         subnets: maas.subnets?,
@@ -379,27 +446,17 @@ fn diff_cluster(
     observed: ObservedCluster,
     document: &ClusterDocument,
 ) -> ClusterDiff {
-    let stored = observed.stored;
     let status = observed.status;
-    let profiles = observed.profiles;
+    let (scaled, mut changes) = compare_settings(&observed.settings, &status, document);
+    let ObservedSettings {
+        stored,
+        profiles,
+        gateways,
+        locations,
+        ..
+    } = observed.settings;
     let profile = profiles.cluster_profile();
-    let sources = DiffSources {
-        stored: &stored,
-        details: &observed.details,
-        gateways: &observed.gateways,
-        profiles: &profiles,
-        locations: &observed.locations,
-        status: &status,
-    };
 
-    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, &stored);
-    if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
-        scaled.cluster_profile = Some(resolved.entry.desired.clone());
-    }
-
-    let mut changes = compute_changes(&sources, &scaled);
-    changes.problems.extend(profiles.missing.iter().cloned());
-    changes.problems.extend(size_warnings);
     if status.repave_pending {
         let desired = scaled.cluster_profile.as_ref();
         let reasons = &observed.repave_reasons;
@@ -464,7 +521,7 @@ fn diff_cluster(
         status: Some(&status),
         machines: Some(observed.machines),
         subnets,
-        gateways: &observed.gateways,
+        gateways: &gateways,
     });
     world.policy.max_pools_rolling = if stored.settings.update_worker_pools_in_parallel {
         u32::MAX
@@ -487,7 +544,7 @@ fn diff_cluster(
         stored,
         target,
         profiles,
-        locations: observed.locations,
+        locations,
         changes,
         status,
     }

@@ -9,7 +9,8 @@ use sdk_transport::{Error, ErrorKind, message};
 
 use super::context::Context;
 use super::diff::{ClusterDiff, PendingRepave, UpdateRequest, UpdateSender};
-use super::plan::{UpdatePlan, build_update_plan, validate_changes};
+use super::plan::{UpdatePlan, build_update_plan, settings_match, validate_changes};
+use super::recheck_schedule::{Finding, RecheckSchedule};
 use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
     save_palette_ui_approval,
@@ -33,9 +34,6 @@ use crate::status::Status;
 use crate::status::canary::CanaryWatch;
 use crate::status::node_attempts::NodeAttempts;
 use crate::{Change, DocumentRef, Problem};
-
-/// The interval between routine comparisons with the document. Each comparison takes about a dozen requests.
-const DRIFT_CHECK_INTERVAL_MS: Millis = 2 * 60_000;
 
 /// A sent change may take a moment to appear. After this many consecutive misses, it counts as a concurrent change.
 const MAX_DRIFT_CHECKS: u32 = 2;
@@ -79,7 +77,7 @@ pub(crate) struct UpdateReconciler<'a> {
     /// The numbers of consecutive checks that found drift and blockers.
     drift_count: u32,
     blocked_count: u32,
-    next_drift_check_ms: Millis,
+    rechecks: RecheckSchedule,
     /// Whether the cluster may have changed since the last update plan.
     needs_replan: bool,
     /// Whether the pending repave was approved, or the user was asked to approve it.
@@ -215,7 +213,7 @@ impl<'a> UpdateReconciler<'a> {
             ends_when_created: false,
             drift_count: 0,
             blocked_count: 0,
-            next_drift_check_ms: status.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS),
+            rechecks: RecheckSchedule::new(&context.watch, status.at_ms),
             needs_replan: true,
             is_repave_handled: false,
             has_reported_waiting: false,
@@ -317,7 +315,6 @@ impl<'a> UpdateReconciler<'a> {
         plan: &UpdatePlan,
         status: &Status,
     ) -> Result<(), Error> {
-        self.next_drift_check_ms = status.at_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
         let name = self.source.name();
         self.drift_count = drifted.first().map_or(0, |_| self.drift_count + 1);
         if self.drift_count >= MAX_DRIFT_CHECKS {
@@ -358,6 +355,36 @@ impl<'a> UpdateReconciler<'a> {
         Err(error
             .with_details(serde_json::json!({ "problems": blockers }))
             .with_hint(message![hint, "; then apply the document again"]))
+    }
+
+    fn finding(&self, diff: &ClusterDiff) -> Finding {
+        if self.drift_count > 0 {
+            Finding::Drift
+        } else if self.blocked_count > 0 {
+            Finding::Blocked
+        } else if diff.changes.steps.is_empty() {
+            Finding::InSync
+        } else {
+            Finding::Unsent
+        }
+    }
+
+    /// Returns whether a comparison of Palette's settings has made the due recheck's plan unnecessary.
+    async fn passes_quick_recheck(&mut self, status: &Status, report: &Reporter) -> bool {
+        if self
+            .rechecks
+            .needs_full_recheck(status.at_ms, report.quiet_ms())
+        {
+            return false;
+        }
+
+        // The plan repeats a failed read, and handles its error.
+        let compared = settings_match(self.context, self.source.document, &self.watch.uid, status);
+        let is_in_sync = Box::pin(compared).await.unwrap_or(false);
+        if is_in_sync {
+            self.rechecks.record_matching_settings(status.at_ms);
+        }
+        is_in_sync
     }
 
     /// Decides whether the differences that remain after all requests are Palette's own.
@@ -542,7 +569,13 @@ impl Reconciler for UpdateReconciler<'_> {
     type Step = UpdateStep;
 
     async fn observe(&mut self, report: &Reporter) -> Result<UpdateObservation, Error> {
+        let was_creating = ClusterState::from_status(&self.watch.last) == ClusterState::Creating;
         let status = self.watch.poll(Some(report)).await?;
+        // Changes that wait for the end of the creation can be sent now.
+        let has_left_creation =
+            was_creating && ClusterState::from_status(&status) != ClusterState::Creating;
+        self.needs_replan |= has_left_creation && !self.is_created;
+
         self.recorder.record_machine_counts(&status);
         self.goal.track_node_changes(&status);
 
@@ -566,7 +599,7 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         Ok(UpdateObservation {
-            is_drift_check_due: status.at_ms >= self.next_drift_check_ms,
+            is_drift_check_due: self.rechecks.is_due(status.at_ms),
             status,
             plan: None,
         })
@@ -577,7 +610,7 @@ impl Reconciler for UpdateReconciler<'_> {
     async fn sync(
         &mut self,
         mut observation: UpdateObservation,
-        _: &Reporter,
+        report: &Reporter,
     ) -> Result<UpdateObservation, Error> {
         let status = &observation.status;
         if self.is_repave_handled && !status.repave_pending {
@@ -593,10 +626,12 @@ impl Reconciler for UpdateReconciler<'_> {
         );
         let has_unhandled_repave = status.repave_pending && !self.is_repave_handled;
         let is_reached = self.goal.is_reached(status);
-        let is_due = self.needs_replan
-            || observation.is_drift_check_due
+        let may_proceed = self.needs_replan
             || has_unhandled_repave
+            || (is_reached && self.rechecks.has_unsent_changes())
             || (is_reached && !self.awaits_packs(status) && !self.awaits_canary(status));
+        let is_due = may_proceed
+            || (observation.is_drift_check_due && !self.passes_quick_recheck(status, report).await);
 
         if is_due && !has_ended {
             self.relist_machines_if_blocked(status).await;
@@ -627,6 +662,7 @@ impl Reconciler for UpdateReconciler<'_> {
 
         if status.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
             if self.is_repave_handled {
+                self.rechecks.record(Finding::Unsent, status.at_ms);
                 return Ok(Next::Wait);
             }
 
@@ -648,6 +684,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 // Palette cannot update a cluster during creation, and each stage must finish before the next.
                 let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
                 if !may_begin {
+                    self.rechecks.record(Finding::Unsent, status.at_ms);
                     return Ok(Next::Wait);
                 }
                 self.check_before_request(final_diff)?;
@@ -682,6 +719,7 @@ impl Reconciler for UpdateReconciler<'_> {
 
         if observation.is_drift_check_due {
             self.fail_on_persistent_drift(&drifted, &plan, status)?;
+            self.rechecks.record(self.finding(final_diff), status.at_ms);
         }
         if !drifted.is_empty() || !is_reached {
             let is_erasing = status
@@ -714,7 +752,7 @@ impl Reconciler for UpdateReconciler<'_> {
         self.drift_count = 0;
         self.blocked_count = 0;
         let observed_ms = self.watch.last.at_ms;
-        self.next_drift_check_ms = observed_ms.saturating_add(DRIFT_CHECK_INTERVAL_MS);
+        self.rechecks = RecheckSchedule::new(&self.context.watch, observed_ms);
 
         match step {
             UpdateStep::HandleRepave => {
@@ -760,6 +798,10 @@ impl Reconciler for UpdateReconciler<'_> {
         self.canary = CanaryWatch::default();
         self.attempts.forget_failures(observed_ms);
         Ok(Requeue::Now)
+    }
+
+    fn may_poll_less_often(&self) -> bool {
+        self.drift_count == 0 && !self.needs_replan
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {

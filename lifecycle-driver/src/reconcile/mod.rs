@@ -113,6 +113,12 @@ pub(crate) trait Reconciler: Send {
         is_transient(error)
     }
 
+    /// Called after [`Next::Wait`]. Returns whether nothing is urgent, so that a long wait may poll less often. If so, the
+    /// loop sleeps itself instead of calling `sleep`.
+    fn may_poll_less_often(&self) -> bool {
+        false
+    }
+
     fn sleep(
         &mut self,
         clock: &Clock,
@@ -166,6 +172,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut denials = Denials::default();
     let mut is_first_poll = true;
     let mut outage = Outage::new(report.now_ms());
+    let mut waiting_since_ms = None;
 
     loop {
         let planned = match run_observation_phases(reconciler, report).await {
@@ -197,6 +204,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             }
         }
 
+        let is_waiting = matches!(planned, Ok(Next::Wait));
         match planned {
             Ok(Next::Done) => return Ok(()),
             Ok(Next::Wait) => {
@@ -205,6 +213,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
             }
             Ok(Next::Execute(step)) => {
                 report.mark_executing();
+                waiting_since_ms = None;
                 let result = reconciler.execute(step, report).await;
                 let may_be_restarting = denials.tolerates(result.as_ref().err());
                 match result {
@@ -243,8 +252,17 @@ pub(crate) async fn reconcile<R: Reconciler>(
                 .timeout_error(report.now_ms())
                 .unwrap_or_else(|| reconciler.timeout_error()));
         }
+
         report.mark_waiting();
-        reconciler.sleep(clock, options, report).await;
+        if is_waiting && reconciler.may_poll_less_often() {
+            let now_ms = report.now_ms();
+            let interval =
+                options.poll_interval_after(now_ms - *waiting_since_ms.get_or_insert(now_ms));
+            let until_timeout = report.time_left(options).max(options.poll_interval());
+            clock.sleep(interval.min(until_timeout)).await;
+        } else {
+            reconciler.sleep(clock, options, report).await;
+        }
     }
 }
 

@@ -2,8 +2,17 @@
 
 use std::time::Duration;
 
+use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind};
 use serde::{Deserialize, Serialize};
+
+const DEFAULT_INTERVAL_MS: u64 = 20_000;
+
+/// A wait is long after this time. Changes that deploy no machine end sooner.
+const LONG_WAIT_MS: Millis = 10 * 60_000;
+
+/// The default interval in a long wait. It leaves ten seconds for the poll, so that a node is reported within a minute.
+const LONG_WAIT_INTERVAL: Duration = Duration::from_secs(50);
 
 /// The timeout and poll interval of an operation.
 ///
@@ -15,16 +24,20 @@ pub struct WatchOptions {
     /// Maximum duration of an operation in milliseconds, on the driver's clock. Default: 24 hours, or twice the planned
     /// duration if that is longer.
     pub timeout_ms: u64,
-    /// Milliseconds between two polls, on the driver's clock. Default: 20 seconds, which is far below Palette's rate
-    /// limits.
+    /// Milliseconds between two polls, on the driver's clock. Default: 20 seconds, and 50 seconds once a cluster or
+    /// gateway has been awaited for ten minutes. Any other value holds throughout.
     pub interval_ms: u64,
+    /// Whether the user has chosen an interval that equals the default.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_interval_fixed: bool,
 }
 
 impl Default for WatchOptions {
     fn default() -> Self {
         Self {
             timeout_ms: 24 * 3_600_000,
-            interval_ms: 20_000,
+            interval_ms: DEFAULT_INTERVAL_MS,
+            is_interval_fixed: false,
         }
     }
 }
@@ -43,15 +56,26 @@ impl WatchOptions {
         self
     }
 
-    /// Sets the time between two polls.
+    /// Sets the time between two polls, which then holds in a long wait too.
     #[must_use]
     pub fn interval(mut self, interval: Duration) -> Self {
         self.interval_ms = u64::try_from(interval.as_millis()).unwrap_or(u64::MAX);
+        self.is_interval_fixed = self.interval_ms == DEFAULT_INTERVAL_MS;
         self
     }
 
     pub(crate) fn poll_interval(&self) -> Duration {
         Duration::from_millis(self.interval_ms.max(1))
+    }
+
+    /// Returns the time until the next poll of an operation that has only waited for `waited_ms`.
+    pub(crate) fn poll_interval_after(&self, waited_ms: Millis) -> Duration {
+        let is_default = self.interval_ms == DEFAULT_INTERVAL_MS && !self.is_interval_fixed;
+        if is_default && waited_ms >= LONG_WAIT_MS {
+            LONG_WAIT_INTERVAL
+        } else {
+            self.poll_interval()
+        }
     }
 }
 

@@ -103,6 +103,10 @@ where
             && self.report.now_ms().saturating_sub(self.last_response_ms) < MAX_UNREACHABLE_MS
     }
 
+    fn may_poll_less_often(&self) -> bool {
+        true
+    }
+
     fn report_waiting(&mut self, report: &Reporter) {
         let line = &self.reason.line;
         if !line.is_empty() && self.reported_reason != *line {

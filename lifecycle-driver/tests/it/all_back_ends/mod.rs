@@ -7,3 +7,4 @@ mod preflight;
 mod region_load;
 mod regions;
 mod vm_hosts;
+mod waiting;

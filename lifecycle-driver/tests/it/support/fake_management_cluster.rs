@@ -54,6 +54,8 @@ pub(crate) struct Objects {
     pub(crate) most_control_plane_minors: usize,
     /// If set, the controllers take one step whenever the time has advanced. Otherwise they finish at once.
     pub(crate) is_gradual: bool,
+    /// Gradual controllers take no step before this time.
+    pub(crate) busy_until: Option<Timestamp>,
     last_step: Option<Timestamp>,
     removed: usize,
 }
@@ -237,7 +239,10 @@ impl Responder {
             return ResponseTemplate::new(503);
         }
         let now = self.1.now();
-        if objects.is_gradual && objects.last_step.replace(now) != Some(now) {
+        if objects.is_gradual
+            && objects.busy_until <= Some(now)
+            && objects.last_step.replace(now) != Some(now)
+        {
             objects.step_controllers();
         }
 

@@ -26,4 +26,5 @@ pub(crate) mod simulated_time;
 pub(crate) mod status_summary;
 pub(crate) mod stored_data;
 pub(crate) mod virtual_network;
+pub(crate) mod waiting_load;
 pub(crate) mod workers_fixture;

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_driver::{Driver, WatchOptions};
+use lifecycle_driver::Driver;
 use testbed::{Testbed, TestbedBuilder};
 
 use crate::support::running_clock::{maas_client, scaled_clock};
@@ -48,7 +48,7 @@ pub(crate) fn driver_without_account_credentials(
         .clock(scaled_clock(testbed))
         .build()
         .unwrap();
-    Driver::new(maas, palette).watch(WatchOptions::new().interval(Duration::from_secs(20)))
+    Driver::new(maas, palette)
 }
 
 /// Creates a cluster as test setup. The clock jumps from one poll to the next, which is faster than waiting.
