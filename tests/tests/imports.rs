@@ -1,4 +1,4 @@
-//! Checks that the imports between the driver's modules contain no cycle, and follow the phases of machine pools.
+//! Checks that the imports between the driver's modules contain no cycle, and follow the layers of each back end.
 
 #![allow(clippy::unwrap_used)]
 
@@ -190,6 +190,35 @@ fn lower_phases_of_pools_do_not_import_higher_ones() {
                 module.join("::"),
                 import.join("::")
             );
+        }
+    }
+}
+
+#[test]
+fn lower_layers_of_palette_do_not_import_higher_ones() {
+    const LAYERS: [&str; 7] = [
+        "optional_routes",
+        "store",
+        "context",
+        "observe",
+        "plan",
+        "execute",
+        "commands",
+    ];
+    let layer = |module: &Module| match &module[..] {
+        [root, folder, ..] if root == "palette" => Some(
+            LAYERS
+                .iter()
+                .position(|layer| layer == folder)
+                .unwrap_or(LAYERS.len()),
+        ),
+        _ => None,
+    };
+
+    for (module, imports) in driver_imports() {
+        if layer(&module).is_some() {
+            let higher = imports.iter().find(|import| layer(import) > layer(&module));
+            assert_eq!(higher, None, "imported by {module:?}");
         }
     }
 }

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::document::{AnyDocument, Described};
 use crate::Problem;
-use crate::palette::profiles::ProfileEntry;
+use crate::palette::ProfileEntry;
 use crate::plan::diff::{FieldDiff, diff_fields};
 use crate::plan::digest::normalize_line_ends;
 use crate::plan::kept_fields::{KeptField, kept_secret_warning};

@@ -5,12 +5,12 @@ use lifecycle_core::spec::GatewayDocument;
 use sdk_transport::Error;
 
 use super::Driver;
+use super::commands::preview::{assess_apply, preflight_document};
+use super::commands::update::start_apply;
 use super::gateway::DEFAULT_MANIFEST;
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::preflight_gateway;
 use super::gateway::preview::assess_gateway;
-use super::preview::{assess_apply, preflight_document};
-use super::update::start_apply;
 use crate::document::{GatewayFile, UNKNOWN_POSITIONS};
 use crate::{AppliedCluster, ApplyOptions, ClusterPreview, DocumentRef, Operation, Preflight};
 

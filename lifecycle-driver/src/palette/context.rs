@@ -4,7 +4,7 @@ use lifecycle_core::{Millis, Policy, World};
 use palette_client::MaasCredentials;
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
-use super::stored_forms::FoundForms;
+use super::store::stored_forms::FoundForms;
 use crate::WatchOptions;
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;

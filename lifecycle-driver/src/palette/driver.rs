@@ -14,14 +14,16 @@ use palette_client::{Kubeconfig, ProfilesOptions};
 use sdk_transport::{Error, Secret};
 use serde_json::Value;
 
-use super::context::Context;
-use super::create::{CreatedCluster, start_cluster_creation, start_submission};
-use super::delete::{
+use super::commands::create::{CreatedCluster, start_cluster_creation, start_submission};
+use super::commands::delete::{
     DeletionMode, drop_already_deleted_resources, preview_deletion, start_deletion,
 };
-use super::describe::{
+use super::commands::describe::{
     export_cluster_api_document, export_document, fetch_kubeconfig, fetch_status,
 };
+use super::commands::preflight::preflight_cluster;
+use super::commands::preview::assess_apply;
+use super::context::Context;
 use super::gateway::delete::{preview_gateway_deletion, start_gateway_deletion};
 use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway};
@@ -32,20 +34,18 @@ use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
 use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installers};
-use super::machine_claims::list_local_nodes;
-use super::plan::{UpdatePreview, fetch_planning_input};
-use super::preflight::preflight_cluster;
-use super::preview::assess_apply;
+use super::observe::machine_claims::list_local_nodes;
+use super::plan::update::{UpdatePreview, fetch_planning_input};
 use super::{ClusterOrGateway, Driver};
 
-use super::profiles::export::Overrides;
-use super::project::fetch_cluster_project_label;
-use super::repave::UpdateOptions;
-use super::scale::{Resize, start_gateway_resize, start_scale};
-use super::update::{
+use super::commands::follow::{start_cluster_event_stream, start_gateway_event_stream};
+use super::commands::profile_export::Overrides;
+use super::commands::scale::{Resize, start_gateway_resize, start_scale};
+use super::commands::update::{
     UpdatedCluster, build_profile_update_request, preview_cluster_update, start_update,
 };
-use super::watch::{start_cluster_event_stream, start_gateway_event_stream};
+use super::execute::repave::UpdateOptions;
+use super::observe::project::fetch_cluster_project_label;
 use crate::any::AnyDriver;
 use crate::driver_methods::{cluster_node_methods, polling_setters};
 use crate::ffi::start_operation_without_hooks;

@@ -1,71 +1,40 @@
 //! The Palette back end: clusters and private cloud gateways that Palette manages.
 //!
-//! `driver` delegates to the operations (`create`, `update`, `delete`, `preview`, `describe` and `gateway`). An update
-//! is planned in `plan`, compared and sent in `sections`, and run by `reconciler`, which polls through `watch`.
+//! The cluster code has the layers of `pools`, and each imports only the earlier ones: `store`, `context`, `observe`,
+//! `plan`, `execute` and `commands`. `gateway` and `profile_document` build on them, and `driver` has the public methods.
 
-mod account_key;
-mod added_bindings;
-mod awaited;
-mod cloud_account;
 mod cluster_or_gateway;
+mod commands;
 mod context;
-mod create;
-mod create_request;
-mod delete;
-mod describe;
-mod diff;
 mod driver;
-mod effects;
-mod event_feed;
+mod execute;
 pub mod gateway;
-mod guarded_requests;
-mod inventory;
-mod machine_claims;
-mod machine_maintenance;
+mod observe;
 mod optional_routes;
-mod pack_updates;
 mod plan;
-mod pool_edit;
-mod preflight;
-mod preview;
 mod profile_document;
-pub(crate) mod profiles;
-mod project;
-mod readiness;
-mod recheck_schedule;
-mod reconciler;
-mod region;
-mod repave;
-mod scale;
-mod sections;
-mod stored_cluster;
-mod stored_forms;
-mod update;
-mod update_goal;
-mod update_proposal;
-mod usage;
-mod validation;
-mod watch;
-mod zones;
+mod store;
 
 pub use self::cluster_or_gateway::ClusterOrGateway;
+pub use self::commands::create::CreatedCluster;
+pub use self::commands::scale::select_pool_to_scale;
+pub use self::commands::update::UpdatedCluster;
 pub(crate) use self::context::PlannedProfile;
-pub use self::create::CreatedCluster;
+pub use self::execute::repave::UpdateOptions;
+pub(crate) use self::observe::profiles::versions::{parse_version, unwritten_version_warning};
+pub(crate) use self::observe::project::project_uid_and_name;
+pub(crate) use self::observe::readiness::reported_readiness;
+pub(crate) use self::observe::watch::to_observed_node;
 pub(crate) use self::optional_routes::is_route_unavailable;
-pub use self::plan::UpdatePreview;
+pub use self::plan::update::UpdatePreview;
+pub use self::plan::zones::list_feasible_zones;
 pub(crate) use self::profile_document::plan_profile;
 pub use self::profile_document::{
     AppliedProfile, DeletedProfile, ProfileAction, ProfileChange, ProfileFile, ProfilePreview,
     ProfileSelector,
 };
-pub(crate) use self::project::project_uid_and_name;
-pub(crate) use self::readiness::reported_readiness;
-pub use self::repave::UpdateOptions;
-pub use self::scale::select_pool_to_scale;
-pub(crate) use self::stored_forms::StoredForms;
-pub use self::update::UpdatedCluster;
-pub(crate) use self::watch::to_observed_node;
-pub use self::zones::list_feasible_zones;
+pub(crate) use self::store::profiles::ProfileEntry;
+pub(crate) use self::store::stored_forms::StoredForms;
 
 use self::context::Context;
 

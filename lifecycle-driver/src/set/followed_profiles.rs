@@ -6,8 +6,8 @@ use lifecycle_core::spec::ProfileDocument;
 use crate::Problem;
 use crate::any::offline_preview::OfflinePreview;
 use crate::any::{AnyDocument, Described};
-use crate::palette::profiles::ProfileEntry;
-use crate::palette::profiles::versions::{parse_version, unwritten_version_warning};
+use crate::palette::ProfileEntry;
+use crate::palette::{parse_version, unwritten_version_warning};
 use crate::plan::digest::fingerprint_without_line_ends;
 
 /// Palette's network and storage packs have these prefixes. They are not part of the node image.

@@ -6,9 +6,9 @@ use palette_client::{CloudAccount, Reference};
 use sdk_transport::{ErrorKind, Suggestion, message};
 
 use crate::Problem;
-use crate::palette::account_key::check_account_key;
 use crate::palette::context::{Context, is_same_url};
-use crate::palette::project::select_project_for_new_cluster;
+use crate::palette::observe::account_key::check_account_key;
+use crate::palette::observe::project::select_project_for_new_cluster;
 
 /// Returns a warning for each field that differs. An unreadable account gives none.
 pub(super) async fn check_installed_account(

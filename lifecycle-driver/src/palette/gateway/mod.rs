@@ -8,15 +8,10 @@ mod network;
 pub(super) mod preflight;
 pub(super) mod preview;
 mod registration;
-pub(super) mod resize;
 pub(super) mod upgrade;
 pub(super) mod upgrade_plan;
 mod vendor_installer;
 pub(super) mod wizard;
-
-pub use self::install::InstalledGateway;
-pub use self::vendor_installer::{VendorInstaller, vendor_installers};
-pub use self::wizard::{AnswerKind, Choice, GatewayAnswers, GatewayQuestion, GatewayStep, Reply};
 
 use std::path::Path;
 
@@ -29,31 +24,18 @@ use sdk_transport::{Error, Secret, TlsOptions, environment, file};
 use url::Url;
 
 use super::context::Context;
-use super::sections::node_pool_spec::{gb_to_gib, gib_to_gb, pool_from_palette};
+use super::store::node_pool_spec::{gb_to_gib, gib_to_gb, pool_from_palette};
 use crate::document::{decode, looks_like_path};
 use crate::problem::{Problem, problems_to_error};
+
+pub use self::install::InstalledGateway;
+pub use self::vendor_installer::{VendorInstaller, vendor_installers};
+pub use self::wizard::{AnswerKind, Choice, GatewayAnswers, GatewayQuestion, GatewayStep, Reply};
 
 /// The default path of the manifest that registers a new gateway.
 pub const DEFAULT_MANIFEST: &str = "gateway-manifest.yaml";
 
 pub(crate) const MIN_DISK_GIB: u32 = 60;
-
-/// Returns whether a cluster document was derived from a gateway. Palette chooses a gateway's profile itself.
-pub(crate) const fn is_gateway_cluster(cluster: &ClusterDocument) -> bool {
-    cluster.cluster_profile.is_none()
-}
-
-pub(crate) fn map_problem_path_to_gateway(problem: &mut Problem) {
-    if problem.path.starts_with("/cloud_account") {
-        "/maas".clone_into(&mut problem.path);
-    } else if problem.path == "/control_plane" {
-        "/machines".clone_into(&mut problem.path);
-    } else if let Some(path) = problem.path.strip_prefix("/control_plane") {
-        problem.path = path.to_owned();
-    } else if let Some(path) = problem.path.strip_prefix("/features") {
-        problem.path = path.to_owned();
-    }
-}
 
 pub(crate) fn to_cluster_document(gateway: &GatewayDocument) -> ClusterDocument {
     let control_plane = ControlPlaneDocument {

@@ -7,12 +7,12 @@ use sdk_transport::{Error, Suggestion, message};
 
 use super::read_secret;
 use crate::Problem;
-use crate::palette::inventory::list_gateways;
-use crate::palette::profiles::compare::pack_request;
-use crate::palette::sections::packs::{
+use crate::palette::observe::inventory::list_gateways;
+use crate::palette::plan::profiles::compare::pack_request;
+use crate::palette::store::cluster::{StoredCluster, build_warning};
+use crate::palette::store::packs::{
     cidr_pack_values, has_yaml_key_line, published_packs, replace_yaml_value_lines,
 };
-use crate::palette::stored_cluster::{StoredCluster, build_warning};
 
 const PROXY_KEYS: [&str; 3] = ["httpProxy", "httpsProxy", "noProxy"];
 

@@ -15,22 +15,21 @@ use url::Url;
 use super::bootstrap::check_bootstrap_cluster;
 use super::installed_account::{check_installed_account, check_installed_key};
 use super::network::check_proxy;
-use super::{
-    MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, map_problem_path_to_gateway,
-    to_cluster_document,
-};
+use super::{MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_cluster_document};
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
 use crate::inventory::reservations::check_reservations;
+use crate::palette::commands::preflight::{failed_maas_login_checks, failed_palette_login_checks};
 use crate::palette::context::Context;
 use crate::palette::counted;
-use crate::palette::effects::creation_effect;
-use crate::palette::inventory::format_palette_user;
-use crate::palette::preflight::{failed_maas_login_checks, failed_palette_login_checks};
-use crate::palette::sections::cluster_settings::check_managed_by_palette;
-use crate::palette::sections::node_pool_spec::gib_to_gb;
-use crate::palette::stored_cluster::{build_warning, fetch_cluster, find_gateway};
-use crate::palette::watch::poll_status_once;
+use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
+use crate::palette::observe::inventory::format_palette_user;
+use crate::palette::observe::watch::poll_status_once;
+use crate::palette::plan::effects::creation_effect;
+use crate::palette::plan::sections::cluster_settings::check_managed_by_palette;
+use crate::palette::store::cluster::build_warning;
+use crate::palette::store::gateway_cluster::map_problem_path_to_gateway;
+use crate::palette::store::node_pool_spec::gib_to_gb;
 use crate::preflight::{is_ip_address_error_code, maas};
 use crate::{Check, CheckName, Preflight, Problem, Status};
 

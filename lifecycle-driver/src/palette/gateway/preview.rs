@@ -8,15 +8,13 @@ use super::bootstrap::BootstrapCluster;
 use super::installed_account::check_installed_account;
 use super::network::check_installed_proxy;
 use super::preflight::preflight_gateway;
-use super::{
-    context_for_gateway, installed_gateway_to_cluster_document, map_problem_path_to_gateway,
-    to_cluster_document,
-};
+use super::{context_for_gateway, installed_gateway_to_cluster_document, to_cluster_document};
 use crate::gate::{Assessment, Proposal};
+use crate::palette::commands::preview::assess_existing_cluster;
 use crate::palette::context::Context;
-use crate::palette::effects::creation_effect;
-use crate::palette::preview::assess_existing_cluster;
-use crate::palette::stored_cluster::{fetch_cluster, find_gateway};
+use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
+use crate::palette::plan::effects::creation_effect;
+use crate::palette::store::gateway_cluster::map_problem_path_to_gateway;
 use crate::problem::problems_to_error;
 use crate::{ClusterPreview, Preflight, Problem, Unfinished};
 

@@ -11,7 +11,7 @@ use sdk_transport::{Error, ErrorKind, Secret, Suggestion, Suggestion::Retry, mes
 
 use super::bootstrap::{BootstrapCluster, Pairing};
 use crate::palette::context::Context;
-use crate::palette::stored_cluster::build_warning;
+use crate::palette::store::cluster::build_warning;
 use crate::reconcile::{Awaited, Reporter, Wait, poll_until, without_timeout};
 use crate::stored_file::Readers;
 use crate::{EventKind, Problem, stored_file};

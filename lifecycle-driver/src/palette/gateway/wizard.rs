@@ -19,8 +19,8 @@ use crate::document::read_and_check;
 use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
 use crate::palette::context::Context;
 use crate::palette::counted;
-use crate::palette::diff::is_under_json_path;
-use crate::palette::sections::node_pool_spec::gib_to_gb;
+use crate::palette::plan::diff::is_under_json_path;
+use crate::palette::store::node_pool_spec::gib_to_gb;
 
 /// Returns the fields that the wizard does not ask for, including the minimum machine size.
 fn initial_draft_document(palette: &str) -> Value {

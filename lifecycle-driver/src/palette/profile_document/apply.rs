@@ -13,7 +13,7 @@ use super::variables::to_request;
 use crate::Operation;
 use crate::gate::{Consent, Permit};
 use crate::palette::context::Context;
-use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
+use crate::palette::store::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::problem::problems_to_error;
 use crate::reconcile::operation::Reporter;
 

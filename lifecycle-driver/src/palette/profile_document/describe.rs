@@ -11,8 +11,8 @@ use super::stored::{PackContent, ProfileContent, ProfileVersions, StoredProfile}
 use super::variables::inexpressible_fields;
 use crate::document::pack_files::{as_inline_values, is_manifest_path};
 use crate::palette::context::Context;
-use crate::palette::profiles::scope_of;
-use crate::palette::profiles::values::{derive_edits, to_preset};
+use crate::palette::store::profile_values::{derive_edits, to_preset};
+use crate::palette::store::profiles::scope_of;
 
 pub(crate) async fn export_profile(
     context: &Context,

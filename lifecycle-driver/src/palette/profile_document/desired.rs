@@ -8,7 +8,7 @@ use super::stored::{PackContent, ProfileContent};
 use super::variables::build_variables;
 use crate::Problem;
 use crate::palette::context::Context;
-use crate::palette::profiles::values::ValuesEntry;
+use crate::palette::store::profile_values::ValuesEntry;
 use crate::problem::did_you_mean_hint;
 
 pub(super) fn default_cloud_type(document: &ProfileDocument) -> &'static str {

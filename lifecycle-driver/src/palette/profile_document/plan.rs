@@ -15,13 +15,13 @@ use super::validate::{
     validate_content, validate_edit, validate_identity, validate_texts, validate_with_palette,
 };
 use crate::gate::{Effect, Progress, Proposal};
+use crate::palette::commands::preflight::failed_palette_login_checks;
 use crate::palette::context::{Context, PlannedProfile};
-use crate::palette::inventory::format_palette_user;
+use crate::palette::observe::inventory::format_palette_user;
+use crate::palette::observe::profiles::versions::parse_version;
 use crate::palette::optional_routes::not_reported;
-use crate::palette::preflight::failed_palette_login_checks;
-use crate::palette::profiles::versions::parse_version;
-use crate::palette::sections::packs::describe_pack;
-use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
+use crate::palette::store::packs::describe_pack;
+use crate::palette::store::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::PlannedSettings;
 use crate::problem::{locate_findings, problems_to_input_error};

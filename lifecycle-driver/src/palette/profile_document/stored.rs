@@ -14,9 +14,9 @@ use super::variables::{sort_as_in_console, to_definition};
 use crate::Problem;
 use crate::inventory::forecast::Forecast;
 use crate::palette::context::{Context, SELECT_PROJECT_HINT};
-use crate::palette::profiles::versions::list_versions;
-use crate::palette::project::select_project_for_new_cluster;
-use crate::palette::stored_forms::STORED_FORMS_ANNOTATION;
+use crate::palette::observe::profiles::versions::list_versions;
+use crate::palette::observe::project::select_project_for_new_cluster;
+use crate::palette::store::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::plan::text::format_names;
 
 /// The annotation that records what a document asked for.

@@ -13,9 +13,9 @@ use super::stored::{PackContent, ProfileContent, StoredProfile};
 use super::variables::omits_secret_default;
 use crate::Problem;
 use crate::palette::context::Context;
-use crate::palette::profiles::values::check_variable_references;
-use crate::palette::profiles::versions::parse_version;
-use crate::palette::validation::Validation;
+use crate::palette::observe::profiles::versions::parse_version;
+use crate::palette::plan::validation::Validation;
+use crate::palette::store::profile_values::check_variable_references;
 
 /// Checks a version before it is written. `desired` has every pack of the document.
 pub(super) fn validate_content(

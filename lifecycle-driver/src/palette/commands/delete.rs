@@ -1,0 +1,791 @@
+//! Cluster deletion, and the search for leftover resources.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::{
+    Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, State, admit, moment_text,
+};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
+
+use super::create::{CREATED_FOR_LABEL, find_resource_uid};
+use crate::deletion::with_erasure_if_planned;
+use crate::deletion::{
+    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
+    leftover_dns_names,
+};
+use crate::gate::{Consent, Permit, Progress, Proposal};
+use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
+use crate::inventory::vm_hosts::check_no_guest_vms;
+use crate::inventory::{is_being_released, is_free};
+use crate::palette::context::Context;
+use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
+use crate::palette::observe::inventory::list_cloud_accounts;
+use crate::palette::observe::project::{
+    find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
+    try_scope_to_cluster_project,
+};
+use crate::palette::observe::watch::ClusterWatch;
+use crate::palette::optional_routes::none_if_unavailable;
+use crate::palette::plan::awaited::CHECK_PALETTE;
+use crate::palette::plan::effects::{cleanup_effect, deletion_effect, to_affected_resource};
+use crate::palette::plan::maintenance::read_protections;
+use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
+use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
+use crate::reconcile::{Awaited, Reporter};
+use crate::status::planning_input::EngineInput;
+use crate::status::{Status, count};
+use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
+
+/// The time without progress after which a deletion counts as stuck.
+const STUCK_AFTER_MS: Millis = 10 * 60_000;
+
+#[derive(Clone, Debug)]
+pub(crate) enum DeletionMode {
+    Delete,
+    Abort,
+    /// Aborts a cluster that is still being provisioned, and deletes any other.
+    DeleteOrAbort,
+    Force {
+        reason: String,
+    },
+}
+
+pub(crate) async fn drop_already_deleted_resources(
+    context: &Context,
+    created: &Created,
+) -> Result<Created, Error> {
+    let scoped = match created.get(ResourceKind::Cluster) {
+        Some(cluster) => find_cluster_and_project(context, &cluster.name).await?.0,
+        None => select_project_for_new_cluster(context).await?,
+    };
+
+    let mut exists = Created::default();
+    let mut released = BTreeSet::new();
+    for resource in created.resources() {
+        let Some(uid) = find_resource_uid(&scoped, resource).await? else {
+            continue;
+        };
+
+        match resource.kind {
+            ResourceKind::Cluster => {
+                let (_, watch) = observe_before_deletion(&scoped, &resource.name, &uid).await?;
+                for machine in &watch.last.machines {
+                    if machine.back {
+                        released.insert(machine.system_id.clone());
+                    } else {
+                        exists.put(watch.machine_as_created_resource(machine));
+                    }
+                }
+            }
+            ResourceKind::Machine
+                if released.contains(&uid)
+                    || is_machine_released(&scoped, resource, &uid).await? =>
+            {
+                continue;
+            }
+            _ => {}
+        }
+
+        let mut found = resource.clone();
+        found.uid = Some(uid);
+        exists.put(found);
+    }
+
+    Ok(exists)
+}
+
+/// Returns whether the machine is free, is being released, or now has another owner.
+async fn is_machine_released(
+    context: &Context,
+    resource: &Resource,
+    system_id: &str,
+) -> Result<bool, Error> {
+    // A virtual machine is deleted, not released.
+    let Some(machine) = none_if_not_found(context.maas.machine(system_id).get().await)? else {
+        return Ok(true);
+    };
+    let status = crate::inventory::convert_machine_status(machine.status);
+    let lost = resource.holder.as_ref().is_some_and(|holder| {
+        holder.has_owner_changed(machine.owner.as_deref(), &machine.workload_annotations)
+    });
+    Ok(lost || is_free(status) || is_being_released(status))
+}
+
+pub(crate) async fn preview_deletion(
+    context: &Context,
+    name: &str,
+    mode: DeletionMode,
+) -> Result<DeletionPreview, Error> {
+    let (scoped, found) = match find_cluster_or_fail(context, name).await {
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
+            return Ok(DeletionPreview::of(&propose_cleanup(
+                &scoped, name, &accounts,
+            )));
+        }
+        found => found?,
+    };
+    let planned = plan_deletion(&scoped, name, &found.uid, mode).await?;
+    if planned.watch.last.repave_pending {
+        sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
+    }
+
+    // A blocked preview has no saved plan, which would name the scope.
+    let scope = scoped.project.format_project_phrase().unwrap_or_default();
+    let target = format!("{name} {scope}");
+    let mut preview = DeletionPreview::with_erasure(planned.proposal, &context.maas).await;
+    for blocker in &mut preview.blockers {
+        *blocker = blocker.clone().with_evidence("cluster", target.trim_end());
+    }
+    Ok(preview)
+}
+
+struct PlannedDeletion<'a> {
+    stored: Option<StoredCluster>,
+    watch: ClusterWatch<'a>,
+    /// The mode in which the engine admits the deletion.
+    mode: DeletionMode,
+    /// The cloud accounts that are deleted after the cluster.
+    accounts: Vec<Resource>,
+    proposal: Proposal,
+}
+
+async fn plan_deletion<'a>(
+    context: &'a Context,
+    name: &str,
+    uid: &str,
+    mut mode: DeletionMode,
+) -> Result<PlannedDeletion<'a>, Error> {
+    let (stored, watch) = observe_before_deletion(context, name, uid).await?;
+    let status = &watch.last;
+    let role = match mode {
+        DeletionMode::Force { .. } => fetch_user_role(context).await?,
+        _ => Role::Other,
+    };
+
+    let base = SavedPlan::for_delete(ResourceKind::Cluster, name, uid, context.endpoints());
+    let mut proposal = Proposal::for_deletion(deletion_effect(base, status));
+    match admit_deletion(context, name, mode.clone(), role, stored.as_ref(), status) {
+        Ok(admitted) => mode = admitted,
+        Err(error) => proposal.reject(error),
+    }
+
+    // A forced deletion releases no machines.
+    if !matches!(mode, DeletionMode::Force { .. }) {
+        proposal.protections = read_protections(context, &proposal.effect, status).await?;
+        let hosts = proposal.effect.system_ids_at_risk();
+        let consequence = format!("cluster \"{name}\" cannot be deleted");
+        let checked = check_no_guest_vms(&context.maas, &hosts, &consequence, &context.forecast);
+        if let Err(error) = checked.await {
+            proposal.reject(error);
+        }
+    }
+
+    let account_uid = stored.as_ref().map(|stored| &*stored.account.uid);
+    let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
+    let deleted = &mut proposal.effect.base.lost;
+    deleted.extend(accounts.iter().map(to_affected_resource));
+
+    Ok(PlannedDeletion {
+        stored,
+        watch,
+        mode,
+        accounts,
+        proposal,
+    })
+}
+
+fn propose_cleanup(context: &Context, name: &str, accounts: &[Resource]) -> Proposal {
+    let mut proposal = Proposal::new(cleanup_effect(context, name, accounts));
+    proposal.progress = Progress::Cleanup;
+    proposal
+}
+
+/// The approval is left to the user, because it starts to replace nodes if the deletion then fails.
+fn pending_repave_warning(name: &str) -> Problem {
+    let message = format!("cluster \"{name}\" has a pending repave, which can stall its deletion");
+    Problem::warning(Code::Stuck.as_str(), message).hint(message![
+        "approve the repave in the Palette UI, or with ",
+        Suggestion::ClusterCall("approve_repave").for_object(name)
+    ])
+}
+
+/// Returns the stored cluster (if it has a cloud configuration) and a watch that has taken its baseline.
+async fn observe_before_deletion<'a>(
+    context: &'a Context,
+    name: &str,
+    uid: &str,
+) -> Result<(Option<StoredCluster>, ClusterWatch<'a>), Error> {
+    let stored = fetch_cluster(context, uid).await;
+    let stored = ignore_error_kinds(&[ErrorKind::StateConflict], stored)?;
+    let pools = stored.as_ref().map(StoredCluster::pool_names);
+    let mut watch = ClusterWatch::new(context, name, uid, pools.unwrap_or_default());
+    watch.poll_initial_status().await?;
+    Ok((stored, watch))
+}
+
+pub(crate) fn start_deletion(
+    context: &Context,
+    name: &str,
+    mode: DeletionMode,
+) -> Operation<DeletedCluster> {
+    let context = context.clone();
+    let name = name.to_owned();
+    Operation::start("delete", context.clock.clone(), |report| async move {
+        run_deletion(&context, &name, mode, &report).await
+    })
+}
+
+async fn run_deletion(
+    context: &Context,
+    name: &str,
+    mode: DeletionMode,
+    report: &Reporter,
+) -> Result<DeletedCluster, Error> {
+    report.report_step(format!("{name} (cluster): reading current state"));
+    let error = match find_cluster_or_fail(context, name).await {
+        Ok((scoped, found)) => {
+            let removing = delete_existing_cluster(&scoped, name, found, mode, report);
+            return Box::pin(removing).await;
+        }
+        Err(error) if error.kind() == ErrorKind::NotFound => error,
+        Err(error) => return Err(error),
+    };
+
+    let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
+    let permit = propose_cleanup(&scoped, name, &accounts).admit(&scoped.limits, Consent::NONE)?;
+
+    let mut leftovers = Vec::new();
+    for account in &accounts {
+        leftovers.extend(delete_unused_cloud_account(&scoped, account, permit, report).await?);
+    }
+
+    Ok(DeletedCluster {
+        name: name.to_owned(),
+        uid: None,
+        duration_s: report.duration_s(),
+        machines: Vec::new(),
+        leftovers,
+        dns_names: leftover_dns_names(&context.maas, name, &[], &[], report).await,
+        objects: Vec::new(),
+    })
+}
+
+/// An interrupted deletion may have left the cloud account behind. If not, fails with `not_found`.
+async fn find_leftover_cloud_accounts(
+    context: &Context,
+    name: &str,
+    not_found: Error,
+) -> Result<(Context, Vec<Resource>), Error> {
+    let scoped = try_scope_to_cluster_project(context, name).await;
+    let accounts = find_driver_created_cloud_accounts(&scoped, name, None).await?;
+    if accounts.is_empty() {
+        return Err(not_found);
+    }
+    Ok((scoped, accounts))
+}
+
+/// Deletes a cluster that exists. `context` must be scoped to its project.
+async fn delete_existing_cluster(
+    context: &Context,
+    name: &str,
+    found: ClusterMatch,
+    mode: DeletionMode,
+    report: &Reporter,
+) -> Result<DeletedCluster, Error> {
+    let PlannedDeletion {
+        stored,
+        mut watch,
+        mode,
+        accounts,
+        proposal,
+    } = plan_deletion(context, name, &found.uid, mode).await?;
+    let proposal = with_erasure_if_planned(proposal, &context.maas, &context.limits).await;
+    let permit = proposal.admit(&context.limits, Consent::NONE)?;
+    let before = watch.last.clone();
+    let is_forced = matches!(mode, DeletionMode::Force { .. });
+
+    // Record the affected resources first, so that they are reported even if the request fails.
+    report.update_created_resources(|created| {
+        created.put(Resource::cluster(name, Some(found.uid.clone())));
+    });
+    watch.record_held_machines(report);
+    for account in &accounts {
+        report.update_created_resources(|created| created.put(account.clone()));
+    }
+
+    if before.repave_pending && !is_forced {
+        report.warn(pending_repave_warning(name));
+    }
+
+    let message = match &mode {
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => format!("{name} (cluster): deleting"),
+        DeletionMode::Abort => format!("{name} (cluster): aborting provisioning"),
+        DeletionMode::Force { reason } => {
+            format!("{name} (cluster): force-deleting (reason: {reason})")
+        }
+    };
+    report.announce_step(message).await;
+    let call = match mode {
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => Suggestion::Delete,
+        DeletionMode::Abort => Suggestion::Method("abort"),
+        DeletionMode::Force { .. } => Suggestion::Method("force_delete"),
+    };
+    report.set_resume_hint(format!(
+        "Palette is still deleting cluster \"{name}\"; run {} again to wait for it and clean up",
+        call.for_object(name)
+    ));
+
+    let cluster = Resource::cluster(name, Some(found.uid.clone()));
+    let status = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
+    report.mark_resource_removed(&cluster);
+
+    let mut leftovers = Vec::new();
+    for account in &accounts {
+        leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
+    }
+    report.report_step(format!("{name} (cluster): checking for leftover resources"));
+    leftovers.extend(find_undeleted_cluster(context, name, &found.uid).await?);
+    leftovers.extend(watch.unreleased_machines());
+
+    let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
+    Ok(DeletedCluster {
+        name: name.to_owned(),
+        uid: Some(found.uid),
+        duration_s: report.duration_s(),
+        machines: status.machines,
+        leftovers,
+        dns_names: leftover_dns_names(&context.maas, name, &hosts, &before.nodes, report).await,
+        objects: Vec::new(),
+    })
+}
+
+async fn fetch_user_role(context: &Context) -> Result<Role, Error> {
+    // A project admin may be unable to read users. Let Palette accept or reject the deletion.
+    let Some(roles) = none_if_unavailable(context.palette.my_roles().await)? else {
+        return Ok(Role::ProjectAdmin);
+    };
+    let has = |name| roles.iter().any(|role| role.name == name);
+    Ok(match (has("Tenant Admin"), has("Project Admin")) {
+        (true, _) => Role::TenantAdmin,
+        (_, true) => Role::ProjectAdmin,
+        _ => Role::Other,
+    })
+}
+
+/// Returns the mode in which the engine admits the deletion.
+fn admit_deletion(
+    context: &Context,
+    name: &str,
+    mode: DeletionMode,
+    role: Role,
+    stored: Option<&StoredCluster>,
+    status: &Status,
+) -> Result<DeletionMode, Error> {
+    let check =
+        |mode| check_deletion_allowed(context, name, &mode, role, stored, status).map(|()| mode);
+    let may_abort = matches!(mode, DeletionMode::DeleteOrAbort);
+    match check(mode) {
+        Err(error) if may_abort && error.code() == Code::DeleteNotProvisioned.as_str() => {
+            check(DeletionMode::Abort)
+        }
+        admitted => admitted,
+    }
+}
+
+/// Applies the engine's admission rules, so that a rejected request is never sent.
+fn check_deletion_allowed(
+    context: &Context,
+    name: &str,
+    mode: &DeletionMode,
+    role: Role,
+    stored: Option<&StoredCluster>,
+    status: &Status,
+) -> Result<(), Error> {
+    let spec = match stored {
+        Some(stored) => stored.to_cluster_spec(),
+        None => lifecycle_core::ClusterSpec::new(name).managed_by_palette(),
+    };
+    let mut world = context.build_planning_input(EngineInput {
+        spec: Some(&spec),
+        status: Some(status),
+        ..EngineInput::default()
+    });
+
+    // In the states Error and Unknown, Palette does not show whether provisioning has finished. It has one request for
+    // deleting and aborting, so both are allowed.
+    let counts_as_running =
+        status.state.as_deref().and_then(State::from_palette) == Some(State::Running);
+    if counts_as_running
+        && !matches!(mode, DeletionMode::Abort)
+        && let Some(cluster) = world.observed.clusters.get_mut(name)
+    {
+        cluster.provisioned_ms.get_or_insert(status.at_ms);
+    }
+
+    let id = name.to_owned();
+    let request = match mode {
+        DeletionMode::Delete | DeletionMode::DeleteOrAbort => Request::delete(id, role),
+        DeletionMode::Abort => Request::abort(id, role),
+        DeletionMode::Force { reason } => Request::force_delete(id, role, reason),
+    };
+    admit(&request, &world).map_err(plan_rejection_to_error)?;
+    Ok(())
+}
+
+/// Requests the deletion, and waits until MAAS has released the machines. Without a permit, it only waits.
+pub(crate) async fn delete_and_wait(
+    watch: &mut ClusterWatch<'_>,
+    resource: &Resource,
+    permit: Option<Permit>,
+    is_forced: bool,
+    report: &Reporter,
+) -> Result<Status, Error> {
+    let context = watch.context;
+    // A forced deletion ends as soon as Palette has removed its record.
+    if !is_forced && let Some(seconds) = estimate_deletion_s(context, &watch.last).await {
+        report.set_eta(seconds);
+    }
+    let stuck_check = can_force_delete(resource, is_forced).then(|| StuckCheck::new(&watch.last));
+    let cluster = ClusterDeletion {
+        watch,
+        resource,
+        is_forced,
+        permit,
+        stuck_check,
+        has_reported_stuck: false,
+    };
+    let deletion = DeletionReconciler::new(cluster, is_forced);
+    deletion.run(&context.clock, &context.watch, report).await
+}
+
+/// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
+async fn estimate_deletion_s(context: &Context, status: &Status) -> Option<u32> {
+    let settings = context.maas.configuration();
+    let erases = settings.get(ERASE_ON_RELEASE_SETTING).await;
+    if !erases.is_ok_and(|erases| erases != true) {
+        return None;
+    }
+    let release = &context.policy.timings.release;
+    let machines = count(status.unreleased_machines());
+    // Palette releases all workers together, then the control plane. The slowest machine of each group counts.
+    Some(match machines {
+        0..=2 => machines * release.p50_s,
+        _ => 2 * release.p90_s,
+    })
+}
+
+/// Finds the driver-created cloud account with `uid`, and those that were created for `cluster`. A creation that has
+/// failed may have left an account that the cluster does not use.
+async fn find_driver_created_cloud_accounts(
+    context: &Context,
+    cluster: &str,
+    uid: Option<&str>,
+) -> Result<Vec<Resource>, Error> {
+    // A role that cannot list accounts cannot delete them either.
+    let denied = [ErrorKind::Forbidden, ErrorKind::Scope];
+    let accounts = ignore_error_kinds(&denied, list_cloud_accounts(&context.palette).await)?;
+    let accounts = accounts.unwrap_or_default();
+    let ours = accounts
+        .into_iter()
+        .map(|account| account.metadata)
+        .filter(|account| {
+            let created_for = account.labels.get(CREATED_FOR_LABEL);
+            created_for.is_some_and(|name| name == cluster || Some(&*account.uid) == uid)
+        });
+    Ok(ours
+        .map(|account| Resource::cloud_account(&account.name, Some(account.uid)))
+        .collect())
+}
+
+/// Deletes a cloud account unless another cluster uses it. Returns a leftover if the deletion fails.
+async fn delete_unused_cloud_account(
+    context: &Context,
+    account: &Resource,
+    permit: Permit,
+    report: &Reporter,
+) -> Result<Option<Leftover>, Error> {
+    report.update_created_resources(|created| created.put(account.clone()));
+    report
+        .announce_step(format!("{} (cloud account): deleting", account.name))
+        .await;
+
+    let uid = account.uid.as_deref().unwrap_or_default();
+    let handle = context.palette.cloud_account(uid);
+    match permit.delete_account(&handle).await {
+        Ok(()) => report.mark_resource_removed(account),
+        // Another process is deleting the same cluster.
+        Err(error) if is_palette_not_found_error(&error) => {
+            report.forget_uncreated_resource(account);
+        }
+        Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
+            report.forget_uncreated_resource(account);
+            report.report_step(format!(
+                "{} (cloud account): kept until the last cluster that uses it is deleted",
+                account.name
+            ));
+        }
+        Err(error) => {
+            report.report_poll_failure(&error);
+            return Ok(Some(Leftover {
+                resource: account.clone(),
+                detail: error.message().to_owned(),
+            }));
+        }
+    }
+
+    Ok(None)
+}
+
+/// Finds another cluster with the deleted cluster's name. A search may list the deleted cluster for a while.
+async fn find_undeleted_cluster(
+    context: &Context,
+    name: &str,
+    deleted_uid: &str,
+) -> Result<Option<Leftover>, Error> {
+    let found = none_if_unavailable(find_cluster(&context.palette, name).await)?.flatten();
+    let leftover =
+        found.filter(|found| found.uid != deleted_uid && found.state() != ClusterState::Deleted);
+    Ok(leftover.map(|found| Leftover {
+        resource: Resource::cluster(name, Some(found.uid)),
+        detail: format!("still exists in state {}", found.state),
+    }))
+}
+
+struct ClusterDeletion<'w, 'a> {
+    watch: &'w mut ClusterWatch<'a>,
+    /// The cluster, or the gateway that runs on it.
+    resource: &'w Resource,
+    is_forced: bool,
+    /// `None` if the caller only waits for a deletion that was already requested.
+    permit: Option<Permit>,
+    /// `None` after the warning, or if force delete does not apply.
+    stuck_check: Option<StuckCheck>,
+    has_reported_stuck: bool,
+}
+
+impl ClusterDeletion<'_, '_> {
+    fn describe_wait(&self) -> Awaited {
+        let cluster = format!("cluster \"{}\"", self.resource.name);
+        Awaited::new("status.state", &cluster, "be Deleted", CHECK_PALETTE)
+            .with_evidence(
+                "not released",
+                describe_unreleased_machines(&self.watch.last),
+            )
+            .caused_by(self.watch.rejected_key.as_ref())
+    }
+}
+
+impl DeletionBackend for ClusterDeletion<'_, '_> {
+    async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
+        let status = self.watch.poll(Some(report)).await?;
+        if let Some(check) = self.stuck_check.take_if(|check| check.is_stuck(&status)) {
+            let warning = check.warning(&self.resource.name);
+            report.warn(self.describe_wait().add_to_warning(warning));
+            self.has_reported_stuck = true;
+        }
+        Ok(status)
+    }
+
+    async fn delete(&mut self) -> Result<(), Error> {
+        let Some(permit) = self.permit else {
+            return Ok(());
+        };
+        let cluster = self.watch.cluster_handle();
+        let sent = if self.is_forced {
+            permit.force_delete_cluster(&cluster).await
+        } else {
+            permit.delete_cluster(&cluster).await
+        };
+        match sent {
+            Err(error) if is_palette_not_found_error(&error) => Ok(()),
+            sent => sent,
+        }
+    }
+
+    fn awaited(&self) -> Option<Awaited> {
+        (!self.has_reported_stuck).then(|| self.describe_wait())
+    }
+
+    fn timeout_error(&self) -> Error {
+        let error = deletion_timeout_error(self.resource, &self.watch.last, self.is_forced);
+        self.describe_wait().add_to_error(error)
+    }
+}
+
+/// Detects a deletion that makes no progress and can be forced.
+struct StuckCheck {
+    last: Status,
+    progressed_ms: Millis,
+}
+
+impl StuckCheck {
+    fn new(status: &Status) -> Self {
+        Self {
+            last: status.clone(),
+            progressed_ms: status.at_ms,
+        }
+    }
+
+    /// Records a poll, and returns whether to suggest force delete.
+    fn is_stuck(&mut self, status: &Status) -> bool {
+        // Conditions do not count, because every failed retry can change them.
+        let is_progress =
+            |event: &EventKind| matches!(event, EventKind::Node { .. } | EventKind::Machine { .. });
+        // Erasing disks can take a day without any change of status.
+        let is_releasing = status
+            .unreleased_machines()
+            .any(|machine| is_being_released(machine.status));
+        if is_releasing || status.changes(&self.last).iter().any(is_progress) {
+            self.progressed_ms = status.at_ms;
+        }
+        self.last.clone_from(status);
+        let started_ms = status.deletion_started_ms.or(status.abort_started_ms);
+        !status.is("Deleted")
+            && started_ms.is_some_and(|started_ms| {
+                status.at_ms.saturating_sub(started_ms) >= FORCE_DELETE_AFTER_MS
+            })
+            && status.at_ms.saturating_sub(self.progressed_ms) >= STUCK_AFTER_MS
+    }
+
+    fn warning(&self, name: &str) -> Problem {
+        if self.last.repave_pending {
+            return pending_repave_warning(name);
+        }
+        let since = moment_text(self.progressed_ms);
+        let message =
+            format!("the deletion of cluster \"{name}\" has made no progress since {since}");
+        Problem::warning(Code::Stuck.as_str(), message)
+            .with_evidence("not released", describe_unreleased_machines(&self.last))
+            .with_evidence("force delete", "available now to tenant and project admins")
+            .hint(message![
+                "if the deletion stays stuck, use ",
+                Suggestion::Method("force_delete").for_object(name),
+                ", then release the machines in MAAS"
+            ])
+    }
+}
+
+fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
+    resource.kind == ResourceKind::Cluster && !is_forced
+}
+
+fn describe_unreleased_machines(status: &Status) -> String {
+    let machines = status.unreleased_machines();
+    let machines = machines.map(|machine| format!("{} ({})", machine.hostname, machine.label));
+    machines.collect::<Vec<_>>().join(", ")
+}
+
+/// Describes a deletion that did not finish in time and, for a cluster, when it can be force-deleted.
+fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -> Error {
+    let Resource { kind, name, .. } = resource;
+    let message = format!("timed out waiting for Palette to delete {kind} \"{name}\"");
+    let error = Error::new(ErrorKind::Timeout, message)
+        .with_evidence("state", last.describe())
+        .with_evidence("not released", describe_unreleased_machines(last));
+
+    if last.repave_pending && !is_forced {
+        let cause = pending_repave_warning(name);
+        return error
+            .with_evidence("cause", &cause.message)
+            .with_hint(cause.to_message(&cause.hint));
+    }
+
+    let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
+    if !can_force_delete(resource, is_forced) {
+        return error.with_hint(keep_waiting);
+    }
+    let Some(started_ms) = last.deletion_started_ms.or(last.abort_started_ms) else {
+        return error.with_hint(keep_waiting);
+    };
+
+    let force_delete = Suggestion::Method("force_delete").for_object(name);
+    let available_ms = started_ms.saturating_add(FORCE_DELETE_AFTER_MS);
+    let (available, hint) = if last.at_ms >= available_ms {
+        (
+            "now".to_owned(),
+            message![
+                "force-delete the cluster with ",
+                force_delete,
+                ", then release its machines in MAAS"
+            ],
+        )
+    } else {
+        (
+            format!("from {}", moment_text(available_ms)),
+            message![keep_waiting, "; if it stays stuck, use ", force_delete],
+        )
+    };
+
+    error
+        .with_evidence("deletion started", moment_text(started_ms))
+        .with_evidence(
+            "force delete",
+            format!("available {available} to tenant and project admins"),
+        )
+        .with_hint(hint)
+}
+
+#[cfg(test)]
+mod tests {
+    use lifecycle_core::MachineStatus;
+
+    use super::*;
+    use crate::status::ObservedMachine;
+
+    fn deleting_for(minutes: i64) -> Status {
+        Status {
+            at_ms: minutes * 60_000,
+            state: Some("Deleting".to_owned()),
+            deletion_started_ms: Some(0),
+            ..Status::default()
+        }
+    }
+
+    #[test]
+    fn deletion_timeout_says_when_force_delete_is_available() {
+        let cluster = Resource::cluster("edge", None);
+        for (minutes, available) in [
+            (14, "available from 1970-01-01 00:15:00 UTC"),
+            (15, "available now"),
+        ] {
+            let error = deletion_timeout_error(&cluster, &deleting_for(minutes), false);
+            assert!(error.to_string().contains(available), "{error}");
+            assert!(error.hint().unwrap().contains("`force_delete`"), "{error}");
+        }
+    }
+
+    #[test]
+    fn force_delete_is_not_suggested_for_a_gateway_or_after_a_force_delete() {
+        for (resource, is_forced) in [
+            (Resource::gateway("edge", None), false),
+            (Resource::cluster("edge", None), true),
+        ] {
+            let error = deletion_timeout_error(&resource, &deleting_for(20), is_forced);
+            assert!(!error.to_string().contains("force"), "{error}");
+        }
+    }
+
+    #[test]
+    fn deletion_is_stuck_only_if_it_can_be_forced_and_no_disk_is_being_erased() {
+        let first_stuck_minute = |state: &str, erases_until: i64| {
+            let mut check = StuckCheck::new(&deleting_for(0));
+            (0..200).find(|minute| {
+                let mut status = deleting_for(*minute);
+                status.state = Some(state.to_owned());
+                status.machines.push(ObservedMachine {
+                    status: if *minute <= erases_until {
+                        MachineStatus::DiskErasing
+                    } else {
+                        MachineStatus::Deployed
+                    },
+                    ..ObservedMachine::default()
+                });
+                check.is_stuck(&status)
+            })
+        };
+        assert_eq!(first_stuck_minute("Deleting", 0), Some(15));
+        assert_eq!(first_stuck_minute("Deleting", 120), Some(130));
+        assert_eq!(first_stuck_minute("Deleted", 0), None);
+    }
+}

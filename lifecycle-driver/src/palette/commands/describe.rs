@@ -1,0 +1,272 @@
+//! Read-only queries about an existing cluster: its document, status and kubeconfig.
+
+use lifecycle_core::ManagedBy;
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::spec::tree::Positions;
+use palette_client::{ClusterProfileTemplate, Kubeconfig, NodePool};
+use sdk_transport::warning::warn;
+use sdk_transport::{Error, ErrorKind};
+use serde_json::{Value, json};
+
+use super::profile_export::{Overrides, export_profiles, omitted_manifests};
+use crate::document::cluster_of;
+use crate::palette::context::Context;
+use crate::palette::observe::cluster::fetch_cluster;
+use crate::palette::observe::collections::{fetch_namespaces, fetch_role_bindings};
+use crate::palette::observe::inventory::list_gateways;
+use crate::palette::observe::profiles::fetch_attached_profiles;
+use crate::palette::observe::project::find_cluster_or_fail;
+use crate::palette::observe::settings::fetch_cluster_details;
+use crate::palette::observe::watch::poll_status_once;
+use crate::palette::optional_routes::none_if_unavailable;
+use crate::palette::plan::diff::DiffSources;
+use crate::palette::plan::sections::cluster_settings::read_pod_and_service_cidrs;
+use crate::palette::plan::sections::current_cluster_as_document;
+use crate::palette::plan::sections::namespaces::export_namespaces;
+use crate::palette::plan::sections::role_bindings::export_role_bindings;
+use crate::palette::plan::sections::schedules::schedules_to_document;
+use crate::palette::store::cluster::{ClusterState, StoredCluster};
+use crate::palette::store::node_pool_spec::build_skeleton_pool;
+use crate::palette::store::profiles::ObservedProfiles;
+use crate::{Problem, Status};
+
+pub(crate) async fn export_document(
+    context: &Context,
+    name: &str,
+    overrides: Overrides,
+) -> Result<ClusterDocument, Error> {
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
+    let uid = found.uid;
+    let (stored, mut details, gateways) = tokio::try_join!(
+        fetch_cluster(&scoped, &uid),
+        fetch_cluster_details(&scoped.palette, &uid),
+        list_gateways(&scoped.palette),
+    )?;
+    details.unreadable.extend(stored.unknown_account_fields());
+    if let Some(problem) = details.unreadable.first() {
+        return Err(unreadable_field_error(name, problem));
+    }
+
+    let status = poll_status_once(&scoped, name, &stored).await?;
+    let attached = stored.infra_profile();
+    let sources = DiffSources {
+        stored: &stored,
+        details: &details,
+        gateways: &gateways,
+        profiles: &ObservedProfiles::default(),
+        locations: &[],
+        status: &status,
+    };
+
+    let mut document =
+        current_cluster_as_document(&sources, &build_skeleton_document(&stored, attached)?);
+    document.description = document.description.filter(|text| !text.is_empty());
+    document.network = read_pod_and_service_cidrs(&stored, &[]);
+
+    let profiles = fetch_attached_profiles(&scoped.palette, &stored, &details).await?;
+    let mut warnings = export_profiles(&profiles, overrides, &mut document);
+    warnings.extend(Box::pin(export_cluster_settings(&scoped, &stored, &mut document)).await?);
+    for profile in &profiles {
+        warnings.extend(Box::pin(omitted_manifests(&scoped.palette, profile)).await?);
+    }
+    for warning in [warnings, omitted_settings(&stored)].concat() {
+        warn(&warning);
+    }
+
+    let mut fields = serde_json::to_value(&document).unwrap_or_default();
+    fields["features"] = remove_empty_values(schedules_to_document(&sources));
+    Ok(cluster_of(&fields, &Positions::default())?)
+}
+
+/// Adds the time zone, namespaces and role bindings. Returns warnings about those that cannot be read, which is
+/// harmless, because applying a document without these fields changes nothing.
+async fn export_cluster_settings(
+    context: &Context,
+    stored: &StoredCluster,
+    document: &mut ClusterDocument,
+) -> Result<Vec<String>, Error> {
+    document.time_zone = Some(stored.settings.timezone.clone()).filter(|zone| !zone.is_empty());
+
+    let mut warnings = Vec::new();
+    let unreadable =
+        |field: &str| format!("the document omits `{field}`, which Palette does not return");
+    match none_if_unavailable(fetch_namespaces(&context.palette, stored).await)? {
+        Some(namespaces) => document.namespaces = export_namespaces(&namespaces, stored),
+        None => warnings.push(unreadable("namespaces")),
+    }
+    match none_if_unavailable(fetch_role_bindings(&context.palette, stored).await)? {
+        Some(sets) => document.role_bindings = export_role_bindings(&sets, stored),
+        None => warnings.push(unreadable("role_bindings")),
+    }
+    Ok(warnings)
+}
+
+pub(crate) async fn export_cluster_api_document(
+    context: &Context,
+    name: &str,
+) -> Result<ClusterDocument, Error> {
+    let mut document = Box::pin(export_document(context, name, Overrides::Values)).await?;
+    document.managed_by = ManagedBy::ClusterApi;
+    for addon in std::mem::take(&mut document.addon_profiles) {
+        warn(&format!(
+            "the document omits add-on profile \"{}\"; list its manifests in `addons`",
+            addon.name
+        ));
+    }
+
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
+    let stored = fetch_cluster(&scoped, &found.uid).await?;
+    document.kubernetes_version = stored.kubernetes_version();
+
+    let status = Box::pin(fetch_status(context, name)).await?;
+    if let Some(deployed) = status.unreleased_machines().next() {
+        let machine = context.maas.machine(&deployed.system_id).get().await?;
+        document.image = Some(match machine.distro_series {
+            series if series.contains('/') => series,
+            series => format!("{}/{series}", machine.osystem),
+        });
+    }
+
+    Ok(document)
+}
+
+pub(crate) async fn fetch_status(context: &Context, name: &str) -> Result<Status, Error> {
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
+    let stored = fetch_cluster(&scoped, &found.uid).await?;
+    poll_status_once(&scoped, name, &stored).await
+}
+
+pub(crate) async fn fetch_kubeconfig(context: &Context, name: &str) -> Result<Kubeconfig, Error> {
+    let (scoped, found) = find_cluster_or_fail(context, name).await?;
+    let kubeconfig = scoped.palette.cluster(&found.uid).admin_kubeconfig().await;
+    kubeconfig.map_err(|error| match error.kind() {
+        ErrorKind::NotFound if found.state() != ClusterState::Running => {
+            let message = format!("cluster \"{name}\" has no kubeconfig yet");
+            Error::new(ErrorKind::NotFound, message)
+                .with_evidence("state", &found.state)
+                .with_hint("try again when the cluster's API server is running")
+        }
+        _ => error,
+    })
+}
+
+/// Returns warnings about the cluster's settings for which a document has no field.
+fn omitted_settings(stored: &StoredCluster) -> Vec<String> {
+    let settings = &stored.settings;
+    let mut omitted = Vec::new();
+    let is_set = |text: &Option<String>| text.as_ref().is_some_and(|text| !text.is_empty());
+    let mut add = |owner: &str, fields: &[(bool, &str)]| {
+        let names: Vec<_> = fields
+            .iter()
+            .filter(|(is_set, _)| *is_set)
+            .map(|(_, name)| *name)
+            .collect();
+        if !names.is_empty() {
+            omitted.push(format!(
+                "the document omits these settings of {owner}: {}",
+                names.join(", ")
+            ));
+        }
+    };
+
+    add(
+        "the cluster",
+        &[
+            (
+                stored.template_uid.is_some(),
+                "membership in a cluster template",
+            ),
+            (
+                stored.has_deferred_profile_change,
+                "a profile change that is not applied yet",
+            ),
+            (!settings.meta_attribute.is_empty(), "meta attribute"),
+            (
+                settings.update_worker_pools_in_parallel,
+                "parallel pool updates",
+            ),
+            (stored.config.static_ip, "static IP addresses"),
+            (
+                is_set(&stored.config.cluster_api_configuration),
+                "Cluster API overrides",
+            ),
+        ],
+    );
+
+    for pool in &stored.pools {
+        add(
+            &format!("pool \"{}\"", pool.name),
+            &[
+                (!pool.additional_tags.is_empty(), "resource tags"),
+                (
+                    pool.network
+                        .as_ref()
+                        .is_some_and(|network| *network != Default::default()),
+                    "network",
+                ),
+                (
+                    is_set(&pool.override_kubeadm_configuration),
+                    "kubeadm overrides",
+                ),
+                (
+                    is_set(&pool.cluster_api_configuration),
+                    "Cluster API overrides",
+                ),
+                (
+                    is_set(&pool.health_check_configuration),
+                    "health check overrides",
+                ),
+            ],
+        );
+    }
+
+    omitted
+}
+
+fn build_skeleton_document(
+    stored: &StoredCluster,
+    attached: Option<&ClusterProfileTemplate>,
+) -> Result<ClusterDocument, Error> {
+    let (control_plane, workers): (Vec<&NodePool>, Vec<&NodePool>) =
+        stored.pools.iter().partition(|pool| pool.is_control_plane);
+    let pool = |pool: &&NodePool| build_skeleton_pool(pool);
+    let fields = json!({
+        "schema_version": 1, "name": stored.name, "domain": stored.config.domain,
+        "cluster_profile": attached.map(|profile| json!({"uid": profile.uid})),
+        "cloud_account": {"name": stored.account.name, "gateway": "gateway"},
+        "control_plane": control_plane.first().map(pool), "workers": workers.iter().map(pool).collect::<Vec<_>>(),
+    });
+    Ok(cluster_of(&fields, &Positions::default())?)
+}
+
+fn remove_empty_values(value: Value) -> Value {
+    match value {
+        Value::Object(fields) => {
+            let fields = fields
+                .into_iter()
+                .map(|(name, field)| (name, remove_empty_values(field)));
+            let fields: serde_json::Map<_, _> =
+                fields.filter(|(_, field)| !field.is_null()).collect();
+            if fields.is_empty() {
+                Value::Null
+            } else {
+                Value::Object(fields)
+            }
+        }
+        Value::String(text) if text.is_empty() => Value::Null,
+        Value::Array(items) if items.is_empty() => Value::Null,
+        Value::Bool(false) => Value::Null,
+        other => other,
+    }
+}
+
+/// An incomplete document is an error, because applying it would remove the missing settings from the cluster.
+fn unreadable_field_error(cluster: &str, problem: &Problem) -> Error {
+    let field = problem.path.trim_start_matches('/').replace('/', ".");
+    let message = format!("cannot read `{field}` of cluster \"{cluster}\" from Palette");
+    let mut error = Error::refused(problem.code.clone(), message);
+    for evidence in &problem.evidence {
+        error = error.with_evidence(&evidence.label, &evidence.value);
+    }
+    error.with_hint("use a Palette API key that can read all of the cluster's settings")
+}

@@ -1,0 +1,195 @@
+//! The preview and check of `apply`, for new and existing clusters.
+
+use futures_util::future::BoxFuture;
+use lifecycle_core::{PreviewOptions, preview};
+use sdk_transport::Error;
+
+use super::create::plan_creation;
+use crate::deletion::cluster_deleting_error;
+use crate::gate::Assessment;
+use crate::inventory::cluster_moves::predict_moves;
+use crate::palette::context::Context;
+use crate::palette::observe::project::{find_cluster_and_project, try_scope_to_cluster_project};
+use crate::palette::observe::watch::failed_packs_error;
+use crate::palette::plan::diff::ClusterDiff;
+use crate::palette::plan::goal::UpdateGoal;
+use crate::palette::plan::proposal::ProposedUpdate;
+use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
+use crate::palette::plan::update::{blockers_with_source_positions, build_update_plan};
+use crate::palette::plan::usage::describe_usage;
+use crate::palette::store::cluster::{ClusterState, StoredCluster};
+use crate::palette::store::gateway_cluster::is_gateway_cluster;
+use crate::palette::store::node_pool_spec::autoscaling_bounds;
+use crate::plan::kept_fields::KeptField;
+use crate::plan::preview::workload_downtime_s;
+use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
+
+/// Boxed and not generic, so that the future is compiled here rather than in each calling crate.
+pub(crate) fn assess_apply<'a>(
+    context: &'a Context,
+    source: DocumentRef<'a>,
+) -> BoxFuture<'a, Result<Assessment<ClusterPreview>, Error>> {
+    Box::pin(async move {
+        let name = source.name();
+        if let Err(error) = reject_other_back_end(source) {
+            return Ok(Assessment::rejected(name, error));
+        }
+
+        let (scoped, found) = find_cluster_and_project(context, name).await?;
+        let mut assessed = match found {
+            Some(found) if found.state() == ClusterState::Deleting => {
+                Assessment::rejected(name, cluster_deleting_error(name))
+            }
+            Some(found) => assess_existing_cluster(&scoped, source, &found.uid).await?,
+            None => plan_creation(&scoped, source)
+                .await
+                .assess(&scoped, source.document)?,
+        };
+        assessed.preview.project = scoped.project.name().map(str::to_owned);
+        Ok(assessed)
+    })
+}
+
+pub(crate) async fn assess_existing_cluster(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+) -> Result<Assessment<ClusterPreview>, Error> {
+    let plan = build_update_plan(context, source, uid).await?;
+    let mut proposed = ProposedUpdate::new(plan, source);
+    let mut result = ClusterPreview {
+        changes: proposed.diff.changes.to_changes(),
+        unfinished: find_unfinished(&proposed.diff),
+        ..ClusterPreview::empty(source.name())
+    };
+    if proposed.is_rejected() {
+        return Ok(Assessment::of_cluster(
+            result,
+            proposed.proposal,
+            &context.limits,
+        ));
+    }
+
+    proposed.check_repave(context).await?;
+    let key_warning = proposed.check_key(context, source).await;
+    let ProposedUpdate {
+        diff,
+        outcome,
+        proposal,
+    } = proposed;
+
+    let mut stalls = Vec::new();
+    match outcome {
+        Ok(update) => {
+            // `apply` has nothing to send, and would fail only after waiting for the earlier change.
+            if update.changes.is_empty() && !diff.resumes_approved_repave() {
+                stalls = blockers_with_source_positions(source, &update.plan);
+            }
+            result.warnings = update.warnings;
+            result.plan = update.plan;
+        }
+        Err(still_creating) => {
+            let problem = Problem::from_error(&still_creating).into_warning();
+            let hint =
+                "no action is needed: `apply` waits until the cluster is running, then updates it";
+            result.warnings.push(problem.hint(hint));
+            let options = PreviewOptions::sized_for(&diff.world, None);
+            result.plan = preview(&diff.world, None, &options);
+        }
+    }
+
+    result.warnings.extend(key_warning);
+    result
+        .warnings
+        .extend(kept_field_warnings(source, &diff.stored));
+    let failed_packs = failed_packs_error(source.name(), &diff.status);
+    result
+        .warnings
+        .extend(failed_packs.map(|error| Problem::from_error(&error).into_warning()));
+    result.without_workers_s = workload_downtime_s(
+        source.document,
+        &result.plan,
+        diff.world.policy.max_pools_rolling,
+    );
+
+    context.forecast.propose(|| {
+        let required = diff.effect.to_saved_plan();
+        let machines = &diff.world.observed.machines;
+        predict_moves(source.document, &required, &diff.status.nodes, machines)
+    });
+
+    let mut assessed = Assessment::of_cluster(result, proposal, &context.limits);
+    assessed.usage = describe_usage(&diff, assessed.preview.unfinished);
+    let preview = &mut assessed.preview;
+    preview.warn_about_sick_nodes(&diff.status.nodes);
+    preview.warn_if_node_rejoins(source.document, &diff.status.nodes);
+    if !stalls.is_empty() {
+        preview.blockers.extend(stalls);
+        preview.feasible = false;
+        preview.agreement = None;
+    }
+    Ok(assessed)
+}
+
+/// The comparison of the role bindings has its own warning, which names the roles.
+fn kept_field_warnings(source: DocumentRef<'_>, stored: &StoredCluster) -> Vec<Problem> {
+    let settings = &stored.settings;
+    let has_value =
+        |field: &&KeptField<'_>| match (field.key, field.pool.and_then(|pool| stored.pool(pool))) {
+            _ if is_gateway_cluster(source.document) => false,
+            ("time_zone", _) => !settings.timezone.is_empty(),
+            ("namespaces", _) => settings
+                .resources
+                .iter()
+                .any(|resources| !resources.namespaces.is_empty()),
+            ("annotations", Some(pool)) => !pool.additional_annotations.is_empty(),
+            ("max_size", Some(pool)) => autoscaling_bounds(pool).is_some(),
+            _ => false,
+        };
+    let fields = KeptField::omitted_by(source.document);
+    fields
+        .iter()
+        .filter(has_value)
+        .map(|field| field.to_warning().with_position(source.positions))
+        .collect()
+}
+
+fn find_unfinished(diff: &ClusterDiff) -> Option<Unfinished> {
+    if diff.is_being_created() {
+        return Some(Unfinished::Creation);
+    }
+    let goal = UpdateGoal::for_update(diff);
+    if !diff.changes.steps.is_empty() || goal.is_reached(&diff.status) {
+        return None;
+    }
+
+    let mut recovered = diff.status.clone();
+    recovered.health = Some("Healthy".to_owned());
+    for node in &mut recovered.nodes {
+        node.ready |= node.has_joined();
+    }
+    let is_only_sick = goal.is_reached(&recovered) && !diff.status.is_adding_nodes();
+    Some(if is_only_sick {
+        Unfinished::Recovery
+    } else {
+        Unfinished::Change
+    })
+}
+
+pub(crate) fn preflight_document<'a>(
+    context: &'a Context,
+    source: DocumentRef<'a>,
+) -> BoxFuture<'a, Preflight> {
+    Box::pin(async move {
+        let scoped = try_scope_to_cluster_project(context, source.name()).await;
+        let creation = plan_creation(&scoped, source).await;
+        let preflight = creation.preflight.clone();
+        let assessed = match &creation.planned {
+            Ok((.., palette)) if matches!(palette.cluster, Ok(Some(_))) => {
+                assess_apply(context, source).await
+            }
+            _ => creation.assess(&scoped, source.document),
+        };
+        preflight.with_plan_check(assessed.map(|assessed| assessed.preview))
+    })
+}

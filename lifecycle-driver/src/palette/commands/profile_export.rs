@@ -1,0 +1,186 @@
+//! Conversion of a cluster's profiles to the fields of a document.
+
+use lifecycle_core::spec::{
+    AddonProfile, ClusterDocument, ClusterProfile as ProfileReference, SecretVariable,
+};
+use palette_client::{Client, MASK, has_masked_value};
+use sdk_transport::{Error, ErrorKind};
+
+use crate::document::pack_files::as_inline_values;
+use crate::palette::store::packs::build_pack_override;
+use crate::palette::store::profile_values::derive_edits;
+use crate::palette::store::profiles::AttachedProfile;
+
+/// The form in which an exported document has its pack overrides.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Overrides {
+    Values,
+    /// Only overrides that no patch can express have `values`.
+    Patches,
+}
+
+/// Sets `cluster_profile` and `addon_profiles`. Returns a warning for everything that they cannot express.
+pub(crate) fn export_profiles(
+    attached: &[AttachedProfile],
+    form: Overrides,
+    document: &mut ClusterDocument,
+) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for profile in attached {
+        let name = &profile.copy.name;
+        let exported = export_profile(profile, form, &mut warnings);
+
+        let is_same = |other: &AddonProfile| other.name == *name && other.scope == exported.scope;
+        if !profile.is_addon() {
+            document.cluster_profile = Some(exported);
+        } else if document.addon_profiles.iter().any(is_same) {
+            let version = &profile.copy.profile_version;
+            warnings.push(format!("the document omits version {version} of profile \"{name}\", which is attached twice"));
+        } else {
+            let plain = exported
+                .variables
+                .into_iter()
+                .map(|(name, value)| (name, value.into()));
+            let secrets = exported
+                .secret_variables
+                .into_iter()
+                .map(|(name, secret)| (name, secret.into()));
+            document.addon_profiles.push(AddonProfile {
+                name: name.clone(),
+                version: exported.version,
+                scope: exported.scope,
+                packs: exported.packs,
+                patches: exported.patches,
+                appends: exported.appends,
+                presets: exported.presets,
+                variables: plain.chain(secrets).collect(),
+            });
+        }
+    }
+
+    warnings
+}
+
+fn export_profile(
+    profile: &AttachedProfile,
+    form: Overrides,
+    warnings: &mut Vec<String>,
+) -> ProfileReference {
+    let name = &profile.copy.name;
+    let versions = [&profile.copy.profile_version, &profile.source.spec.version];
+    let mut exported = ProfileReference::new().name(name).scope(profile.scope());
+    exported.version = versions
+        .into_iter()
+        .find(|version| !version.is_empty())
+        .cloned();
+
+    if profile.has_pending_update {
+        warnings.push(format!("profile \"{name}\" has a pending update; the document has the pack values from before that update"));
+    }
+
+    for pack in &profile.copy.packs {
+        if profile.overrides(pack) {
+            // With a pending update, the profile no longer has the values that the cluster copied.
+            let exports_patches = form == Overrides::Patches && !profile.has_pending_update;
+            let edits = match profile.source_pack(&pack.name) {
+                Some(source) if exports_patches && !has_masked_value(&pack.values) => {
+                    derive_edits(&source.values, pack)
+                }
+                _ => None,
+            };
+            let values = match edits {
+                None | Some([None, None]) => as_inline_values(pack.values.clone()),
+                Some([patch, append]) => {
+                    exported
+                        .patches
+                        .extend(patch.map(|patch| (pack.name.clone(), patch)));
+                    exported
+                        .appends
+                        .extend(append.map(|additions| (pack.name.clone(), additions)));
+                    String::new()
+                }
+            };
+            exported.packs.push(build_pack_override(pack, values));
+
+            if has_masked_value(&pack.values) {
+                warnings.push(format!(
+                    "the document has {MASK} in place of the passwords of pack \"{}\"",
+                    pack.name
+                ));
+            }
+        }
+    }
+
+    for variable in profile.variables.iter().flatten() {
+        let secret = profile.applied.secrets.get(&variable.name);
+        if let Some((env, version)) = secret
+            .filter(|secret| !secret.env.is_empty())
+            .and_then(|secret| Some((&secret.env, secret.version?)))
+        {
+            exported.secret_variables.insert(
+                variable.name.clone(),
+                SecretVariable::new(env).version(version),
+            );
+        } else if variable.is_overridden() && (variable.is_secret || secret.is_some()) {
+            warnings.push(format!(
+                "the document omits secret variable \"{}\" of profile \"{name}\"",
+                variable.name
+            ));
+        } else if variable.is_overridden() {
+            exported
+                .variables
+                .insert(variable.name.clone(), variable.value.clone());
+        }
+    }
+
+    exported
+}
+
+/// Returns a warning for each manifest that the cluster has added, edited or removed. Documents have no field for that.
+pub(crate) async fn omitted_manifests(
+    palette: &Client,
+    profile: &AttachedProfile,
+) -> Result<Vec<String>, Error> {
+    let cluster = palette.cluster(&profile.cluster_uid);
+    let source = palette.cluster_profile(&profile.copy.uid);
+    let unreadable = [ErrorKind::NotFound, ErrorKind::Forbidden, ErrorKind::Decode];
+
+    let mut warnings = Vec::new();
+    for pack in &profile.copy.packs {
+        let published = profile.source_pack(&pack.name).cloned().unwrap_or_default();
+        let read = tokio::try_join!(
+            cluster.pack_manifests(pack),
+            source.published_manifests(&published)
+        );
+        let Some((own, inherited)) = crate::problem::ignore_error_kinds(&unreadable, read)? else {
+            warnings.push(format!("the document omits any changes to the manifests of pack \"{}\", which cannot be read", pack.name));
+            continue;
+        };
+
+        let mut omit = |part: &str, name: &str| {
+            warnings.push(format!(
+                "the document omits {part}manifest \"{name}\" of pack \"{}\"",
+                pack.name
+            ));
+        };
+        for manifest in &own {
+            match inherited
+                .iter()
+                .find(|original| original.name == manifest.name)
+            {
+                None => omit("", &manifest.name),
+                Some(it) if it.content != manifest.content => {
+                    omit("the cluster's own content for ", &it.name);
+                }
+                Some(_) => {}
+            }
+        }
+        for removed in inherited
+            .iter()
+            .filter(|manifest| own.iter().all(|own| own.name != manifest.name))
+        {
+            omit("that the cluster lacks ", &removed.name);
+        }
+    }
+    Ok(warnings)
+}

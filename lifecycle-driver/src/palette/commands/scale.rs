@@ -1,0 +1,392 @@
+//! Resizes a worker pool or a gateway. The only write is the pool as Palette returned it, with a new size.
+
+use std::collections::BTreeMap;
+use std::ops::ControlFlow;
+
+use lifecycle_core::spec::fingerprint;
+use lifecycle_core::{PoolSpec, can_resize_gateway};
+use palette_client::NodePool;
+use sdk_transport::{Error, ErrorKind, Suggestion::Retry};
+use tokio::sync::Mutex;
+
+use super::update::build_apply_result;
+use crate::deletion::cluster_deleting_error;
+use crate::gate::{Assessment, Consent, Effect, PoolChange, Proposal, Target};
+use crate::inventory::vm_hosts::Guests;
+use crate::palette::context::Context;
+use crate::palette::execute::gateway_pool::update_gateway_pool;
+use crate::palette::observe::account_key::check_account_key;
+use crate::palette::observe::cluster::fetch_cluster;
+use crate::palette::observe::project::find_cluster_or_fail;
+use crate::palette::observe::watch::{
+    ClusterWatch, are_old_machines_released, is_ready_and_staying, poll_status_once,
+};
+use crate::palette::plan::awaited::Expectation;
+use crate::palette::plan::gateway_pool::single_route_warning;
+use crate::palette::plan::maintenance::read_protections;
+use crate::palette::plan::pool_edit::plan_pool_edit;
+use crate::palette::plan::sections::paused_cluster_problem;
+use crate::palette::plan::validation::overridable;
+use crate::palette::store::cluster::{ClusterState, StoredCluster};
+use crate::palette::store::node_pool_spec::{autoscaling_bounds, gb_to_gib};
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
+use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
+use crate::status::count;
+use crate::{
+    AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, SavedPlan, Status,
+};
+
+/// Selects the worker pool to scale from pairs of a name and whether the pool is autoscaled.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) unless `name` selects one pool that is not autoscaled.
+#[doc(hidden)]
+pub fn select_pool_to_scale(
+    cluster: &str,
+    pools: &[(&str, bool)],
+    name: Option<&str>,
+) -> Result<String, Error> {
+    let selected = pools
+        .iter()
+        .find(|(pool, _)| name.map_or(pools.len() == 1, |name| name == *pool));
+    let message = match (selected, name) {
+        (Some((pool, false)), _) => return Ok((*pool).to_owned()),
+        (Some((pool, true)), _) => {
+            let message = format!("cannot scale pool \"{pool}\": the autoscaler manages its size");
+            return Err(Error::invalid_input(message).with_hint(
+                "change `min_size` and `max_size` in the cluster document, and apply it",
+            ));
+        }
+        (None, _) if pools.is_empty() => {
+            let message = format!("cluster \"{cluster}\" has no worker pools");
+            return Err(Error::invalid_input(message)
+                .with_hint("add a pool to `workers` in the cluster document, and apply it"));
+        }
+        (None, Some(name)) => format!("cluster \"{cluster}\" has no worker pool \"{name}\""),
+        (None, None) => format!("cluster \"{cluster}\" has more than one worker pool"),
+    };
+
+    let names: Vec<&str> = pools.iter().map(|(pool, _)| *pool).collect();
+    let hint = sdk_transport::message![
+        "pass one of these pools with ",
+        sdk_transport::Suggestion::Option("pool")
+    ];
+    Err(Error::invalid_input(message)
+        .with_evidence("worker pools", names.join(", "))
+        .with_hint(hint))
+}
+
+/// An observed cluster and the desired size of one of its pools.
+pub(crate) struct Resize {
+    context: Context,
+    stored: StoredCluster,
+    status: Status,
+    pool: String,
+    size: u32,
+    is_gateway: bool,
+    /// Why the rules forbid this size, whatever machines are free.
+    size_blocker: Option<Problem>,
+}
+
+impl Resize {
+    pub(crate) async fn observe(
+        context: &Context,
+        cluster: &str,
+        pool: Option<&str>,
+        size: u32,
+    ) -> Result<Self, Error> {
+        let (context, found) = find_cluster_or_fail(context, cluster).await?;
+        if found.state() == ClusterState::Deleting {
+            return Err(cluster_deleting_error(cluster));
+        }
+
+        let stored = fetch_cluster(&context, &found.uid).await?;
+        let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
+        let workers: Vec<_> = workers
+            .map(|pool| (&*pool.name, autoscaling_bounds(pool).is_some()))
+            .collect();
+        let pool = select_pool_to_scale(cluster, &workers, pool)?;
+
+        let status = poll_status_once(&context, cluster, &stored).await?;
+        Ok(Self {
+            context,
+            stored,
+            status,
+            pool,
+            size,
+            is_gateway: false,
+            size_blocker: None,
+        })
+    }
+
+    pub(crate) async fn observe_gateway(
+        context: &Context,
+        name: &str,
+        size: u32,
+    ) -> Result<Self, Error> {
+        let context = context.for_tenant();
+        let without_nodes = || {
+            let message =
+                format!("cannot resize gateway \"{name}\": Palette manages no nodes for it");
+            Error::new(ErrorKind::StateConflict, message)
+                .with_hint("finish its installation by applying its document; a self-hosted gateway cannot be resized")
+        };
+
+        let gateway = context.palette.gateways().find(name).await?;
+        if gateway.spec.spectro_cluster_uid.is_empty() {
+            return Err(without_nodes());
+        }
+        let stored = fetch_cluster(&context, &gateway.spec.spectro_cluster_uid).await?;
+        let pool = stored.pools.last().ok_or_else(without_nodes)?;
+        let status = poll_status_once(&context, name, &stored).await?;
+
+        let verdict = can_resize_gateway(pool.size, size).map_err(plan_rejection_to_error)?;
+        let size_blocker = verdict
+            .code
+            .map(|code| Problem::new(code, "", verdict.reason).hint(verdict.hint));
+        Ok(Self {
+            pool: pool.name.clone(),
+            context,
+            stored,
+            status,
+            size,
+            is_gateway: true,
+            size_blocker,
+        })
+    }
+
+    pub(crate) async fn assess(&self) -> Result<Assessment<ClusterPreview>, Error> {
+        let context = &self.context;
+        let mut preview = ClusterPreview::empty(&self.stored.name);
+        preview.project = context.project.name().map(str::to_owned);
+        let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
+        let mut proposal = Proposal::new(self.to_effect(current));
+        proposal.in_use = count(self.status.unreleased_machines());
+
+        if let Some(blocker) = &self.size_blocker {
+            proposal.blockers.push(blocker.clone());
+            return Ok(Assessment::of_cluster(preview, proposal, &context.limits));
+        }
+
+        if self.size < current {
+            let effect = &proposal.effect;
+            let hosts = effect.system_ids_at_risk();
+            let (protections, guests) = tokio::try_join!(
+                read_protections(context, effect, &self.status),
+                Guests::list_on_machines(&context.maas, &hosts)
+            )?;
+            proposal.blockers.extend(guests.check_effect(effect, false));
+            proposal.protections = protections;
+        }
+
+        if current != self.size {
+            let gateway_pool = self.stored.pool(&self.pool).filter(|_| self.is_gateway);
+            let warning =
+                gateway_pool.and_then(|pool| single_route_warning(&self.stored, &pool.tags));
+            preview.warnings.extend(warning);
+            preview.changes.push(Change::Pool {
+                pool: self.pool.clone(),
+                fields: vec![format!("size {current} → {}", self.size)],
+                replaces_nodes: false,
+            });
+            proposal
+                .blockers
+                .extend(paused_cluster_problem(&self.stored));
+            let resize = |pool: &mut PoolSpec| {
+                if pool.id == self.pool {
+                    pool.size = self.size;
+                }
+            };
+            preview.plan = plan_pool_edit(context, &self.stored, resize, &mut proposal).await?;
+            proposal
+                .blockers
+                .extend(plan_blocking_problems(&preview.plan));
+
+            let key = Box::pin(check_account_key(context, &self.stored.account)).await;
+            match key.map(|problem| problem.with_path("")) {
+                Some(problem) if problem.is_error() => {
+                    proposal.blockers.push(overridable(context, problem));
+                }
+                warning => preview.warnings.extend(warning),
+            }
+        }
+
+        Ok(Assessment::of_cluster(preview, proposal, &context.limits))
+    }
+
+    /// Palette chooses which nodes to remove, so every machine of a shrinking pool is a candidate.
+    fn to_effect(&self, current: u32) -> Effect {
+        let request = fingerprint(&(&self.pool, self.size));
+        let endpoints = self.context.endpoints();
+        let mut base = SavedPlan::new(Purpose::Apply, &self.stored.name, endpoints, request);
+        base.uid = Some(self.stored.uid.clone());
+
+        let mut effect = Effect::new(base);
+        if current != self.size {
+            let path = format!("pools/{}/size", self.pool);
+            effect
+                .settings
+                .change(path, current.to_string(), self.size.to_string());
+        }
+
+        let nodes = Target::of_nodes(self.status.pool(&self.pool), &self.status.machines);
+        effect.add_pool(&PoolChange {
+            pool: &self.pool,
+            nodes: nodes.into_iter().map(|node| (node, None)).collect(),
+            requested: current,
+            size: self.size,
+            ..PoolChange::default()
+        });
+        effect
+    }
+
+    async fn run(&self, report: &Reporter) -> Result<AppliedCluster, Error> {
+        let context = &self.context;
+        let name = &self.stored.name;
+        let pool = &self.pool;
+        let Assessment {
+            preview, proposal, ..
+        } = self.assess().await?;
+        let permit = proposal.admit(&context.limits, Consent::NONE)?;
+
+        let mut watch = ClusterWatch::for_cluster(context, name, &self.stored);
+        watch.poll_initial_status().await?;
+        let watch = Mutex::new(watch);
+
+        if !preview.changes.is_empty() {
+            let is_created =
+                |status: &Status| ClusterState::from_status(status) != ClusterState::Creating;
+            self.wait_until(&watch, "the cluster to run", is_created, report)
+                .await?;
+
+            report.set_eta(preview.plan.duration_p50_s);
+            report
+                .announce_step(format!("{pool} (pool): scaling to {}", self.size))
+                .await;
+            let handle = context.palette.node_pool(&self.stored.config_uid, pool);
+            let options = self.resized(handle.get().await?).to_options();
+            if self.is_gateway {
+                Box::pin(update_gateway_pool(context, permit, &self.stored, &options)).await?;
+            } else {
+                permit.update_pool(&handle, &options).await?;
+            }
+            report.set_resume_hint(format!(
+                "Palette continues to scale pool \"{pool}\" in the background; repeat {Retry} to wait for it"
+            ));
+        }
+
+        let is_resized = |status: &Status| {
+            count(status.pool(pool)) == self.size
+                && status.pool(pool).all(is_ready_and_staying)
+                && are_old_machines_released(status)
+        };
+        let status = self
+            .wait_until(&watch, "its nodes", is_resized, report)
+            .await?;
+
+        Ok(AppliedCluster {
+            is_new: false,
+            changes: preview.changes,
+            duration_s: report.duration_s(),
+            ..build_apply_result(name, self.stored.uid.clone(), status)
+        })
+    }
+
+    async fn wait_until(
+        &self,
+        watch: &Mutex<ClusterWatch<'_>>,
+        awaited: &str,
+        is_done: impl Fn(&Status) -> bool + Sync,
+        report: &Reporter,
+    ) -> Result<Status, Error> {
+        let context = &self.context;
+        let poll = || async {
+            let mut watch = watch.lock().await;
+            let status = watch.poll(Some(report)).await?;
+            watch.fail_if_ended(&status)?;
+            if is_done(&status) {
+                return Ok(ControlFlow::Break(Ok(status)));
+            }
+            watch.fail_if_readiness_is_unknown()?;
+
+            let expectation = Expectation {
+                cluster: &self.stored.name,
+                sizes: BTreeMap::from([(&*self.pool, (self.size, self.size))]),
+                outdated: None,
+            };
+            let field = expectation
+                .find_awaited(&status)
+                .caused_by(watch.rejected_key.as_ref());
+            if report.is_timed_out(&context.watch) {
+                return Ok(ControlFlow::Break(Err(watch.timeout_error(&field))));
+            }
+            let line = format!("{} (pool): waiting for {awaited}", self.pool);
+            Ok(ControlFlow::Continue(Wait::new(line, field)))
+        };
+
+        poll_until(
+            &context.clock,
+            &without_timeout(&context.watch),
+            report,
+            poll,
+        )
+        .await?
+    }
+
+    fn resized(&self, mut pool: NodePool) -> NodePool {
+        // Bounds that equal the size mean no autoscaling, so they follow the size.
+        if pool.size > 0 && [pool.min_size, pool.max_size] == [Some(pool.size); 2] {
+            pool.min_size = Some(self.size);
+            pool.max_size = Some(self.size);
+        }
+        pool.size = self.size;
+
+        // Palette may hold a disk size that it does not return, and another size could replace the nodes.
+        let setting = format!("pools/{}/machines/min_disk_gb", self.pool);
+        let disk = &mut pool.instance_type.min_disk_gib;
+        let form = self.stored.stored_forms.0.get(&setting);
+        if let Some(form) = form.filter(|form| form.stored.is_null() == disk.is_none()) {
+            let sent = form.sent.as_u64().and_then(|gb| u32::try_from(gb).ok());
+            *disk = if pool.use_lxd_vm {
+                sent
+            } else {
+                sent.map(gb_to_gib)
+            };
+        }
+        pool
+    }
+}
+
+pub(crate) fn start_scale(
+    context: &Context,
+    cluster: &str,
+    pool: Option<&str>,
+    size: u32,
+) -> Operation<AppliedCluster> {
+    let context = context.clone();
+    let cluster = cluster.to_owned();
+    let pool = pool.map(str::to_owned);
+    Operation::start("scale", context.clock.clone(), move |report| async move {
+        report.report_step(format!("{cluster} (cluster): reading current state"));
+        let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
+        resize.run(&report).await
+    })
+}
+
+pub(crate) fn start_gateway_resize(
+    context: &Context,
+    name: &str,
+    size: u32,
+) -> Operation<AppliedCluster> {
+    let context = context.clone();
+    let name = name.to_owned();
+    Operation::start(
+        "resize_gateway",
+        context.clock.clone(),
+        move |report| async move {
+            report.report_step(format!("{name} (gateway): reading current state"));
+            let resize = Resize::observe_gateway(&context, &name, size).await?;
+            resize.run(&report).await
+        },
+    )
+}

@@ -1,0 +1,153 @@
+//! Access to the workers of a cluster, for maintenance and repair.
+
+use async_trait::async_trait;
+use jiff::SignedDuration;
+use palette_client::{Kubeconfig, MachineHealthConfig, MachineState, NodePool};
+use sdk_transport::Error;
+use serde_json::Value;
+
+use super::describe::fetch_kubeconfig;
+use crate::ObservedNode;
+use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::gate::Permit;
+use crate::palette::context::Context;
+use crate::palette::observe::cluster::fetch_cluster;
+use crate::palette::observe::project::find_cluster_or_fail;
+use crate::palette::observe::watch::poll_status_once;
+use crate::palette::store::cluster::ClusterState;
+use crate::palette::store::packs::parse_yaml_or_null;
+
+/// Palette's health check replaces a node that is not ready for this many seconds, unless it is configured otherwise.
+const DEFAULT_HEALTH_TIMEOUT_S: u32 = 600;
+
+/// Returns the shortest time after which Palette's health check replaces an unreachable node, and a description of the
+/// check. A pool can override the cluster's settings.
+fn describe_auto_remediation<'a>(
+    pools: impl Iterator<Item = &'a NodePool>,
+    health: &MachineHealthConfig,
+) -> (Option<u32>, String) {
+    let mut times = Vec::new();
+    let mut counts = Vec::new();
+    for pool in pools {
+        let own = pool.health_check_configuration.as_deref();
+        let own = own.map_or(Value::Null, parse_yaml_or_null);
+        let mut conditions = own["unhealthyConditions"].as_array().into_iter().flatten();
+        let unreachable = conditions
+            .find(|condition| condition["type"] == "Ready" && condition["status"] == "Unknown");
+        let time = unreachable.and_then(|condition| condition["timeout"].as_str());
+        let count = match &own["maxUnhealthy"] {
+            Value::Null => health.max_unhealthy.clone(),
+            Value::String(count) => count.clone(),
+            count => count.to_string(),
+        };
+
+        let time = time.unwrap_or(&health.node_ready_timeout);
+        times.push((&*pool.name, time.to_owned()));
+        counts.push((&*pool.name, count));
+    }
+
+    let durations = times.iter().filter_map(|(_, time)| time.parse().ok());
+    let shortest: Option<SignedDuration> = durations.min();
+    let shortest_s = shortest.and_then(|time| u32::try_from(time.as_secs()).ok());
+
+    let description = format!(
+        "Palette replaces nodes that are NotReady for {} (maxUnhealthy: {}); if a restart takes longer, first \
+         increase the timeout in the node pool's `health_check_configuration`",
+        format_value_per_pool(&times),
+        format_value_per_pool(&counts)
+    );
+    (shortest_s, description)
+}
+
+fn format_value_per_pool(values: &[(&str, String)]) -> String {
+    let (_, first) = values.first().cloned().unwrap_or_default();
+    if values.iter().all(|(_, value)| *value == first) {
+        return first;
+    }
+    let each = values
+        .iter()
+        .map(|(pool, value)| format!("{value} in {pool}"));
+    each.collect::<Vec<_>>().join(", ")
+}
+
+#[async_trait]
+impl ClusterManager for Context {
+    async fn kubeconfig(&self, cluster: &str) -> Result<Kubeconfig, Error> {
+        fetch_kubeconfig(self, cluster).await
+    }
+
+    async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
+        let (context, found) = find_cluster_or_fail(self, cluster).await?;
+        let stored = fetch_cluster(&context, &found.uid).await?;
+        let status = poll_status_once(&context, cluster, &stored).await?;
+
+        let workers = stored.pools.iter().filter(|pool| !pool.is_control_plane);
+        let pools = workers.clone();
+        let pools = pools.map(|pool| (pool.name.clone(), ManagedWorkers::DEFAULT_DRAIN_DEADLINE_S));
+        let mut managed = ManagedWorkers {
+            pools: pools.collect(),
+            tests_unsupported_reason: Some(
+                "cannot run hardware tests in a Palette cluster: Palette would replace the machine"
+                    .to_owned(),
+            ),
+            ..ManagedWorkers::default()
+        };
+
+        let health = stored.settings.machine_health.as_ref();
+        let (timeout_s, warning) = health
+            .map(|health| describe_auto_remediation(workers, health))
+            .unzip();
+        managed.remediation_timeout_s = timeout_s.flatten().or(Some(DEFAULT_HEALTH_TIMEOUT_S));
+        managed.remediation_warning = warning;
+
+        let state = status.state.unwrap_or_default();
+        if ClusterState::parse(&state) != ClusterState::Running {
+            managed.busy_reason = Some(format!("the cluster is {state}"));
+        }
+
+        let is_control_plane = |name: &str| {
+            stored
+                .pools
+                .iter()
+                .any(|pool| pool.is_control_plane && pool.name == name)
+        };
+        for machine in status.machines {
+            if is_control_plane(&machine.pool) && !machine.back {
+                managed.control_plane.push(machine.hostname.clone());
+            }
+
+            let nodes = || {
+                status
+                    .nodes
+                    .iter()
+                    .filter(|node| node.runs_on(&machine.system_id, &machine.hostname))
+            };
+            if nodes().any(|node| node.state == MachineState::Deleting.as_str()) {
+                managed.busy_reason = Some(format!("{} is being replaced", machine.hostname));
+            } else if managed.pools.contains_key(&machine.pool) && !machine.back {
+                managed.workers.push(ManagedWorker {
+                    is_joining: !nodes().any(ObservedNode::has_joined),
+                    created_ms: nodes().filter_map(|node| node.created_ms).max(),
+                    is_cordoned: nodes().any(|node| node.cordoned),
+                    system_id: machine.system_id,
+                    pool: machine.pool,
+                    ..ManagedWorker::default()
+                });
+            }
+        }
+
+        Ok(managed)
+    }
+
+    async fn replace_machine(&self, cluster: &str, _: &str, _: Permit) -> Result<(), Error> {
+        let message = format!(
+            "cannot replace machines of cluster \"{cluster}\": Palette manages their replacement"
+        );
+        Err(Error::refused("E_UNSUPPORTED", message))
+    }
+
+    /// Does nothing: a restarted machine stays Deployed, and Palette cannot suspend remediation for one machine.
+    async fn set_remediation_pause(&self, _: &str, _: &str, _: Option<&str>) -> Result<(), Error> {
+        Ok(())
+    }
+}

@@ -1,0 +1,10 @@
+//! The `execute` phase: the requests that update a cluster, and the reconciler that sends them.
+
+pub(crate) mod gateway_pool;
+pub(crate) mod guarded_requests;
+pub(crate) mod node_pools;
+pub(crate) mod profiles;
+pub(crate) mod reconciler;
+pub(crate) mod repave;
+pub(crate) mod sections;
+pub(crate) mod sender;

@@ -1,0 +1,89 @@
+//! The requests that add, change and remove node pools.
+
+use palette_client::NodePoolOptions;
+use sdk_transport::{Error, ErrorKind};
+
+use super::gateway_pool::update_gateway_pool;
+use super::sender::UpdateSender;
+use crate::gate::Permit;
+use crate::palette::context::Context;
+use crate::palette::plan::diff::ClusterDiff;
+use crate::palette::plan::sections::node_pools::{clamp_pool_size, select_nodes_to_remove};
+use crate::palette::store::gateway_cluster::is_gateway_cluster;
+use crate::palette::store::node_pool_spec::{
+    NodePoolSpec, desired_autoscaling_bounds, keep_order_if_same_items,
+};
+use crate::problem::none_if_not_found;
+use crate::reconcile::Reporter;
+
+pub(crate) async fn upsert_pool(
+    sender: &UpdateSender<'_>,
+    pool: &NodePoolSpec,
+) -> Result<(), Error> {
+    let stored = &sender.diff.stored;
+    let palette = &sender.context.palette;
+    let name = &pool.name;
+    let Some(current) = stored.pool(name) else {
+        sender
+            .announce_step(format!("{name} (pool): creating"))
+            .await;
+        let config = palette.cloud_config(&stored.config_uid);
+        let options = pool.to_palette_request(NodePoolOptions::default());
+        return match sender.permit.create_pool(&config, &options).await {
+            Err(error) if error.kind() == ErrorKind::OutcomeUnknown => {
+                let pools = config.node_pools().await?;
+                let exists = pools.iter().any(|actual| actual.name == *name);
+                if exists { Ok(()) } else { Err(error) }
+            }
+            created => created.map(drop),
+        };
+    };
+
+    sender
+        .announce_step(format!("{name} (pool): updating"))
+        .await;
+    let handle = palette.node_pool(&stored.config_uid, name);
+    let mut pool = pool.clone();
+    if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
+        // The autoscaler may have resized the pool since it was read.
+        pool.size = clamp_pool_size(bounds, handle.get().await?.size);
+    }
+
+    // This PUT of the whole pool is idempotent, so the client retries it.
+    let mut options = pool.to_palette_request(current.to_options());
+    // Reordering the same items would replace the nodes.
+    options.zones = keep_order_if_same_items(&current.azs, &options.zones);
+    options.tags = keep_order_if_same_items(&current.tags, &options.tags);
+
+    // Cluster API counts a node that is being deleted toward the scale-down.
+    for node in select_nodes_to_remove(&pool, current.size, pool.size, &sender.diff.status).0 {
+        none_if_not_found(sender.permit.delete_node(&handle, &node.uid).await)?;
+    }
+    if is_gateway_cluster(sender.document) {
+        return Box::pin(update_gateway_pool(
+            sender.context,
+            sender.permit,
+            stored,
+            &options,
+        ))
+        .await;
+    }
+    sender.permit.update_pool(&handle, &options).await
+}
+
+pub(crate) async fn delete_removed_pools(
+    context: &Context,
+    diff: &ClusterDiff,
+    permit: Permit,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let config_uid = &diff.stored.config_uid;
+    for pool in &diff.changes.removed_pools() {
+        report
+            .announce_step(format!("{pool} (pool): deleting"))
+            .await;
+        let pool = context.palette.node_pool(config_uid, pool);
+        permit.delete_pool(&pool).await?;
+    }
+    Ok(())
+}

@@ -1,0 +1,840 @@
+//! The reconciler for cluster creation and updates. Each request follows from the current diff, so any process can
+//! resume.
+
+use std::collections::BTreeSet;
+use std::iter::once;
+
+use lifecycle_core::{MachineStatus, Millis};
+use sdk_transport::{Error, ErrorKind, message};
+
+use super::node_pools::delete_removed_pools;
+use super::repave::{
+    Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
+    save_palette_ui_approval,
+};
+use super::sections::send_update_request;
+use super::sender::UpdateSender;
+use crate::gate::Permit;
+use crate::palette::context::Context;
+use crate::palette::observe::cluster::is_missing_cloud_config_error;
+use crate::palette::observe::watch::ClusterWatch;
+use crate::palette::plan::diff::{ClusterDiff, PendingRepave, UpdateRequest};
+use crate::palette::plan::goal::UpdateGoal;
+use crate::palette::plan::proposal::locate_protections;
+use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
+use crate::palette::plan::update::{
+    UpdatePlan, build_update_plan, settings_match, validate_changes,
+};
+use crate::palette::store::cluster::ClusterState;
+use crate::palette::store::cluster::StoredCluster;
+use crate::palette::store::stored_forms::{
+    ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict,
+};
+use crate::plan::diff::concurrent_change_error;
+use crate::plan::initial_sizes::InitialSizes;
+use crate::plan::loss_limit::ClusterLosses;
+use crate::plan::planned_vs_actual::FiguresRecorder;
+use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
+use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
+use crate::status::Status;
+use crate::status::canary::CanaryWatch;
+use crate::status::node_attempts::NodeAttempts;
+use crate::{Change, DocumentRef, Problem};
+
+/// A sent change may take a moment to appear. After this many consecutive misses, it counts as a concurrent change.
+const MAX_DRIFT_CHECKS: u32 = 2;
+
+/// Blockers can be temporary, such as a gateway restart. The update fails after this many consecutive blocked checks.
+const MAX_BLOCKED_CHECKS: u32 = 4;
+
+/// Palette retries a failed pack, and a status may predate the last change. A failure counts only after this time.
+const PACK_RETRY_MS: Millis = 5 * 60_000;
+
+/// A failed pack ends an unfinished rollout if no node has changed for this long, as when the network pack fails.
+const PACK_STALL_MS: Millis = 60 * 60_000;
+
+/// The resource pools are listed again if nothing has happened for this long.
+const RELIST_AFTER_MS: Millis = 10 * 60_000;
+
+pub(crate) struct UpdateReconciler<'a> {
+    context: &'a Context,
+    source: DocumentRef<'a>,
+    pub(crate) approval: Approval,
+    losses: ClusterLosses,
+    initial_sizes: InitialSizes,
+    /// The pools that have received no new nodes from this update. Empty if it resumes an approved one.
+    unchanged_pools: BTreeSet<String>,
+    pub(crate) watch: ClusterWatch<'a>,
+    pub(crate) recorder: FiguresRecorder,
+    goal: UpdateGoal,
+    attempts: NodeAttempts,
+    canary: CanaryWatch,
+    /// The fingerprints of the requests that were sent.
+    sent: Vec<UpdateRequest>,
+    /// The fingerprints of the requests whose response was lost. Each is sent again if the next diff still needs it.
+    unconfirmed: Vec<UpdateRequest>,
+    permit: Permit,
+    /// Whether changes have passed the checks and been sent, so that they may be repeated.
+    has_sent_changes: bool,
+    read_back: ReadBack,
+    /// Whether this operation created the cluster, which sent the whole document.
+    is_created: bool,
+    ends_when_created: bool,
+    /// The numbers of consecutive checks that found drift and blockers.
+    drift_count: u32,
+    blocked_count: u32,
+    rechecks: RecheckSchedule,
+    /// Whether the cluster may have changed since the last update plan.
+    needs_replan: bool,
+    /// Whether the pending repave was approved, or the user was asked to approve it.
+    is_repave_handled: bool,
+    has_reported_waiting: bool,
+    /// When this operation last sent a change.
+    last_write_ms: Option<Millis>,
+    machines_listed_ms: Millis,
+}
+
+pub(crate) struct UpdateObservation {
+    status: Status,
+    /// A fresh update plan, if one was due.
+    plan: Option<Box<UpdatePlan>>,
+
+    is_drift_check_due: bool,
+}
+
+pub(crate) enum UpdateStep {
+    /// Approves a pending repave, or asks the user to.
+    HandleRepave,
+    /// Sends changes, up to the first one that may need repave approval.
+    SendChanges(Box<ClusterDiff>),
+    /// Sends changes again that Palette has never shown.
+    RepeatChanges(Box<ClusterDiff>),
+    /// Records how Palette stores some settings. Contains all forms, and those that are new.
+    RecordForms(StoredForms, StoredForms),
+    RemovePools(Box<ClusterDiff>),
+}
+
+impl<'a> UpdateReconciler<'a> {
+    pub(crate) fn new(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        diff: &ClusterDiff,
+        approval: Approval,
+        permit: Permit,
+    ) -> Self {
+        let status = &diff.status;
+        let goal = UpdateGoal::for_update(diff);
+
+        let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
+        watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
+
+        let document = source.document;
+        let planned = diff.effect.count_lost();
+        let limit = context.limits.effective_max_lost(document.max_lost);
+        let in_use = diff.count_nodes_in_use();
+        let pools = diff.pool_sizes();
+
+        Self {
+            approval,
+            initial_sizes: InitialSizes::new(&pools),
+            losses: ClusterLosses::new(limit, planned, in_use, pools),
+            unchanged_pools: if diff.resumes_approved_repave() {
+                BTreeSet::new()
+            } else {
+                diff.stored
+                    .pool_names()
+                    .into_iter()
+                    .collect::<BTreeSet<_>>()
+            },
+            ..Self::from_parts(context, source, watch, goal, status, permit)
+        }
+    }
+
+    pub(crate) fn for_resumed_creation(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        diff: &ClusterDiff,
+        approval: Approval,
+        permit: Permit,
+    ) -> Self {
+        let mut reconciler = Self::new(context, source, diff, approval, permit);
+        reconciler
+            .goal
+            .set_pool_sizes(&diff.stored.to_cluster_spec());
+        reconciler.ends_when_created = true;
+        reconciler
+    }
+
+    pub(crate) fn for_creation(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        uid: &str,
+        approval: Approval,
+        permit: Permit,
+    ) -> Self {
+        let status = Status {
+            at_ms: context.now_ms(),
+            ..Status::default()
+        };
+        let plan = source.document.plan();
+        let pools: Vec<String> = plan.pools().map(|pool| pool.id.clone()).collect();
+        let mut goal = UpdateGoal::new(&status);
+        goal.set_pool_sizes(&plan);
+        let watch = ClusterWatch::new(context, source.name(), uid, pools);
+        Self {
+            approval,
+            is_created: true,
+            read_back: ReadBack::for_new_cluster(),
+            last_write_ms: Some(status.at_ms),
+            ..Self::from_parts(context, source, watch, goal, &status, permit)
+        }
+    }
+
+    fn from_parts(
+        context: &'a Context,
+        source: DocumentRef<'a>,
+        watch: ClusterWatch<'a>,
+        goal: UpdateGoal,
+        status: &Status,
+        permit: Permit,
+    ) -> Self {
+        Self {
+            recorder: FiguresRecorder::new(source.name(), status),
+            losses: ClusterLosses::default(),
+            initial_sizes: InitialSizes::default(),
+            unchanged_pools: BTreeSet::new(),
+            context,
+            source,
+            approval: Approval::default(),
+            watch,
+            goal,
+            attempts: NodeAttempts::new(&context.maas, status),
+            canary: CanaryWatch::default(),
+            sent: Vec::new(),
+            unconfirmed: Vec::new(),
+            permit,
+            has_sent_changes: false,
+            read_back: ReadBack::default(),
+            is_created: false,
+            ends_when_created: false,
+            drift_count: 0,
+            blocked_count: 0,
+            rechecks: RecheckSchedule::new(&context.watch, status.at_ms),
+            needs_replan: true,
+            is_repave_handled: false,
+            has_reported_waiting: false,
+            last_write_ms: None,
+            machines_listed_ms: status.at_ms,
+        }
+    }
+
+    pub(crate) async fn run(&mut self, report: &Reporter) -> Result<(), Error> {
+        let context = self.context;
+        // Do not report the initial state as changes.
+        if !self.is_created {
+            self.watch.poll_initial_status().await?;
+        }
+        Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
+    }
+
+    pub(crate) fn is_complete(&self, status: &Status) -> bool {
+        self.goal.is_reached(status) && !self.awaits_canary(status)
+    }
+
+    /// A failed pack ends the wait, and then fails the operation.
+    fn awaits_canary(&self, status: &Status) -> bool {
+        self.context.limits.is_canary
+            && !self.canary.has_succeeded(status.at_ms)
+            && status.unready_packs.iter().all(|pack| !pack.failed)
+    }
+
+    /// Returns whether to wait for packs: always while the document's add-on profiles install, and briefly for others.
+    fn awaits_packs(&self, status: &Status) -> bool {
+        if self.watch.packs.has_stale_status(status.at_ms) {
+            return true;
+        }
+
+        let is_recent =
+            |write_ms: Millis| status.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
+        if self.last_write_ms.is_some_and(is_recent) {
+            return !status.unready_packs.is_empty();
+        }
+        let addons = &self.source.document.addon_profiles;
+        let packs = &status.unready_packs;
+        // Later packs may be waiting for one that has failed.
+        packs.iter().all(|pack| !pack.failed)
+            && packs
+                .iter()
+                .any(|pack| addons.iter().any(|addon| addon.name == pack.profile))
+    }
+
+    /// A machine can become usable or unusable without a MAAS event, so a blocked operation needs a complete list.
+    async fn relist_machines_if_blocked(&mut self, status: &Status) {
+        let is_busy = status.unreleased_machines().any(|machine| {
+            matches!(
+                machine.status,
+                MachineStatus::Deploying | MachineStatus::DiskErasing
+            )
+        });
+        let changes_ms = status.machines.iter().map(|machine| machine.since_ms);
+        let quiet_ms = status.at_ms
+            - changes_ms.fold(self.goal.since_ms.max(self.machines_listed_ms), Millis::max);
+        let is_stalled = !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(status);
+        if self.blocked_count > 0 || is_stalled {
+            self.context.machine_cache.invalidate().await;
+            self.machines_listed_ms = status.at_ms;
+        }
+    }
+
+    /// Returns whether an identical request was sent. The size of an autoscaled pool is ignored.
+    fn is_request_already_sent(&self, request: &UpdateRequest, diff: &ClusterDiff) -> bool {
+        self.is_created || self.sent.contains(&request_identity(request, diff))
+    }
+
+    /// Returns whether there are unsent changes, and the changes that were sent but still differ.
+    fn split_sent_and_unsent_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
+        let steps = diff.changes.steps.iter();
+        // A new cluster has an extra pool only if another client has added it.
+        let steps =
+            steps.filter(|step| self.is_created || step.request != UpdateRequest::RemovePool);
+        let (sent, new): (Vec<_>, Vec<_>) =
+            steps.partition(|step| self.is_request_already_sent(&step.request, diff));
+        let drifted = sent.into_iter().map(|step| step.change.clone());
+        // The record of a detached profile stays if Palette ignores our annotation, which is no conflict.
+        let drifted = drifted.filter(|change| {
+            !matches!(
+                change,
+                Change::AddonProfile {
+                    from: None,
+                    to: None,
+                    ..
+                }
+            )
+        });
+        (!new.is_empty(), drifted.collect())
+    }
+
+    /// Counts consecutive drift and blockers. At the limit, fails with `StateConflict` or `FailedState` respectively.
+    fn fail_on_persistent_drift(
+        &mut self,
+        drifted: &[Change],
+        plan: &UpdatePlan,
+        status: &Status,
+    ) -> Result<(), Error> {
+        let name = self.source.name();
+        self.drift_count = drifted.first().map_or(0, |_| self.drift_count + 1);
+        if self.drift_count >= MAX_DRIFT_CHECKS {
+            let error = concurrent_change_error(name, drifted);
+            return Err(match &plan.outcome {
+                Ok(_) => error,
+                Err(rejection) => error
+                    .with_evidence("cannot be reverted", rejection.message())
+                    .with_hint("edit the document to match the cluster's current settings"),
+            });
+        }
+
+        let ignores_blockers = self.approval.options.despite_blockers || status.repave_pending;
+        let blockers = match &plan.outcome {
+            _ if ignores_blockers || !drifted.is_empty() => Vec::new(),
+            Ok(preview) => plan_blocking_problems(&preview.plan),
+            Err(error) => problems_from_error(error),
+        };
+        self.blocked_count = blockers.first().map_or(0, |_| self.blocked_count + 1);
+        if self.blocked_count < MAX_BLOCKED_CHECKS {
+            return Ok(());
+        }
+
+        let mut error = self.watch.failure_error("the operation is blocked");
+        for blocker in &blockers {
+            let problem = Problem {
+                hint: String::new(),
+                ..blocker.clone()
+            };
+            error = error.with_evidence("blocked by", problem.to_string());
+        }
+
+        let fix = blockers.iter().find(|blocker| !blocker.hint.is_empty());
+        let hint = fix.map_or_else(
+            || "fix the cause".into(),
+            |blocker| blocker.to_message(&blocker.hint),
+        );
+        Err(error
+            .with_details(serde_json::json!({ "problems": blockers }))
+            .with_hint(message![hint, "; then apply the document again"]))
+    }
+
+    fn finding(&self, diff: &ClusterDiff) -> Finding {
+        if self.drift_count > 0 {
+            Finding::Drift
+        } else if self.blocked_count > 0 {
+            Finding::Blocked
+        } else if diff.changes.steps.is_empty() {
+            Finding::InSync
+        } else {
+            Finding::Unsent
+        }
+    }
+
+    /// Returns whether a comparison of Palette's settings has made the due recheck's plan unnecessary.
+    async fn passes_quick_recheck(&mut self, status: &Status, report: &Reporter) -> bool {
+        if self
+            .rechecks
+            .needs_full_recheck(status.at_ms, report.quiet_ms())
+        {
+            return false;
+        }
+
+        // The plan repeats a failed read, and handles its error.
+        let compared = settings_match(self.context, self.source.document, &self.watch.uid, status);
+        let is_in_sync = Box::pin(compared).await.unwrap_or(false);
+        if is_in_sync {
+            self.rechecks.record_matching_settings(status.at_ms);
+        }
+        is_in_sync
+    }
+
+    /// Decides whether the differences that remain after all requests are Palette's own.
+    fn judge_differences(&mut self, diff: &ClusterDiff, is_drift_check_due: bool) -> Verdict {
+        let is_overdue = is_drift_check_due && self.drift_count + 1 >= MAX_DRIFT_CHECKS;
+        let verdict = self.read_back.judge(&diff.changes.fields, is_overdue);
+        let mut steps = diff.changes.steps.iter();
+        if matches!(verdict, Verdict::Accept(_)) && steps.any(|step| step.change.replaces_nodes()) {
+            self.goal.doubt_outdated_nodes();
+        }
+        verdict
+    }
+
+    fn has_obsolete_forms(&self, stored: &StoredCluster, current: &StoredForms) -> bool {
+        let labels = stored.record_labels.keys();
+        let labels = labels
+            .filter(|key| key.starts_with(STORED_FORM_LABEL_PREFIX))
+            .count();
+        if labels == 0 || self.context.stored_forms.is_set() {
+            return *current != stored.stored_forms;
+        }
+        labels > current.0.len()
+    }
+
+    async fn record_forms(&self, all: StoredForms, new: &StoredForms, report: &Reporter) {
+        for (setting, form) in &new.0 {
+            report.warn(form.warning(setting));
+        }
+        // Without the annotation, the next plan merely shows these settings as changes.
+        if let Err(error) = all.store(&self.watch.cluster_handle()).await {
+            report.report_poll_failure(&error);
+        }
+        self.context.stored_forms.set(all);
+    }
+
+    fn describe_wait(&self) -> Awaited {
+        let status = &self.watch.last;
+        let is_watching =
+            self.watch.packs.has_stale_status(status.at_ms) || self.awaits_canary(status);
+        if is_watching && self.goal.is_reached(status) && status.unready_packs.is_empty() {
+            let cluster = format!("cluster \"{}\"", self.source.name());
+            return Awaited::new(
+                "status",
+                &cluster,
+                "stay healthy for five minutes after the change",
+                "keep waiting",
+            );
+        }
+
+        let awaited = self.goal.awaited(self.source.name(), &self.watch.last);
+        awaited.caused_by(self.watch.rejected_key.as_ref())
+    }
+
+    /// Checks the remaining changes again before a request.
+    fn check_before_request(&self, final_diff: &ClusterDiff) -> Result<(), Error> {
+        // Another client's change can make the update invalid after it has started.
+        validate_changes(final_diff, self.source)?;
+        let tolerates_maintenance = self.approval.consent().tolerates_maintenance();
+        let protections = locate_protections(final_diff, self.source);
+        let problems = protections.check(&final_diff.effect, tolerates_maintenance);
+        if problems.iter().any(Problem::is_error) {
+            return Err(problems_to_error(&problems));
+        }
+
+        let has_sent = !self.sent.is_empty() || !self.unconfirmed.is_empty();
+        let has_started = self.is_created || has_sent || final_diff.resumes_approved_repave();
+        self.losses
+            .check(self.source.name(), &final_diff.pool_sizes())?;
+
+        let limits = &self.context.limits;
+        // A cluster that was still being created had no nodes to count at the start.
+        if !has_started
+            && let Some(limit) = limits.effective_max_lost(self.source.document.max_lost)
+        {
+            let lost = final_diff.effect.count_lost();
+            limit.claim(
+                self.source.name(),
+                lost,
+                final_diff.count_nodes_in_use(),
+                "nothing was changed",
+            )?;
+        }
+
+        let current = has_started.then(|| final_diff.pool_sizes());
+        limits.check_request(&final_diff.effect, current.as_deref())?;
+        limits.check_nodes_by_name(&final_diff.effect, &self.unchanged_pools)?;
+        self.initial_sizes
+            .check(self.source.name(), &final_diff.pool_sizes())
+    }
+
+    fn record_changed_pools(&mut self, requested: &ClusterDiff) {
+        let pools = requested.pool_sizes();
+        self.losses.record_request(&pools);
+        for pool in pools {
+            if pool.is_replaced || pool.desired > pool.current {
+                self.unchanged_pools.remove(&pool.name);
+            }
+        }
+    }
+
+    async fn send_changes(
+        &mut self,
+        current: &ClusterDiff,
+        report: &Reporter,
+    ) -> Result<(), Error> {
+        let renewed =
+            recheck_approval_for_new_targets(self.context, current, &self.approval, report).await?;
+        if let Some(approval) = renewed {
+            self.approval = approval;
+        }
+        self.goal.set_expected_changes(current);
+        self.record_changed_pools(current);
+        self.watch
+            .add_watched_pools(current.target.pools().map(|pool| pool.id.clone()));
+        self.has_sent_changes = true;
+        self.read_back.record_request();
+
+        let sender = self.sender(current, report);
+        for step in &current.changes.steps {
+            if step.request == UpdateRequest::RemovePool
+                || self.is_request_already_sent(&step.request, current)
+            {
+                continue;
+            }
+
+            let identity = request_identity(&step.request, current);
+            if let Err(error) = send_update_request(&sender, &step.request).await {
+                let is_first_loss = error.kind() == ErrorKind::OutcomeUnknown
+                    && !self.unconfirmed.contains(&identity);
+                if is_first_loss {
+                    self.unconfirmed.push(identity);
+                    return Ok(());
+                }
+                return Err(error);
+            }
+            self.sent.push(identity);
+            if matches!(
+                step.request,
+                UpdateRequest::Variables | UpdateRequest::AddonVariables(_)
+            ) {
+                self.watch
+                    .packs
+                    .record_changed_variables(self.context.now_ms());
+            }
+            if let Change::NewPool { pool, .. } = &step.change {
+                self.read_back.record_new_pool(pool);
+            }
+            if step.request.changes_profile() {
+                // Palette may now ask for repave approval.
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    fn sender<'s>(&self, diff: &'s ClusterDiff, report: &'s Reporter) -> UpdateSender<'s>
+    where
+        'a: 's,
+    {
+        UpdateSender {
+            context: self.context,
+            document: self.source.document,
+            diff,
+            report,
+            permit: self.permit,
+        }
+    }
+}
+
+fn request_identity(request: &UpdateRequest, diff: &ClusterDiff) -> UpdateRequest {
+    let mut identity = request.clone();
+    if let UpdateRequest::Pool(pool) = &mut identity
+        && diff.autoscaled.contains_key(&pool.name)
+    {
+        pool.size = 0;
+    }
+    identity
+}
+
+impl Reconciler for UpdateReconciler<'_> {
+    type Observation = UpdateObservation;
+    type Step = UpdateStep;
+
+    async fn observe(&mut self, report: &Reporter) -> Result<UpdateObservation, Error> {
+        let was_creating = ClusterState::from_status(&self.watch.last) == ClusterState::Creating;
+        let status = self.watch.poll(Some(report)).await?;
+        // Changes that wait for the end of the creation can be sent now.
+        let has_left_creation =
+            was_creating && ClusterState::from_status(&status) != ClusterState::Creating;
+        self.needs_replan |= has_left_creation && !self.is_created;
+
+        self.recorder.record_machine_counts(&status);
+        self.goal.track_node_changes(&status);
+
+        let had_begun = self.canary.has_begun();
+        self.canary.observe(
+            self.goal.is_reached(&status) && !self.awaits_packs(&status),
+            status.at_ms,
+        );
+        self.has_reported_waiting &=
+            !self.context.limits.is_canary || had_begun == self.canary.has_begun();
+
+        self.attempts.observe(&status).await;
+        // A change that is still to be sent may correct the cause.
+        if !self.needs_replan {
+            self.attempts.check(
+                self.source.name(),
+                "Palette",
+                self.context.limits.fails_fast,
+                report,
+            )?;
+        }
+
+        Ok(UpdateObservation {
+            is_drift_check_due: self.rechecks.is_due(status.at_ms),
+            status,
+            plan: None,
+        })
+    }
+
+    /// Saves an approval that was given in Palette, then adds a fresh update plan if one is due. The plan is built
+    /// here because it must see the saved approval.
+    async fn sync(
+        &mut self,
+        mut observation: UpdateObservation,
+        report: &Reporter,
+    ) -> Result<UpdateObservation, Error> {
+        let status = &observation.status;
+        if self.is_repave_handled && !status.repave_pending {
+            save_palette_ui_approval(self.context, &self.watch.uid, &self.approval).await;
+            // A change made during the repave needs its own approval.
+            self.is_repave_handled = false;
+            self.needs_replan = true;
+        }
+
+        let has_ended = matches!(
+            ClusterState::from_status(status),
+            ClusterState::Deleting | ClusterState::Deleted | ClusterState::Error
+        );
+        let has_unhandled_repave = status.repave_pending && !self.is_repave_handled;
+        let is_reached = self.goal.is_reached(status);
+        let may_proceed = self.needs_replan
+            || has_unhandled_repave
+            || (is_reached && self.rechecks.has_unsent_changes())
+            || (is_reached && !self.awaits_packs(status) && !self.awaits_canary(status));
+        let is_due = may_proceed
+            || (observation.is_drift_check_due && !self.passes_quick_recheck(status, report).await);
+
+        if is_due && !has_ended {
+            self.relist_machines_if_blocked(status).await;
+            let uid = &self.watch.uid;
+            observation.plan = match build_update_plan(self.context, self.source, uid).await {
+                Ok(plan) => Some(Box::new(plan)),
+                Err(error) if is_transient(&error) || is_missing_cloud_config_error(&error) => None,
+                Err(error) => return Err(error),
+            };
+        }
+
+        self.needs_replan &= observation.plan.is_none();
+        Ok(observation)
+    }
+
+    fn plan(&mut self, observation: UpdateObservation) -> Result<Next<UpdateStep>, Error> {
+        let status = &observation.status;
+        self.watch.fail_if_ended(status)?;
+        self.watch.fail_if_readiness_is_unknown()?;
+
+        let Some(plan) = observation.plan else {
+            return Ok(Next::Wait);
+        };
+        let final_diff = &plan.diff;
+        if self.ends_when_created && !final_diff.is_being_created() {
+            return Ok(Next::Done);
+        }
+
+        if status.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
+            if self.is_repave_handled {
+                self.rechecks.record(Finding::Unsent, status.at_ms);
+                return Ok(Next::Wait);
+            }
+
+            self.check_before_request(final_diff)?;
+            self.goal.expect_pending_repave(final_diff);
+            let mut repaved = final_diff.pool_sizes();
+            repaved.retain(|pool| final_diff.changes.is_in_pending_repave(&pool.name));
+            self.losses.record_request(&repaved);
+            self.unchanged_pools
+                .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
+            return Ok(Next::Execute(UpdateStep::HandleRepave));
+        }
+
+        let is_reached = self.goal.is_reached(status);
+        let mut drifted = Vec::new();
+        for (stage, diff) in plan.stages.iter().chain(once(final_diff)).enumerate() {
+            let (has_new, sent) = self.split_sent_and_unsent_changes(diff);
+            if has_new {
+                // Palette cannot update a cluster during creation, and each stage must finish before the next.
+                let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
+                if !may_begin {
+                    self.rechecks.record(Finding::Unsent, status.at_ms);
+                    return Ok(Next::Wait);
+                }
+                self.check_before_request(final_diff)?;
+                let changes = Box::new(plan.into_diff_for_update_stage(stage));
+                return Ok(Next::Execute(UpdateStep::SendChanges(changes)));
+            }
+            drifted = sent;
+        }
+
+        let mut forms = final_diff.changes.explained.clone();
+        let verdict = self.judge_differences(final_diff, observation.is_drift_check_due);
+        match verdict {
+            Verdict::Accept(new) => {
+                forms.0.extend(new.0.clone());
+                return Ok(Next::Execute(UpdateStep::RecordForms(forms, new)));
+            }
+            Verdict::Repeat if self.has_sent_changes => {
+                self.initial_sizes
+                    .check(self.source.name(), &final_diff.pool_sizes())?;
+                let step = UpdateStep::RepeatChanges(Box::new(plan.diff));
+                return Ok(Next::Execute(step));
+            }
+            // A form that explains nothing any more could hide a later change.
+            _ if drifted.is_empty() && self.has_obsolete_forms(&final_diff.stored, &forms) => {
+                return Ok(Next::Execute(UpdateStep::RecordForms(
+                    forms,
+                    StoredForms::default(),
+                )));
+            }
+            _ => {}
+        }
+
+        if observation.is_drift_check_due {
+            self.fail_on_persistent_drift(&drifted, &plan, status)?;
+            self.rechecks.record(self.finding(final_diff), status.at_ms);
+        }
+        if !drifted.is_empty() || !is_reached {
+            let is_erasing = status
+                .machines
+                .iter()
+                .any(|machine| machine.status == MachineStatus::DiskErasing);
+            if status.at_ms - self.goal.since_ms >= PACK_STALL_MS && !is_erasing {
+                self.watch.fail_if_packs_failed()?;
+            }
+            return Ok(Next::Wait);
+        }
+
+        if final_diff.changes.removed_pools().is_empty() {
+            return Ok(if self.awaits_packs(status) || self.awaits_canary(status) {
+                Next::Wait
+            } else {
+                Next::Done
+            });
+        }
+
+        // Pools are removed last, when their replacements are running.
+        self.check_before_request(final_diff)?;
+        let final_diff = Box::new(plan.diff);
+        Ok(Next::Execute(UpdateStep::RemovePools(final_diff)))
+    }
+
+    async fn execute(&mut self, step: UpdateStep, report: &Reporter) -> Result<Requeue, Error> {
+        self.needs_replan = true;
+        self.has_reported_waiting = false;
+        self.drift_count = 0;
+        self.blocked_count = 0;
+        let observed_ms = self.watch.last.at_ms;
+        self.rechecks = RecheckSchedule::new(&self.context.watch, observed_ms);
+
+        match step {
+            UpdateStep::HandleRepave => {
+                let name = self.source.name();
+                let uid = &self.watch.uid;
+                let approval = &self.approval;
+                self.is_repave_handled = approve_pending_repave_if_allowed(
+                    self.context,
+                    name,
+                    uid,
+                    approval,
+                    self.permit,
+                    report,
+                )
+                .await?;
+                if !self.approval.options.approve_repave {
+                    // The user must approve the repave in Palette.
+                    return Ok(Requeue::AfterInterval);
+                }
+            }
+            UpdateStep::SendChanges(diff) => {
+                self.send_changes(&diff, report).await?;
+            }
+            UpdateStep::RepeatChanges(diff) => {
+                let sender = self.sender(&diff, report);
+                for step in &diff.changes.steps {
+                    if matches!(step.change, Change::Pool { .. } | Change::Settings { .. }) {
+                        send_update_request(&sender, &step.request).await?;
+                    }
+                }
+            }
+            UpdateStep::RecordForms(all, new) => {
+                self.record_forms(all, &new, report).await;
+                return Ok(Requeue::Now);
+            }
+            UpdateStep::RemovePools(diff) => {
+                delete_removed_pools(self.context, &diff, self.permit, report).await?;
+                self.goal.removed_pools.extend(diff.changes.removed_pools());
+            }
+        }
+
+        self.last_write_ms = Some(self.context.now_ms());
+        self.canary = CanaryWatch::default();
+        self.attempts.forget_failures(observed_ms);
+        Ok(Requeue::Now)
+    }
+
+    fn may_poll_less_often(&self) -> bool {
+        self.drift_count == 0 && !self.needs_replan
+    }
+
+    fn progress(&self) -> Option<(u8, u32, u32)> {
+        let timings = &self.context.policy.timings;
+        Some(self.goal.progress(&self.watch.last, timings))
+    }
+
+    fn report_waiting(&mut self, report: &Reporter) {
+        if self.has_reported_waiting {
+            return;
+        }
+        self.has_reported_waiting = true;
+        let name = self.source.name();
+        report.report_step(if self.is_created {
+            format!("{name} (cluster): waiting until it is running and healthy")
+        } else if self.context.limits.is_canary && self.canary.has_begun() {
+            format!("{name} (cluster): checking that the canary stays healthy for five minutes")
+        } else {
+            format!("{name} (cluster): waiting for the update to finish")
+        });
+    }
+
+    fn awaited(&self) -> Option<Awaited> {
+        Some(self.describe_wait())
+    }
+
+    fn timeout_error(&self) -> Error {
+        self.watch.timeout_error(&self.describe_wait())
+    }
+}

@@ -1,0 +1,252 @@
+//! Approval of node replacement. Palette calls a replacement a repave, and asks for approval only of profile changes.
+
+use call_definitions::Setters;
+use palette_client::RepaveState;
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use serde::{Deserialize, Serialize};
+
+use crate::gate::{Consent, Permit, Repave};
+use crate::palette::context::Context;
+use crate::palette::observe::cluster::fetch_repave_reasons;
+use crate::palette::plan::diff::ClusterDiff;
+use crate::palette::plan::proposal::{palette_requires_approval, repave_of};
+use crate::palette::store::cluster::{APPROVAL_ANNOTATION, cluster_to_status};
+use crate::plan::approval::{
+    APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, ReplacementTargets,
+    approval_not_saved_warning, describe_replacement,
+};
+use crate::reconcile::Reporter;
+use crate::{APPROVAL_NEEDED, ApplyOptions, EventKind};
+
+#[derive(Default)]
+pub(crate) struct Approval {
+    /// The effective options, including an earlier operation's approval of the same replacement.
+    pub(crate) options: UpdateOptions,
+    requested: UpdateOptions,
+    replacement: ReplacementTargets,
+    nodes: Vec<String>,
+}
+
+impl Approval {
+    /// `options` must include the approval that a saved plan gives.
+    pub(crate) fn new(diff: &ClusterDiff, options: &UpdateOptions) -> Self {
+        Self {
+            options: UpdateOptions {
+                approve_repave: options.approve_repave || diff.resumes_approved_repave(),
+                ..options.clone()
+            },
+            requested: options.clone(),
+            replacement: diff.pools_needing_approval(),
+            nodes: diff.effect.replaced_nodes(),
+        }
+    }
+
+    /// Returns the approval of a run that only waits for a new cluster.
+    pub(crate) fn for_creation(ignores_blockers: bool) -> Self {
+        Self {
+            options: UpdateOptions::default().ignore_blockers(ignores_blockers),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn consent(&self) -> Consent {
+        Consent::from(&self.requested)
+    }
+
+    /// Returns whether the approval is kept in a cluster annotation. This applies to `apply`, which asks before it
+    /// starts.
+    pub(crate) fn is_stored_in_annotation(&self) -> bool {
+        !self.replacement.is_empty() && self.options.unapproved != ApprovalPolicy::Proceed
+    }
+}
+
+/// Checks the approval during a run, if another client has made the update replace further pools.
+pub(crate) async fn recheck_approval_for_new_targets(
+    context: &Context,
+    diff: &ClusterDiff,
+    approval: &Approval,
+    report: &Reporter,
+) -> Result<Option<Approval>, Error> {
+    let replacement = diff.pools_needing_approval();
+    let known = approval.replacement.to_string();
+    if replacement.is_empty() || replacement.is_approved_by(Some(&known)) {
+        return Ok(None);
+    }
+
+    let renewed = Approval::new(diff, &approval.requested);
+    let policy = renewed.options.unapproved;
+    if !renewed.options.approve_repave && policy != ApprovalPolicy::Proceed {
+        let repave = Repave {
+            is_held_by_palette: palette_requires_approval(context, diff).await?,
+            ..repave_of(diff)
+        };
+        repave.check(&diff.effect, policy)?;
+    }
+    report_and_save_approval(context, diff, &renewed, report).await;
+    Ok(Some(renewed))
+}
+
+/// Reports the nodes to be replaced and saves the approval on the cluster, before any change.
+pub(crate) async fn report_and_save_approval(
+    context: &Context,
+    diff: &ClusterDiff,
+    approval: &Approval,
+    report: &Reporter,
+) {
+    if approval.replacement.is_empty() {
+        return;
+    }
+    report
+        .announce_step(describe_replacement(&diff.stored.name, &approval.nodes))
+        .await;
+    let is_saved = diff.is_replacement_approved(&approval.replacement);
+    if approval.is_stored_in_annotation() && approval.options.approve_repave && !is_saved {
+        let saved = save_approval(context, diff.uid(), approval).await;
+        if let Err(error) = saved {
+            report.warn(approval_not_saved_warning(APPROVAL_NOT_SAVED, &error));
+        }
+    }
+}
+
+async fn save_approval(context: &Context, uid: &str, approval: &Approval) -> Result<(), Error> {
+    let annotation = approval.replacement.to_string();
+    let cluster = context.palette.cluster(uid);
+    cluster
+        .set_own_annotation(APPROVAL_ANNOTATION, Some(&annotation))
+        .await
+}
+
+/// Removes the approval annotation after the update, so that the next replacement needs its own approval.
+pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Reporter) {
+    let cluster = context.palette.cluster(uid);
+    let cleared = async {
+        let annotations = cluster.get().await?.metadata.annotations;
+        if annotations
+            .get(APPROVAL_ANNOTATION)
+            .is_some_and(|value| !value.is_empty())
+        {
+            cluster.set_own_annotation(APPROVAL_ANNOTATION, None).await
+        } else {
+            Ok(())
+        }
+    };
+    if let Err(error) = cleared.await {
+        report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
+    }
+}
+
+/// Saves an approval that was given in Palette, because some changes may still be unsent. Errors are ignored: without
+/// the annotation, the next operation merely asks again.
+pub(crate) async fn save_palette_ui_approval(context: &Context, uid: &str, approval: &Approval) {
+    if approval.options.approve_repave || !approval.is_stored_in_annotation() {
+        return;
+    }
+    let cluster = Box::pin(context.palette.cluster(uid).get()).await.ok();
+    let state = cluster.and_then(|cluster| cluster.status?.repave?.state);
+    if state == Some(RepaveState::Approved) {
+        drop(save_approval(context, uid, approval).await);
+    }
+}
+
+/// Reports a pending repave and approves it if allowed. Returns false if the outcome of the request is unknown.
+pub(crate) async fn approve_pending_repave_if_allowed(
+    context: &Context,
+    name: &str,
+    uid: &str,
+    approval: &Approval,
+    permit: Permit,
+    report: &Reporter,
+) -> Result<bool, Error> {
+    let cluster = context.palette.cluster(uid);
+    let reasons = fetch_repave_reasons(context, uid).await?;
+    report.emit(EventKind::RepavePending {
+        reasons: reasons
+            .into_iter()
+            .map(|reason| reason.message)
+            .filter(|message| !message.is_empty())
+            .collect(),
+    });
+
+    let options = &approval.options;
+    if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
+        let message =
+            format!("the profile change replaces nodes of cluster \"{name}\" and needs approval");
+        let error = Error::refused(APPROVAL_NEEDED, message).with_evidence(
+            "current state",
+            "Palette has the change, and the repave is pending",
+        );
+        return Err(error.with_hint(message![
+            "apply the document again with ",
+            Suggestion::Option("approve_repave"),
+            ", or approve the repave in the Palette UI"
+        ]));
+    }
+
+    if !options.approve_repave {
+        report.report_step(format!(
+            "{name} (cluster): waiting for repave approval (approve in the Palette UI, or rerun with {})",
+            Suggestion::Option("approve_repave")
+        ));
+        return Ok(true);
+    }
+
+    report
+        .announce_step(format!("{name} (cluster): approving the repave"))
+        .await;
+    match permit.approve_repave(&cluster).await {
+        // The next poll shows whether the approval arrived. If not, it is sent again.
+        Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),
+        Err(error) if error.kind() == ErrorKind::BadRequest => {
+            // Another process may have approved the repave first.
+            let current = Box::pin(cluster.get()).await?;
+            if cluster_to_status(&current, context.now_ms()).repave_pending {
+                return Err(error);
+            }
+            Ok(true)
+        }
+        sent => sent.map(|()| true),
+    }
+}
+
+/// Options for [`Driver::update`](crate::Driver::update).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
+#[serde(default, deny_unknown_fields)]
+#[non_exhaustive]
+pub struct UpdateOptions {
+    /// Approve a repave if Palette asks. Otherwise the update waits until the repave is approved in Palette.
+    pub approve_repave: bool,
+    /// Start even if the plan has a blocker, such as too few machines. Palette then waits until the blocker is removed.
+    #[doc(hidden)]
+    #[serde(alias = "ignore_blockers")]
+    pub despite_blockers: bool,
+    #[serde(skip)]
+    pub(crate) unapproved: ApprovalPolicy,
+}
+
+impl UpdateOptions {
+    /// Starts although the plan has a blocker, such as too few machines. Palette then waits until it is resolved.
+    #[must_use]
+    pub fn ignore_blockers(self, value: bool) -> Self {
+        self.despite_blockers(value)
+    }
+}
+
+impl From<&ApplyOptions> for UpdateOptions {
+    fn from(options: &ApplyOptions) -> Self {
+        Self {
+            approve_repave: options.approve_repave,
+            despite_blockers: options.despite_blockers,
+            unapproved: Consent::from(options).unapproved,
+        }
+    }
+}
+
+impl From<&UpdateOptions> for Consent {
+    fn from(options: &UpdateOptions) -> Self {
+        Self {
+            ignores_blockers: options.despite_blockers,
+            approves_repave: options.approve_repave,
+            unapproved: options.unapproved,
+        }
+    }
+}

@@ -1,0 +1,40 @@
+//! The state that all requests of one update share.
+
+use lifecycle_core::spec::ClusterDocument;
+use palette_client::ClusterHandle;
+
+use crate::gate::Permit;
+use crate::palette::context::Context;
+use crate::palette::plan::diff::ClusterDiff;
+use crate::reconcile::Reporter;
+
+pub(crate) struct UpdateSender<'a> {
+    pub(crate) context: &'a Context,
+    pub(crate) document: &'a ClusterDocument,
+    pub(crate) diff: &'a ClusterDiff,
+    pub(crate) report: &'a Reporter,
+    pub(crate) permit: Permit,
+}
+
+impl UpdateSender<'_> {
+    pub(crate) fn cluster(&self) -> ClusterHandle {
+        self.context.palette.cluster(self.diff.uid())
+    }
+
+    /// Reports the next request, and how to resume if the operation is interrupted.
+    pub(crate) async fn announce_step(&self, message: impl Into<String>) {
+        self.report.announce_step(message).await;
+        let name = &self.document.name;
+        let call = self.report.resuming_call();
+        self.report.set_resume_hint(format!(
+            "Palette continues to update \"{name}\": run {call} with the same document to wait for it"
+        ));
+    }
+
+    /// Reports that a cluster-wide setting is about to be updated.
+    pub(crate) async fn announce_update(&self, setting: &str) {
+        let name = &self.document.name;
+        self.announce_step(format!("{name} (cluster): updating {setting}"))
+            .await;
+    }
+}

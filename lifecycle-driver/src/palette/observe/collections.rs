@@ -1,0 +1,39 @@
+//! Reads a cluster's namespaces and role bindings. Palette replaces each collection whole, so a read must be complete.
+
+use palette_client::{Client, NamespaceLimits, Rbac};
+use sdk_transport::{Error, List};
+
+use crate::palette::store::cluster::{StoredCluster, is_palette_not_found_error};
+
+/// Palette may respond with 404 for an empty collection, which is believed only if the cluster refers to no item.
+fn complete<T>(response: Result<List<T>, Error>, has_references: bool) -> Result<Vec<T>, Error> {
+    match response {
+        Err(error) if is_palette_not_found_error(&error) && !has_references => Ok(Vec::new()),
+        Err(error) if is_palette_not_found_error(&error) => Err(error
+            .with_evidence("cause", "the cluster refers to items that Palette does not list, so an update could delete them")
+            .with_hint("try again, or remove `namespaces` and `role_bindings` from the document")),
+        response => response?.complete(),
+    }
+}
+
+pub(crate) async fn fetch_namespaces(
+    palette: &Client,
+    stored: &StoredCluster,
+) -> Result<Vec<NamespaceLimits>, Error> {
+    let resources = stored.settings.resources.as_ref();
+    let has_references = resources.is_some_and(|resources| !resources.namespaces.is_empty());
+    complete(
+        palette.cluster(&stored.uid).namespace_limits().await,
+        has_references,
+    )
+}
+
+pub(crate) async fn fetch_role_bindings(
+    palette: &Client,
+    stored: &StoredCluster,
+) -> Result<Vec<Rbac>, Error> {
+    let resources = stored.settings.resources.as_ref();
+    let has_references = !stored.settings.rbacs.is_empty()
+        || resources.is_some_and(|resources| !resources.rbacs.is_empty());
+    complete(palette.cluster(&stored.uid).rbacs().await, has_references)
+}

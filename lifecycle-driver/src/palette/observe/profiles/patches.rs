@@ -1,0 +1,102 @@
+//! Turns the pack edits in a cluster document into complete pack values, which is all that later steps see.
+
+use lifecycle_core::spec::PackOverride;
+use palette_client::{Client, ClusterProfile, PackType, has_masked_value};
+use sdk_transport::Error;
+
+use crate::Problem;
+use crate::palette::store::packs::{published_packs, same_pack_values};
+use crate::palette::store::profile_values::ValuesEntry;
+use crate::palette::store::profiles::{AttachedProfile, ProfileEntry, profile_key};
+
+/// Takes the masked passwords of a published profile from its document, if that is among `written`.
+pub(crate) fn without_masks(
+    profile: &ClusterProfile,
+    written: &[ClusterProfile],
+) -> ClusterProfile {
+    let mut profile = profile.clone();
+    let is_same_version = |other: &&ClusterProfile| {
+        profile_key(other) == profile_key(&profile) && other.spec.version == profile.spec.version
+    };
+    let written = written
+        .iter()
+        .find(is_same_version)
+        .map_or(&[][..], published_packs);
+
+    let packs = profile
+        .spec
+        .published
+        .iter_mut()
+        .flat_map(|published| &mut published.packs);
+    for pack in packs.filter(|pack| has_masked_value(&pack.values)) {
+        let own = written.iter().find(|own| own.name == pack.name);
+        if let Some(own) = own.filter(|own| same_pack_values(&own.values, &pack.values)) {
+            pack.values.clone_from(&own.values);
+        }
+    }
+    profile
+}
+
+/// Replaces the `presets`, `patch` and `append` of each pack with the values that they give on the selected profile.
+pub(crate) async fn expand_patches(
+    palette: &Client,
+    entry: &mut ProfileEntry,
+    profile: &ClusterProfile,
+    attached: Option<&AttachedProfile>,
+) -> Result<Vec<Problem>, Error> {
+    let patches = std::mem::take(&mut entry.desired.patches);
+    let appends = std::mem::take(&mut entry.desired.appends);
+    let presets = std::mem::take(&mut entry.desired.presets);
+    for name in patches.keys().chain(appends.keys()).chain(presets.keys()) {
+        if entry.desired.packs.iter().all(|pack| pack.name != *name) {
+            entry.desired.packs.push(PackOverride::new(name, ""));
+        }
+    }
+
+    let replaced = attached.filter(|attached| attached.copy.uid != profile.metadata.uid);
+    let mut problems = Vec::new();
+    for (index, own) in entry.desired.packs.iter_mut().enumerate() {
+        // The comparison reports an unknown pack.
+        let Some(pack) = published_packs(profile)
+            .iter()
+            .find(|pack| pack.name == own.name)
+        else {
+            continue;
+        };
+
+        let mut pack = pack.clone();
+        if presets.contains_key(&own.name) {
+            pack.presets = palette.pack_presets(&pack).await?;
+        }
+
+        let values = ValuesEntry {
+            path: format!("{}/packs/{index}", entry.path),
+            pack: &pack,
+            stored: attached
+                .and_then(|attached| attached.pack(&pack.name))
+                .map_or("", |stored| &stored.values),
+            values: Some(&*own.values).filter(|values| !values.is_empty()),
+            presets: presets.get(&own.name).map_or(&[], Vec::as_slice),
+            patch: patches.get(&own.name),
+            append: appends.get(&own.name),
+        };
+        problems.extend(replaced.and_then(|old| {
+            values.outdated_values_warning(
+                &old.source_pack(&pack.name)?.values,
+                &old.copy.profile_version,
+            )
+        }));
+
+        match (values.values, values.first_edit()) {
+            (None, None) => {}
+            // The edit alone would replace the values that the response omits.
+            (None, Some(field))
+                if pack.values.is_empty() && pack.kind != Some(PackType::Manifest) =>
+            {
+                problems.push(values.edit_error(field, "Palette does not return its values"));
+            }
+            _ => own.values = values.evaluate(&mut problems),
+        }
+    }
+    Ok(problems)
+}

@@ -1,0 +1,41 @@
+//! Finds the overrides that have left a document while its cluster has a pending profile update.
+//!
+//! Palette no longer has the values that the cluster copied, so the cluster's copy stands in for the profile. That copy
+//! includes the overrides, and a comparison with it cannot show that one has been removed.
+
+use lifecycle_core::spec::ClusterDocument;
+use palette_client::Client;
+use sdk_transport::Error;
+
+use super::patches::expand_patches;
+use crate::palette::store::packs::{add_cidrs_to_pack_overrides, desired_pack_values};
+use crate::palette::store::profiles::{AttachedProfile, ProfileEntry};
+
+/// Describes the overrides that `apply` would remove if the update were accepted first.
+pub(crate) async fn find_removed_overrides(
+    palette: &Client,
+    document: &ClusterDocument,
+    mut entry: ProfileEntry,
+    attached: &AttachedProfile,
+) -> Result<Vec<String>, Error> {
+    let Some(offered) = &attached.source.spec.published else {
+        return Ok(Vec::new());
+    };
+
+    expand_patches(palette, &mut entry, &attached.source, Some(attached)).await?;
+    if !entry.is_addon() {
+        add_cidrs_to_pack_overrides(&mut entry.desired, &document.network, &attached.source);
+    }
+
+    let managed = offered
+        .packs
+        .iter()
+        .filter(|pack| !entry.is_addon() || attached.applied.packs.contains(&pack.name));
+    let wanted: Vec<_> = managed
+        .map(|pack| (&*pack.name, desired_pack_values(pack, Some(&entry.desired))))
+        .collect();
+    palette
+        .cluster(&attached.cluster_uid)
+        .describe_unwanted_overrides(offered, &attached.copy, &wanted)
+        .await
+}

@@ -1,0 +1,114 @@
+//! Finds the field in Palette or MAAS that keeps a cluster from reaching its goal. Performs no I/O.
+
+use std::collections::BTreeMap;
+
+use sdk_transport::{Suggestion, message};
+
+use crate::deletion::awaited_release;
+use crate::palette::observe::watch::{find_unreleased_old_machine, is_ready_and_staying};
+use crate::palette::store::cluster::describe_unmet_conditions;
+use crate::reconcile::Awaited;
+use crate::status::count;
+use crate::{ObservedNode, Status};
+
+pub(crate) const CHECK_PALETTE: &str = "check the cluster's events and its gateway in the Palette UI; Palette continues if you stop waiting";
+
+/// What an operation expects of a cluster.
+pub(crate) struct Expectation<'a> {
+    pub(crate) cluster: &'a str,
+    /// The minimum and maximum size of each awaited pool.
+    pub(crate) sizes: BTreeMap<&'a str, (u32, u32)>,
+    /// The first node that Palette has yet to replace or remove.
+    pub(crate) outdated: Option<&'a ObservedNode>,
+}
+
+impl Expectation<'_> {
+    /// Returns the first unmet part of the expectation, starting with those that hold up the others.
+    pub(crate) fn find_awaited(&self, status: &Status) -> Awaited {
+        let cluster = format!("cluster \"{}\"", self.cluster);
+        if status.repave_pending {
+            let hint = message![
+                "approve the repave, which replaces nodes, in the Palette UI or with ",
+                Suggestion::ClusterCall("approve_repave").for_object(self.cluster)
+            ];
+            return Awaited::new("status.repave.state", &cluster, "be Approved", hint);
+        }
+
+        let mut nodes = status.nodes.iter();
+        let is_awaited = |node: &&ObservedNode| self.sizes.contains_key(&*node.pool);
+        let unready = nodes.find(|node| is_awaited(node) && !is_ready_and_staying(node));
+        if let Some(node) = unready {
+            return awaited_node(node, status);
+        }
+        if !status.is("Running") {
+            return Awaited::new("status.state", &cluster, "be Running", CHECK_PALETTE)
+                .with_evidence("state", status.describe())
+                .with_evidence("conditions", describe_unmet_conditions(status));
+        }
+
+        self.find_awaited_pool(status)
+            .unwrap_or_else(|| awaited_health(&cluster, status))
+    }
+
+    fn find_awaited_pool(&self, status: &Status) -> Option<Awaited> {
+        let hint = "check that MAAS has a free machine for the pool, and read the cluster's events in the Palette UI";
+        for (pool, (min, max)) in &self.sizes {
+            let listed = count(status.pool(pool));
+            if !(min..=max).contains(&&listed) {
+                let goal = format!("number {}", listed.clamp(*min, *max));
+                let awaited = Awaited::new("machines", &format!("pool \"{pool}\""), &goal, hint);
+                return Some(awaited.with_evidence("machines", listed.to_string()));
+            }
+        }
+
+        if let Some(node) = self.outdated {
+            let node = format!("the outdated node \"{}\"", node.name);
+            return Some(Awaited::new(
+                "status.instanceState",
+                &node,
+                "be Deleted",
+                hint,
+            ));
+        }
+        let machine = find_unreleased_old_machine(status)?;
+        Some(awaited_release(&machine.hostname, &machine.label))
+    }
+}
+
+fn awaited_node(node: &ObservedNode, status: &Status) -> Awaited {
+    if node.name.is_empty() {
+        let object = format!("a new node of pool \"{}\"", node.pool);
+        let hint = "check that MAAS has a free machine for the pool";
+        return Awaited::new("spec.hostname", &object, "be set", hint);
+    }
+
+    let object = format!("node \"{}\"", node.name);
+    let awaited = if node.is_deleting() {
+        let hint = "check whether a PodDisruptionBudget blocks the node's drain";
+        Awaited::new("status.instanceState", &object, "be Deleted", hint)
+    } else {
+        let hint = message![
+            "a deployment can take this long; to look for a fault, use ",
+            Suggestion::call_on("machine(…)", "diagnose").for_object(&node.name)
+        ];
+        Awaited::new("status.ready", &object, "be true", hint)
+    };
+
+    let mut machines = status.machines.iter();
+    let machine = machines.find(|machine| node.runs_on(&machine.system_id, &machine.hostname));
+    awaited
+        .with_evidence("state", &node.state)
+        .with_evidence("MAAS status", machine.map_or("", |machine| &machine.label))
+}
+
+fn awaited_health(cluster: &str, status: &Status) -> Awaited {
+    let awaited = match status.unready_packs.first() {
+        Some(pack) if status.is_running_and_healthy() => {
+            let object = format!("pack \"{}\" in {cluster}", pack.name);
+            let hint = "check the pack's pods in the cluster, and its values in the document";
+            Awaited::new("condition", &object, "be Ready", hint)
+        }
+        _ => Awaited::new("status.health.state", cluster, "be Healthy", CHECK_PALETTE),
+    };
+    awaited.with_evidence("state", status.describe())
+}

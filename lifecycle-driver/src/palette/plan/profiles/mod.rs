@@ -1,0 +1,6 @@
+//! The changes to the cluster profile and the add-on profiles of a cluster.
+
+pub(crate) mod compare;
+pub(crate) mod ranges;
+pub(crate) mod requests;
+pub(crate) mod settings;

@@ -1,0 +1,216 @@
+//! Builds the profile part of requests, and asks Palette whether it would cause a repave.
+
+use palette_client::{
+    Client, ClusterOptions, ManifestOptions, ProfileOptions, RepaveCheck, Variable,
+};
+use sdk_transport::Error;
+
+use super::compare::ProfileComparison;
+use crate::palette::store::packs::published_packs;
+use crate::palette::store::profile_annotation::{
+    AppliedProfiles, AppliedSecret, PROFILES_ANNOTATION, ProfileRecord,
+};
+use crate::palette::store::profiles::{
+    ObservedProfiles, ProfileUpdate, ResolvedProfile, profile_key,
+};
+
+pub(crate) fn add_profiles_to_request(profiles: &ObservedProfiles, options: &mut ClusterOptions) {
+    let mut applied = AppliedProfiles::default();
+    for resolved in &profiles.resolved {
+        let update = ProfileComparison::new(resolved).update;
+        options.profiles.push(profile_options(resolved, &update));
+        applied.set(
+            &profile_key(&resolved.profile),
+            record_after_update(resolved),
+        );
+    }
+    if !applied.0.is_empty() {
+        options
+            .annotations
+            .insert(PROFILES_ANNOTATION.to_owned(), applied.to_json());
+    }
+}
+
+/// Builds the request for a profile, without the manifests that a cluster has attached to its packs.
+pub(crate) fn profile_options(
+    resolved: &ResolvedProfile,
+    update: &ProfileUpdate,
+) -> ProfileOptions {
+    let packs = if update.names_packs {
+        update.packs.clone()
+    } else {
+        Vec::new()
+    };
+    let mut options = ProfileOptions::new(resolved.uid())
+        .packs(packs)
+        .variables(variable_values(resolved, update));
+    options.replaces = resolved
+        .attached
+        .as_ref()
+        .map(|attached| attached.copy.uid.clone())
+        .filter(|uid| uid != resolved.uid());
+    options
+}
+
+pub(crate) fn variable_values(resolved: &ResolvedProfile, update: &ProfileUpdate) -> Vec<Variable> {
+    let plain = update
+        .variables
+        .iter()
+        .map(|(name, value)| (name, value.as_str()));
+    let secrets = resolved
+        .secrets
+        .iter()
+        .map(|(name, value)| (name, value.expose()));
+    plain
+        .chain(secrets)
+        .map(|(name, value)| Variable::default().name(name).value(value))
+        .collect()
+}
+
+/// Builds the request for a profile of an existing cluster. It repeats the cluster's own manifests, so that they stay.
+pub(crate) async fn profile_options_with_manifests(
+    palette: &Client,
+    cluster_uid: &str,
+    resolved: &ResolvedProfile,
+    update: &ProfileUpdate,
+) -> Result<ProfileOptions, Error> {
+    let mut options = profile_options(resolved, update);
+    let Some(attached) = &resolved.attached else {
+        return Ok(options);
+    };
+
+    let keeps_version = resolved.is_attached() && !attached.has_pending_update;
+    for pack in published_packs(&resolved.profile) {
+        let Some(current) = attached
+            .pack(&pack.name)
+            .filter(|current| !current.manifests.is_empty())
+        else {
+            continue;
+        };
+
+        let mut manifests = palette.cluster(cluster_uid).pack_manifests(current).await?;
+        if !keeps_version {
+            // The new version's manifests replace those that the cluster inherited from the old version.
+            let inherited = match attached.source_pack(&pack.name) {
+                Some(source) => {
+                    palette
+                        .cluster_profile(&attached.copy.uid)
+                        .published_manifests(source)
+                        .await?
+                }
+                None => Vec::new(),
+            };
+            let is_inherited = |own: &ManifestOptions| {
+                inherited.iter().any(|manifest| {
+                    manifest.name == own.name
+                        && (manifest.content == own.content || attached.has_pending_update)
+                })
+            };
+            manifests.retain(|own| !is_inherited(own));
+            if manifests.is_empty() {
+                continue;
+            }
+
+            let mut published = palette
+                .cluster_profile(resolved.uid())
+                .published_manifests(pack)
+                .await?;
+            published.retain(|manifest| manifests.iter().all(|own| own.name != manifest.name));
+            manifests.splice(0..0, published);
+        }
+
+        if options.packs.is_empty() {
+            options.packs.clone_from(&update.packs);
+        }
+        if let Some(listed) = options
+            .packs
+            .iter_mut()
+            .find(|listed| listed.name == pack.name)
+        {
+            listed.manifests = manifests;
+        }
+    }
+
+    Ok(options)
+}
+
+/// Asks Palette whether the profile's update replaces nodes. Returns `None` if the request cannot be built.
+pub(crate) async fn check_repave(
+    palette: &Client,
+    cluster_uid: &str,
+    resolved: &ResolvedProfile,
+) -> Result<Option<bool>, Error> {
+    let comparison = ProfileComparison::new(resolved);
+    if !comparison.can_build_profile_request()
+        || comparison.problems.iter().any(crate::Problem::is_error)
+    {
+        return Ok(None);
+    }
+    let profile =
+        profile_options_with_manifests(palette, cluster_uid, resolved, &comparison.update).await?;
+    let check = RepaveCheck::default().profiles([profile]);
+    Ok(Some(
+        palette
+            .cluster(cluster_uid)
+            .validate_repave(&check)
+            .await?
+            .is_repave_required,
+    ))
+}
+
+pub(crate) fn record_before_update(resolved: &ResolvedProfile) -> ProfileRecord {
+    resolved
+        .attached
+        .as_ref()
+        .map(|attached| attached.applied.clone())
+        .unwrap_or_default()
+}
+
+pub(crate) fn record_after_update(resolved: &ResolvedProfile) -> ProfileRecord {
+    let mut record = record_before_update(resolved);
+    let desired = &resolved.entry.desired;
+    record
+        .secrets
+        .retain(|name, _| !desired.variables.contains_key(name));
+    for (name, secret) in &desired.secret_variables {
+        record.secrets.insert(
+            name.clone(),
+            AppliedSecret {
+                env: secret.env.clone(),
+                version: Some(secret.version),
+            },
+        );
+    }
+
+    if resolved.entry.is_addon() {
+        record.attached |= resolved.attached.is_none();
+        record.variables = desired.variables.keys().cloned().collect();
+        // A removed override cannot be reset until the pending update is accepted.
+        if !resolved.skips_pending_update {
+            record.packs.clear();
+        }
+        record
+            .packs
+            .extend(desired.packs.iter().map(|pack| pack.name.clone()));
+    }
+
+    record
+}
+
+/// Returns a record that is correct whether or not the update takes effect, in case the process is killed.
+pub(crate) fn record_during_update(before: &ProfileRecord, after: &ProfileRecord) -> ProfileRecord {
+    let mut record = before.clone();
+    record.attached = after.attached;
+    record.packs.extend(after.packs.iter().cloned());
+    record.variables.extend(after.variables.iter().cloned());
+    for (name, secret) in &after.secrets {
+        record
+            .secrets
+            .entry(name.clone())
+            .or_insert_with(|| AppliedSecret {
+                version: None,
+                ..secret.clone()
+            });
+    }
+    record
+}

@@ -1,0 +1,632 @@
+//! Update planning: reads a cluster, compares it with its document, and validates the update. Makes no writes.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use call_definitions::data;
+use lifecycle_core::spec::{ClusterDocument, document_path};
+use lifecycle_core::{
+    ClusterSpec, Code, Machine, Plan, Refusal, Request, SubjectPath, Subnet, World, admit, arg,
+    cluster_pool_key,
+};
+use palette_client::RepaveReason;
+use sdk_transport::{Error, Suggestion, message};
+
+use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
+use super::effects::Update;
+use super::gateway_pool::single_route_warning;
+use super::maintenance::warn_if_maintenance_machines_allocatable;
+use super::profiles::compare::{ProfileComparison, all_value_changes};
+use super::profiles::requests::check_repave;
+use super::profiles::settings::resolved_versions;
+use super::sections::cluster_settings::reject_other_back_end;
+use super::sections::node_pools::keep_current_autoscaled_sizes;
+use super::sections::{adjust_for_pending_repave, check_kubernetes_version, compute_changes};
+use super::stages::{delay_growth_of_waiting_pools, record_delayed_pools, split_update_by_order};
+use super::validation::overridable;
+use super::zones::missing_zones_warnings;
+use crate::gate::Protections;
+use crate::inventory::region_erasure::expected_erasure;
+use crate::inventory::reservations::check_reservations;
+use crate::inventory::vm_hosts::Guests;
+use crate::inventory::{MaasInventory, system_ids_in_maintenance};
+use crate::palette::context::Context;
+use crate::palette::observe::account_key::check_account_key;
+use crate::palette::observe::cluster::fetch_repave_reasons;
+use crate::palette::observe::inventory::PaletteInventory;
+use crate::palette::observe::project::find_cluster_and_project;
+use crate::palette::observe::settings::{ObservedSettings, observe_settings};
+use crate::palette::observe::watch::poll_status_once;
+use crate::palette::store::cluster::StoredCluster;
+use crate::palette::store::gateway_cluster::{is_gateway_cluster, map_problem_path_to_gateway};
+use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
+use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
+use crate::plan::digest::DigestKey;
+use crate::plan::plan_update;
+use crate::plan::render::{PlanView, display_as_plan};
+use crate::preflight::maas::ignored_constraint_warnings;
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
+use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
+use crate::status::pools_by_system_id;
+use crate::{Change, ClusterPreview, DocumentRef, Problem, Status};
+
+/// The maximum number of reads when slow responses make the engine's input stale.
+const MAX_PLANNING_ATTEMPTS: u32 = 3;
+
+pub(crate) struct UpdatePlan {
+    pub(crate) diff: ClusterDiff,
+    /// The stages that run before `diff`, in order. See [`split_update_by_order`].
+    pub(crate) stages: Vec<ClusterDiff>,
+    pub(crate) outcome: Result<UpdatePreview, Error>,
+    /// The engine's refusal of a scale-up for lack of machines. Palette would accept it, and wait.
+    pub(crate) shortage: Option<Error>,
+}
+
+impl UpdatePlan {
+    /// Returns the diff of a stage. The last stage is the document itself.
+    pub(crate) fn into_diff_for_update_stage(self, stage: usize) -> ClusterDiff {
+        let mut stages = self.stages.into_iter();
+        stages.nth(stage).unwrap_or(self.diff)
+    }
+}
+
+/// Reads the cluster and plans its update. Reads again if the engine rejects the input as stale.
+pub(crate) async fn build_update_plan(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+) -> Result<UpdatePlan, Error> {
+    let stale = Code::StaleInput.as_str();
+    let document = source.document;
+    let mut attempts = 1;
+
+    loop {
+        // Boxed because the future is too large for a small stack.
+        let observed = Box::pin(observe_cluster(context, document, uid)).await?;
+        let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
+        let mut diff = diff_cluster(context, observed, document);
+        if diff.effect.replaces_nodes() {
+            diff.world.policy.region_erase = expected_erasure(&context.maas).await;
+        }
+
+        let (outcome, shortage) = match validate_update(&diff, source) {
+            Ok((preview, shortage)) => (Ok(preview), shortage),
+            Err(error) => (Err(error), None),
+        };
+        if attempts < MAX_PLANNING_ATTEMPTS
+            && matches!(&outcome, Err(error) if error.code() == stale)
+        {
+            attempts += 1;
+            continue;
+        }
+
+        let stages = split_update_by_order(document, &diff.changes).into_iter();
+        let stages =
+            stages.map(|stage| delay_growth_of_waiting_pools(stage, document, &diff.stored));
+        let stages =
+            stages.filter_map(|stage| Some(diff_cluster(context, for_stages.clone()?, &stage)));
+        let stages = stages.collect();
+        return Ok(UpdatePlan {
+            diff,
+            stages,
+            outcome,
+            shortage,
+        });
+    }
+}
+
+/// Points a problem to the document that the user wrote. A gateway document has other fields than its cluster.
+pub(crate) fn locate(mut problem: Problem, source: DocumentRef<'_>) -> Problem {
+    if is_gateway_cluster(source.document) {
+        map_problem_path_to_gateway(&mut problem);
+    }
+    problem.with_position(source.positions)
+}
+
+pub(crate) fn blockers_with_source_positions(source: DocumentRef<'_>, plan: &Plan) -> Vec<Problem> {
+    let document = source.document;
+    let workers = document.workers.iter().enumerate();
+    let workers = workers.map(|(index, pool)| (&pool.name, format!("/workers/{index}")));
+    let control_plane = (&document.control_plane.name, "/control_plane".to_owned());
+    let pointers = workers.chain([control_plane]);
+    let pointers =
+        pointers.map(|(pool, pointer)| (cluster_pool_key(&document.name, pool), pointer));
+    let pointers: BTreeMap<String, String> = pointers.collect();
+    let blockers = plan_blocking_problems(plan).into_iter().map(|mut problem| {
+        if let Some(pointer) = pointers.get(&problem.path) {
+            problem.path.clone_from(pointer);
+        }
+        locate(problem, source)
+    });
+    blockers.collect()
+}
+
+/// Fails if the document asks for a change that the cluster cannot take. Otherwise returns the warnings.
+pub(crate) fn validate_changes(
+    diff: &ClusterDiff,
+    source: DocumentRef<'_>,
+) -> Result<Vec<Problem>, Error> {
+    let problems = diff
+        .changes
+        .problems
+        .iter()
+        .map(|problem| locate(problem.clone(), source));
+    let (errors, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
+    if errors.is_empty() {
+        Ok(warnings)
+    } else {
+        Err(problems_to_error(&errors))
+    }
+}
+
+/// Returns the preview, and [`UpdatePlan::shortage`].
+fn validate_update(
+    diff: &ClusterDiff,
+    source: DocumentRef<'_>,
+) -> Result<(UpdatePreview, Option<Error>), Error> {
+    let mut warnings = validate_changes(diff, source)?;
+    if diff.is_being_created() && !diff.changes.steps.is_empty() {
+        // The engine can update a cluster during creation, but Palette cannot.
+        let message = format!(
+            "cannot update cluster \"{}\" while Palette is still creating it",
+            diff.stored.name
+        );
+        return Err(
+            Error::refused(Code::UpdateWhileProvisioning.as_str(), message)
+                .with_hint("wait until the cluster is running, or delete it and create it again"),
+        );
+    }
+
+    let request = Request::update(diff.target.clone());
+    let (findings, shortage) = match admit(&request, &diff.world) {
+        Ok(admission) => (admission.warnings, None),
+        Err(refusal) if is_shortage_of_growing_pool(&refusal, diff) => {
+            (Vec::new(), Some(plan_rejection_to_error(refusal)))
+        }
+        Err(refusal) => return Err(plan_rejection_to_error(refusal)),
+    };
+    warnings.extend(findings.into_iter().map(|mut finding| {
+        finding.path = document_path(&finding.path);
+        locate(finding.into(), source)
+    }));
+
+    let preview = UpdatePreview {
+        changes: diff.changes.to_changes(),
+        needs_approval: false,
+        warnings,
+        plan: Plan {
+            pack_values: Some(all_value_changes(&diff.profiles)),
+            ..plan_update(&diff.world, diff.target.clone())
+        },
+    };
+    Ok((preview, shortage))
+}
+
+/// The engine also reports a shortage for a rolling update with `on_no_spare: refuse`, which the user has asked for.
+fn is_shortage_of_growing_pool(refusal: &Refusal, diff: &ClusterDiff) -> bool {
+    let name = refusal.args.read(arg::POOL);
+    let Some(pool) = name.and_then(|name| diff.target.pool(name)) else {
+        return false;
+    };
+    let current = diff.stored.pool(&pool.id).map_or(0, |stored| stored.size);
+    refusal.code == Code::Capacity && pool.size > current
+}
+
+/// Tests the key of the cluster's cloud account. A rejected key is an error if the changes need it.
+pub(crate) async fn check_key_for_update(context: &Context, diff: &ClusterDiff) -> Option<Problem> {
+    let problem = Box::pin(check_account_key(context, &diff.stored.account)).await?;
+    Some(if diff.changes.needs_maas() {
+        overridable(context, problem)
+    } else {
+        problem.into_warning()
+    })
+}
+
+/// Returns the error for blockers of the engine's plan, if there are any. Palette would start, and wait.
+pub(crate) fn blocked_plan_error(blockers: &[Problem]) -> Option<Error> {
+    let hint = message![
+        "fix the cause, or use ",
+        Suggestion::Option("ignore_blockers"),
+        " to start anyway and let Palette wait"
+    ];
+    (!blockers.is_empty()).then(|| problems_to_error(blockers).with_hint(hint))
+}
+
+/// The data from MAAS and Palette about an existing cluster and the resources that its document names.
+#[derive(Clone)]
+pub(crate) struct ObservedCluster {
+    digest_key: Option<DigestKey>,
+    settings: ObservedSettings,
+    machines: Vec<Machine>,
+    reserved: Vec<Machine>,
+    subnets: Vec<Subnet>,
+    status: Status,
+    repave_reasons: Vec<RepaveReason>,
+    in_maintenance: BTreeSet<String>,
+    guests: Guests,
+}
+
+/// Returns whether Palette's settings match the document. Unlike a plan, this reads nothing from MAAS.
+pub(crate) async fn settings_match(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+    status: &Status,
+) -> Result<bool, Error> {
+    let settings = Box::pin(observe_settings(&context.reading_once(), document, uid)).await?;
+    let (_, changes) = compare_settings(&settings, status, document);
+    Ok(changes.steps.is_empty() && !changes.problems.iter().any(Problem::is_error))
+}
+
+/// Returns the document with its autoscaled sizes and its profile resolved, and the changes that lead to it.
+fn compare_settings(
+    settings: &ObservedSettings,
+    status: &Status,
+    document: &ClusterDocument,
+) -> (ClusterDocument, ChangeSet) {
+    let ObservedSettings {
+        stored,
+        details,
+        profiles,
+        gateways,
+        locations,
+    } = settings;
+    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, stored);
+    if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
+        scaled.cluster_profile = Some(resolved.entry.desired.clone());
+    }
+
+    let sources = DiffSources {
+        stored,
+        details,
+        gateways,
+        profiles,
+        locations,
+        status,
+    };
+    let mut changes = compute_changes(&sources, &scaled);
+    changes.problems.extend(profiles.missing.iter().cloned());
+    changes.problems.extend(size_warnings);
+    (scaled, changes)
+}
+
+async fn observe_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+) -> Result<ObservedCluster, Error> {
+    let context = &context.reading_once();
+    let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
+        Box::pin(observe_settings(context, document, uid)),
+        MaasInventory::fetch_cached(
+            &context.maas,
+            document,
+            &context.machine_cache,
+            &context.forecast
+        ),
+        system_ids_in_maintenance(&context.maas, &context.policy),
+    )?;
+    let ObservedSettings {
+        stored, profiles, ..
+    } = &mut settings;
+
+    let status = poll_status_once(context, &document.name, stored).await?;
+    let repave_reasons = if status.repave_pending {
+        fetch_repave_reasons(context, uid).await?
+    } else {
+        Vec::new()
+    };
+
+    // The answer does not cover a pending repave, or a cluster that a template manages.
+    if !status.repave_pending
+        && stored.template_uid.is_none()
+        && let Some(resolved) = profiles
+            .resolved
+            .iter_mut()
+            .find(|resolved| !resolved.entry.is_addon())
+        && ProfileComparison::new(resolved)
+            .update
+            .needs_profile_request
+    {
+        resolved.is_repave_required =
+            match Box::pin(check_repave(&context.palette, uid, resolved)).await {
+                Err(error) if error.is_retryable() => return Err(error),
+                // Validation explains a rejected profile better.
+                answer => answer.unwrap_or(None),
+            };
+    }
+
+    maas.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
+    let machines = status.unreleased_machines();
+    let system_ids = machines.map(|machine| &*machine.system_id).collect();
+    let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
+
+    // A gateway's document has no secrets, and its installation uses no key.
+    let digest_key = if is_gateway_cluster(document) {
+        None
+    } else {
+        context.digest_key().await?
+    };
+
+    Ok(ObservedCluster {
+        digest_key,
+        settings,
+        machines: maas.machines?,
+        reserved: maas.reserved,
+        subnets: maas.subnets?,
+        status,
+        repave_reasons,
+        in_maintenance,
+        guests,
+    })
+}
+
+fn diff_cluster(
+    context: &Context,
+    observed: ObservedCluster,
+    document: &ClusterDocument,
+) -> ClusterDiff {
+    let status = observed.status;
+    let (scaled, mut changes) = compare_settings(&observed.settings, &status, document);
+    let ObservedSettings {
+        stored,
+        profiles,
+        gateways,
+        locations,
+        ..
+    } = observed.settings;
+    let profile = profiles.cluster_profile();
+
+    if status.repave_pending {
+        let desired = scaled.cluster_profile.as_ref();
+        let reasons = &observed.repave_reasons;
+        adjust_for_pending_repave(&mut changes, &stored.name, reasons, desired, profile);
+    }
+
+    if is_gateway_cluster(document) && changes.changed_pools().next().is_some() {
+        let tags = &document.control_plane.machines.tags;
+        changes.problems.extend(single_route_warning(&stored, tags));
+    }
+    warn_of_replacements_in_removed_pools(&mut changes);
+    record_delayed_pools(document, &mut changes);
+    record_pending_repave(&profiles, &mut changes);
+    let named = document.cluster_profile.as_ref();
+    check_kubernetes_version(&mut changes, &stored, named, profile);
+
+    let mut target = scaled.plan();
+    for pool in &mut target.workers {
+        // `skip_update` skips version changes but not machine changes. The change set has already told them apart.
+        pool.skip_update &= !changes.may_replace_pool(&pool.id);
+    }
+
+    let update = Update {
+        document,
+        stored: &stored,
+        status: &status,
+        changes: &changes,
+        target: &target,
+    };
+    let effect = update.to_effect(context, observed.digest_key);
+    let guest_problem = observed.guests.check_effect(&effect, scaled.vm_hosts);
+    changes.problems.extend(guest_problem);
+    let protections = Protections {
+        reservations: check_reservations(&target, &observed.reserved),
+        ..Protections::new(observed.in_maintenance, &status.machines)
+    };
+
+    let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
+    let allocatable =
+        warn_if_maintenance_machines_allocatable(context, document, &observed.machines);
+    pool_warnings.extend(allocatable);
+    pool_warnings.retain(|problem| {
+        let pool_name = problem.args.read(arg::POOL);
+        changes.changed_pools().any(|pool| Some(pool) == pool_name)
+    });
+    changes.problems.extend(pool_warnings);
+    let is_new_worker =
+        |name: &str| name != document.control_plane.name && stored.pool(name).is_none();
+    changes.problems.extend(missing_zones_warnings(
+        context,
+        document,
+        &observed.machines,
+        is_new_worker,
+    ));
+
+    let spec = current_cluster_spec(&changes, &stored, &target);
+    // The cluster uses addresses only from its own subnet.
+    let mut subnets = observed.subnets;
+    subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
+    let mut world = context.build_planning_input(EngineInput {
+        spec: Some(&spec),
+        status: Some(&status),
+        machines: Some(observed.machines),
+        subnets,
+        gateways: &gateways,
+    });
+    world.policy.max_pools_rolling = if stored.settings.update_worker_pools_in_parallel {
+        u32::MAX
+    } else {
+        1
+    };
+
+    let bounds = scaled.workers.iter().filter_map(|pool| {
+        let bounds = match stored.pool(&pool.name) {
+            Some(current) => desired_autoscaling_bounds(pool, current),
+            None => pool.bounds(),
+        }?;
+        Some((pool.name.clone(), bounds))
+    });
+    ClusterDiff {
+        effect,
+        protections,
+        autoscaled: bounds.collect(),
+        world,
+        stored,
+        target,
+        profiles,
+        locations,
+        changes,
+        status,
+    }
+}
+
+/// Pools are removed last, so a change that replaces all nodes reaches them first.
+fn warn_of_replacements_in_removed_pools(changes: &mut ChangeSet) {
+    for pool in changes.removed_pools() {
+        if changes.may_replace_pool(&pool) {
+            let message = format!(
+                "Palette may replace the nodes of pool \"{pool}\" before the pool is removed"
+            );
+            let hint = "to avoid these deployments, remove the pool first, and apply the other changes afterwards";
+            changes.add_warning("/workers", message, hint);
+        }
+    }
+}
+
+/// Approving a repave installs the attached profile, including the changes that other users have made to it.
+fn record_pending_repave(profiles: &ObservedProfiles, changes: &mut ChangeSet) {
+    if !matches!(changes.pending_repave, PendingRepave::AwaitsApproval(_)) {
+        return;
+    }
+    match profiles.at(CLUSTER_PROFILE) {
+        Some(resolved) => changes.settings.extend(resolved_versions(resolved)),
+        None => changes.settings.set("pending_repave", "approved"),
+    }
+}
+
+fn current_cluster_spec(
+    changes: &ChangeSet,
+    stored: &StoredCluster,
+    target: &ClusterSpec,
+) -> ClusterSpec {
+    let kubernetes = changes.approved_version.or(stored.kubernetes_version());
+    let workers = stored.to_cluster_spec().workers;
+    let is_replaced = |pool: &str| changes.may_replace_pool(pool);
+    derive_current_cluster_spec(target, workers, is_replaced, |pool| {
+        if let Some(current) = stored.pool(&pool.id) {
+            let before = pool.clone();
+            pool_from_palette(current).overwrite_planner_pool_spec(pool);
+            if (&before.labels, &before.taints, before.allow_workloads)
+                != (&pool.labels, &pool.taints, pool.allow_workloads)
+            {
+                pool.inplace_revision = Some("present".to_owned());
+            }
+        }
+        if pool.k8s_version.is_some() && kubernetes.is_some() {
+            pool.k8s_version = kubernetes;
+        }
+    })
+}
+
+pub(crate) async fn fetch_planning_input(
+    context: &Context,
+    document: &ClusterDocument,
+) -> Result<World, Error> {
+    reject_other_back_end(document.into())?;
+    let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
+    if let Some(observed) = observed {
+        let observed = observe_cluster(&scoped, document, &observed.uid).await?;
+        return Ok(diff_cluster(&scoped, observed, document).world);
+    }
+    let (maas, palette) = tokio::try_join!(
+        MaasInventory::fetch(&scoped.maas, document, &scoped.forecast),
+        PaletteInventory::fetch(&scoped, document),
+    )?;
+    new_cluster_planning_input(&scoped, maas, &palette)
+}
+
+pub(crate) fn new_cluster_planning_input(
+    context: &Context,
+    maas: MaasInventory,
+    palette: &PaletteInventory,
+) -> Result<World, Error> {
+    Ok(context.build_planning_input(EngineInput {
+        machines: Some(maas.machines?),
+        subnets: maas.subnets?,
+        gateways: palette.gateways.as_deref().unwrap_or_default(),
+        ..EngineInput::default()
+    }))
+}
+
+/// The changes and the plan for a cluster update.
+#[data]
+pub struct UpdatePreview {
+    /// The differences between the cluster and the document.
+    pub changes: Vec<Change>,
+    /// Whether Palette will ask for approval before it replaces nodes. See
+    /// [`UpdateOptions::approve_repave`](crate::UpdateOptions::approve_repave).
+    #[serde(default)]
+    pub needs_approval: bool,
+    /// Risks, and document fields that have no effect on a running cluster or cannot be compared.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<Problem>,
+    /// The steps that Palette is expected to take.
+    pub plan: Plan,
+}
+
+impl UpdatePreview {
+    fn view(&self, shows_all: bool) -> PlanView {
+        let pool = self.plan.min_available.keys().next();
+        let name = pool.map(|key| SubjectPath::parse(key).cluster());
+        let blockers = plan_blocking_problems(&self.plan);
+        let preview = ClusterPreview {
+            feasible: blockers.is_empty(),
+            needs_approval: self.needs_approval,
+            changes: self.changes.clone(),
+            warnings: self.warnings.clone(),
+            plan: self.plan.clone(),
+            blockers,
+            ..ClusterPreview::empty(name.unwrap_or("update"))
+        };
+        preview.view(shows_all)
+    }
+}
+
+display_as_plan!(UpdatePreview);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Change;
+    use crate::palette::plan::diff::{ChangeStep, ReplacedNodes, UpdateRequest};
+
+    #[test]
+    fn staged_update_does_not_defer_a_newly_added_pool() {
+        let text = include_str!("../../../../examples/cluster.yaml");
+        let (mut document, _) = crate::document::read_cluster(text).unwrap();
+        for name in ["canary", "late"] {
+            let mut pool = document.workers[0].clone();
+            pool.name = name.into();
+            document.workers.push(pool);
+        }
+        document.update_order = vec!["canary".into()];
+
+        let step = |change, replaces| ChangeStep {
+            request: UpdateRequest::Profile,
+            change,
+            replaces,
+            is_certain: true,
+        };
+        let late = Change::NewPool {
+            pool: "late".into(),
+            size: 2,
+        };
+        let upgrade = Change::Settings {
+            fields: Vec::new(),
+            replaces_nodes: true,
+        };
+        let changes = ChangeSet {
+            steps: vec![
+                step(upgrade, ReplacedNodes::Updated),
+                step(late, ReplacedNodes::Nothing),
+            ],
+            ..ChangeSet::default()
+        };
+
+        let stages = split_update_by_order(&document, &changes);
+        let skipping = stages.iter().map(|stage| {
+            let pools = stage.workers.iter().filter(|pool| pool.skip_update);
+            pools.map(|pool| pool.name.as_str()).collect::<Vec<_>>()
+        });
+        assert_eq!(skipping.collect::<Vec<_>>(), [["workers"]]);
+    }
+}

@@ -1,0 +1,14 @@
+//! A cluster as Palette stores it, including the annotations and labels that the driver adds.
+
+pub(crate) mod added_bindings;
+pub(crate) mod cluster;
+pub(crate) mod gateway_cluster;
+pub(crate) mod grant;
+pub(crate) mod node_pool_spec;
+pub(crate) mod packs;
+pub(crate) mod profile_annotation;
+pub(crate) mod profile_values;
+pub(crate) mod profiles;
+pub(crate) mod role_bindings;
+pub(crate) mod schedules;
+pub(crate) mod stored_forms;
