@@ -6,7 +6,7 @@ use serde_json::{Map, Value, json};
 
 use crate::vendor_specs::edit_schemas;
 
-#[path = "../../../simulated-servers/testbed/src/palette/description.rs"]
+#[path = "../../../simulated-servers/testbed/src/palette/specification/description.rs"]
 mod description;
 
 const CLUSTER_API_KINDS: &str = include_str!("../../../tests/fixtures/kinds/cluster-api.txt");

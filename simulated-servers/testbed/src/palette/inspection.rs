@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::cluster::Cluster;
-use super::node::Node;
-use super::pool::Pool;
-use super::profile::Profile;
+use super::clusters::cluster::Cluster;
+use super::clusters::pool::Pool;
+use super::controllers::node::Node;
+use super::profiles::profile::Profile;
 use super::state::State;
 use super::{Palette, Trouble};
 

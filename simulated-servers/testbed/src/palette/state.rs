@@ -6,20 +6,21 @@ use std::sync::Arc;
 use lifecycle_core::{Memory, Planner};
 use serde_json::{Map, Value, json};
 
-use super::account::Account;
-use super::audit;
-use super::call::Call;
-use super::cluster::Cluster;
-use super::edge_host::EdgeHost;
-use super::gateway::{self, Gateway};
-use super::limit::RateLimiter;
-use super::node::Node;
-use super::object::Object;
-use super::profile::Profile;
-use super::reply::ApiError;
+use super::access::audit;
+use super::access::session::Sessions;
+use super::access::tenant::{Tenant, UidGenerator};
+use super::api::call::Call;
+use super::api::rate_limit::RateLimiter;
+use super::api::reply::ApiError;
+use super::clusters::cluster::Cluster;
+use super::controllers::node::Node;
+use super::gateways::account::Account;
+use super::gateways::gateway;
+use super::gateways::gateway::Gateway;
+use super::objects::edge_host::EdgeHost;
+use super::objects::object::Object;
+use super::profiles::profile::Profile;
 use super::rules::Rules;
-use super::session::Sessions;
-use super::tenant::{Tenant, UidGenerator};
 use crate::maas::MachineSummary;
 
 /// The complete state of the simulated Palette.
@@ -50,7 +51,7 @@ pub(crate) struct State {
     /// The contents of registries that clients add: versions by pack or chart name, oldest first.
     pub(crate) added_packs: BTreeMap<String, Vec<String>>,
     /// The pack versions that imported profiles have added to the built-in registry.
-    pub(crate) imported_packs: Vec<super::pack::Pack>,
+    pub(crate) imported_packs: Vec<super::profiles::pack::Pack>,
     pub(crate) audits: Vec<audit::AuditRecord>,
     pub(crate) planner: Planner,
     pub(crate) memory: Memory,
@@ -98,7 +99,7 @@ impl State {
             uids,
         };
 
-        super::tenant::add_builtins(&mut state);
+        super::access::tenant::add_builtins(&mut state);
         gateway::add_builtins(&mut state, machines);
         state
     }
@@ -133,7 +134,7 @@ impl State {
             metadata["labels"] = labels.clone();
         }
         if let Some(annotations) = given.get("annotations") {
-            super::object::merge_objects(&mut metadata["annotations"], annotations);
+            super::objects::object::merge_objects(&mut metadata["annotations"], annotations);
         }
     }
 

@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::cluster::Cluster;
-use super::gateway::GatewayState;
+use super::clusters::cluster::Cluster;
+use super::gateways::gateway::GatewayState;
 use super::state::State;
 
 /// A Palette failure to inject into the cluster or gateway that a request targets.

@@ -10,8 +10,8 @@ use http::request::Parts;
 use http::{HeaderMap, Method, Response, header};
 use serde_json::{Value, json};
 
-use super::cluster::Cluster;
-use super::node::Node;
+use super::clusters::cluster::Cluster;
+use super::controllers::node::Node;
 use super::state::{State, digest, string_field};
 use crate::kubernetes::{self, Failure, apply_merge_patch, combine_patches};
 use crate::maas::Region;

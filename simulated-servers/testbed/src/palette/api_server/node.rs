@@ -2,10 +2,10 @@
 
 use serde_json::{Map, Value, json};
 
-use super::super::cluster::Cluster;
-use super::super::node::Node;
 use super::super::state::{digest, format_time};
 use crate::maas::Region;
+use crate::palette::clusters::cluster::Cluster;
+use crate::palette::controllers::node::Node;
 
 /// Derives a UID in the Kubernetes format.
 fn derive_kubernetes_uid(what: &str) -> String {

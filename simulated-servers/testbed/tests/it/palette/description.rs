@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use testbed::palette::Palette;
 
-#[path = "../../../src/palette/description.rs"]
+#[path = "../../../src/palette/specification/description.rs"]
 mod parser;
 
 fn to_definitions(text: &str) -> Result<Value, String> {
