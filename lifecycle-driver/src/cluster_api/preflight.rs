@@ -16,8 +16,10 @@ use crate::inventory::forecast::Forecast;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
-use crate::preflight::maas::check_pool_capacity;
-use crate::preflight::{failed_login_checks, maas};
+use crate::preflight::capacity::check_pool_capacity;
+use crate::preflight::capacity::undeployable_warnings;
+use crate::preflight::constraints::ignored_constraint_warnings;
+use crate::preflight::{failed_login_checks, resources};
 use crate::{Check, CheckName, Preflight, Problem};
 
 /// Checks that MAAS has what a Cluster API cluster needs: the image, free machines, zones, resource pools, the domain
@@ -81,7 +83,7 @@ pub(super) async fn check_inventory(
     match &inventory {
         Ok(inventory) => {
             checks.push(check_maas_key_is_admin(client, inventory).await);
-            checks.extend(maas::check_referenced_resources(&document, inventory));
+            checks.extend(resources::check_referenced_resources(&document, inventory));
             let now_ms = client.clock().now().as_millisecond();
             checks.push(check_machines(&document, inventory, now_ms));
         }
@@ -89,7 +91,7 @@ pub(super) async fn check_inventory(
             let server = CheckName::MaasServer;
             let key = CheckName::MaasKey;
             checks.extend(failed_login_checks(server, key, error));
-            checks.extend(maas::skipped_maas_checks());
+            checks.extend(resources::skipped_maas_checks());
         }
     }
 
@@ -145,7 +147,7 @@ struct ZoneGroup {
 /// Splits the pools by zone, and drops the constraints that the provider ignores, such as architecture.
 fn split_pools_by_zone(plan: &ClusterSpec) -> Vec<ZoneGroup> {
     let mut groups = Vec::new();
-    for (path, pool) in maas::pools_with_paths(plan) {
+    for (path, pool) in resources::pools_with_paths(plan) {
         let zones = match pool.azs.as_slice() {
             [] => vec![(Vec::new(), pool.size)],
             zones => {
@@ -198,7 +200,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
     problems.extend(check_reservations(&document.plan(), &inventory.reserved));
-    problems.extend(maas::ignored_constraint_warnings(document, machines));
+    problems.extend(ignored_constraint_warnings(document, machines));
 
     let control_plane = &document.control_plane;
     let workers = document.workers.iter();
@@ -209,7 +211,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .and_then(|(pool, _)| check_in_memory_support(&inventory.version, pool).err());
     problems.extend(too_old.as_ref().map(Problem::from_error));
 
-    problems.extend(maas::undeployable_warnings(inventory));
+    problems.extend(undeployable_warnings(inventory));
     let unknown_power = machines.iter().filter(|machine| {
         machine.power == Power::Unknown
             && machine.status == MachineStatus::Ready

@@ -8,7 +8,8 @@ use maas_client::reserved_by;
 use super::is_being_released;
 use crate::Problem;
 use crate::plan::text::format_names;
-use crate::preflight::maas::{least_sent_constraints, pools_with_paths};
+use crate::preflight::constraints::least_sent_constraints;
+use crate::preflight::resources::pools_with_paths;
 
 /// The error code for a cluster or gateway that could allocate a machine that is reserved for a machine pool.
 pub const RESERVED_MACHINE: &str = "E_RESERVED_MACHINE";

@@ -1,6 +1,9 @@
 //! Preflight checks and their results. No check changes anything.
 
-pub(crate) mod maas;
+pub(crate) mod capacity;
+pub(crate) mod constraints;
+pub(crate) mod network;
+pub(crate) mod resources;
 
 use std::fmt;
 

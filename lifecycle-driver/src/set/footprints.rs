@@ -11,7 +11,7 @@ use crate::Unfinished;
 use crate::any::{AnyDriver, AnyPreview, Described};
 use crate::gate::Assessment;
 use crate::inventory::vm_hosts::is_vm_pool;
-use crate::preflight::maas::least_sent_constraints;
+use crate::preflight::constraints::least_sent_constraints;
 use crate::status::count;
 
 /// The machines that a pool gives up, of which `count` go if the back end chooses.

@@ -31,8 +31,10 @@ use crate::palette::store::packs::{
     describe_pack, find_pack_by_layer, pack_ubuntu_release, published_packs,
     ubuntu_release_of_image,
 };
+use crate::preflight::capacity::check_machines;
+use crate::preflight::network::check_network;
 use crate::preflight::{
-    Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, maas,
+    Check, CheckName, Preflight, failed_login_checks, is_ip_address_error_code, resources,
 };
 use crate::problem::{Problem, did_you_mean_hint};
 
@@ -115,7 +117,8 @@ pub(crate) async fn run_preflight_checks(
 
     if let Ok(inventory) = maas {
         let known = inventory.machines.as_deref().unwrap_or_default();
-        let [domain, image, mut placement] = maas::check_referenced_resources(document, inventory);
+        let [domain, image, mut placement] =
+            resources::check_referenced_resources(document, inventory);
         // The plan of an existing cluster warns about its new pools.
         if palette
             .as_ref()
@@ -128,16 +131,16 @@ pub(crate) async fn run_preflight_checks(
         }
         checks.extend([domain, image, placement]);
 
-        let machines = maas::check_machines(document, inventory, &context.policy, context.now_ms());
+        let machines = check_machines(document, inventory, &context.policy, context.now_ms());
         let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
         let reserved = check_reservations(&document.plan(), &inventory.reserved);
         let problems = [reserved, machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {
-        checks.extend(maas::skipped_maas_checks());
+        checks.extend(resources::skipped_maas_checks());
     }
 
-    let (check, addresses) = maas::check_network(document, maas.as_ref().ok(), &context.policy);
+    let (check, addresses) = check_network(document, maas.as_ref().ok(), &context.policy);
     checks.push(check);
 
     // Palette would only repeat what another check has found.

@@ -30,7 +30,9 @@ use crate::palette::plan::sections::cluster_settings::check_managed_by_palette;
 use crate::palette::store::cluster::build_warning;
 use crate::palette::store::gateway_cluster::map_problem_path_to_gateway;
 use crate::palette::store::node_pool_spec::gib_to_gb;
-use crate::preflight::{is_ip_address_error_code, maas};
+use crate::preflight::capacity::check_machines;
+use crate::preflight::network::check_network;
+use crate::preflight::{is_ip_address_error_code, resources};
 use crate::{Check, CheckName, Preflight, Problem, Status};
 
 /// With a larger clock skew, certificates and signed requests start to be rejected.
@@ -114,8 +116,8 @@ pub(crate) async fn preflight_gateway(
 
     match &maas {
         Ok(inventory) => checks.extend([
-            maas::check_domain(&cluster, inventory),
-            maas::check_zone_and_pool(&cluster, inventory),
+            resources::check_domain(&cluster, inventory),
+            resources::check_zone_and_pool(&cluster, inventory),
             check_gateway_machines(context, &cluster, inventory, existing),
         ]),
         Err(_) => checks.extend(
@@ -125,7 +127,7 @@ pub(crate) async fn preflight_gateway(
     }
 
     cluster.control_plane.size = gateway.size;
-    let (network, addresses) = maas::check_network(&cluster, maas.as_ref().ok(), &context.policy);
+    let (network, addresses) = check_network(&cluster, maas.as_ref().ok(), &context.policy);
     checks.push(network);
 
     let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
@@ -152,7 +154,7 @@ fn check_gateway_machines(
         .propose(|| predict_moves(&sent, &required, &[], machines));
 
     let reserved = check_reservations(&sent.plan(), &inventory.reserved);
-    let check = maas::check_machines(cluster, inventory, &context.policy, context.now_ms());
+    let check = check_machines(cluster, inventory, &context.policy, context.now_ms());
     Check::new(
         check.name,
         check.summary,

@@ -7,7 +7,8 @@ use sdk_transport::{Error, Suggestion, message};
 use crate::gate::{Effect, Protections};
 use crate::inventory::system_ids_in_maintenance;
 use crate::palette::context::Context;
-use crate::preflight::maas::{machines_matching_sent_constraints, pools_with_paths};
+use crate::preflight::constraints::machines_matching_sent_constraints;
+use crate::preflight::resources::pools_with_paths;
 use crate::{Problem, Status};
 
 /// Reads which machines of a cluster are protected. Sends no request if the effect takes no machine down.

@@ -43,7 +43,7 @@ use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use crate::plan::digest::DigestKey;
 use crate::plan::plan_update;
 use crate::plan::render::{PlanView, display_as_plan};
-use crate::preflight::maas::ignored_constraint_warnings;
+use crate::preflight::constraints::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::status::pools_by_system_id;

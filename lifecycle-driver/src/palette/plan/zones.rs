@@ -11,7 +11,7 @@ use crate::Problem;
 use crate::inventory::forecast::Forecast;
 use crate::inventory::list_candidate_machines;
 use crate::palette::context::Context;
-use crate::preflight::maas::pools_with_paths;
+use crate::preflight::resources::pools_with_paths;
 
 /// Returns each zone with its number of free machines for the pool, the zone with the most machines first.
 fn rank_zones(pool: &PoolSpec, machines: &[Machine], policy: &Policy) -> Vec<(String, u32)> {

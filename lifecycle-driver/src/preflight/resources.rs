@@ -1,0 +1,126 @@
+//! Checks that MAAS has the domain, image, zones and resource pools that a cluster document names.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::{Code, PoolSpec};
+
+use super::{Check, CheckName};
+use crate::inventory::MaasInventory;
+use crate::problem::{Problem, did_you_mean_hint};
+
+pub(crate) fn skipped_maas_checks() -> [Check; 4] {
+    use CheckName::{Domain, Image, Machines, Placement};
+    [Domain, Image, Placement, Machines]
+        .map(|name| Check::skipped(name, "could not connect to MAAS"))
+}
+
+pub(crate) fn check_referenced_resources(
+    document: &ClusterDocument,
+    inventory: &MaasInventory,
+) -> [Check; 3] {
+    [check_domain, check_image, check_zone_and_pool].map(|check| check(document, inventory))
+}
+
+pub(crate) fn check_domain(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
+    const NAME: CheckName = CheckName::Domain;
+    match &inventory.domains {
+        Err(error) => Check::from_error(NAME, "cannot be read", error),
+        Ok(domains) if domains.contains(&document.domain) => Check::passed(NAME, &document.domain),
+        Ok(domains) => {
+            let message = format!("DNS domain \"{}\" does not exist in MAAS", document.domain);
+            let hint = did_you_mean_hint(&document.domain, domains.iter().map(String::as_str));
+            let problem = Problem::new(Code::NotFound, "/domain", message).hint(hint);
+            Check::failed(NAME, "not found", problem)
+        }
+    }
+}
+
+fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
+    const NAME: CheckName = CheckName::Image;
+    let Some(wanted) = &document.image else {
+        return Check::skipped(
+            NAME,
+            "`image` is not set, so the cluster profile's OS pack selects it",
+        );
+    };
+    let images = match &inventory.images {
+        Ok(images) => images,
+        Err(error) => return Check::from_error(NAME, "cannot be read", error),
+    };
+
+    let mut arches = BTreeSet::new();
+    for arch in document
+        .plan()
+        .pools()
+        .filter_map(|pool| pool.arch.as_ref())
+    {
+        let is_arm = arch.starts_with("arm64");
+        arches.insert(if is_arm { "arm64" } else { "amd64" });
+    }
+
+    let mut problems = Vec::new();
+    for arch in &arches {
+        let known = images.iter().filter(|image| image.arch == *arch);
+        if !known.clone().any(|image| image.has_name(wanted)) {
+            let message = format!("image \"{wanted}\" is not available in MAAS for {arch}");
+            let hint = did_you_mean_hint(wanted, known.map(|image| image.name.as_str()));
+            problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));
+        }
+    }
+
+    if !problems.is_empty() {
+        return Check::new(NAME, "not found", problems);
+    }
+    let arches = arches.into_iter().collect::<Vec<_>>().join(", ");
+    Check::passed(NAME, format!("{wanted} for {arches}"))
+}
+
+pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
+    const NAME: CheckName = CheckName::Placement;
+    let (zones, pools) = match (&inventory.zones, &inventory.pools) {
+        (Ok(zones), Ok(pools)) => (zones, pools),
+        (Err(error), _) | (_, Err(error)) => {
+            return Check::from_error(NAME, "cannot be read", error);
+        }
+    };
+
+    let mut problems = Vec::new();
+    let plan = document.plan();
+    for (path, pool) in pools_with_paths(&plan) {
+        if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
+            let message = format!(
+                "resource pool \"{}\" does not exist in MAAS",
+                pool.resource_pool
+            );
+            let hint = did_you_mean_hint(&pool.resource_pool, pools.iter().map(String::as_str));
+            let place = format!("{path}/machines/resource_pool");
+            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
+        }
+
+        let named = pool.azs.iter().enumerate();
+        for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
+            let place = format!("{path}/machines/availability_zones/{index}");
+            let problem = Problem::new(
+                Code::AzUnknown,
+                place,
+                format!("zone \"{zone}\" does not exist in MAAS"),
+            );
+            let hint = did_you_mean_hint(zone, zones.iter().map(String::as_str));
+            problems.push(problem.hint(hint).arg("zone", zone.clone()));
+        }
+    }
+
+    if !problems.is_empty() {
+        return Check::new(NAME, "not found", problems);
+    }
+    Check::passed(NAME, "all zones and resource pools exist")
+}
+
+pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {
+    let control_plane = plan.control_plane.iter();
+    let control_plane = control_plane.map(|pool| ("/control_plane".to_owned(), pool));
+    let workers = plan.workers.iter().enumerate();
+    let workers = workers.map(|(index, pool)| (format!("/workers/{index}"), pool));
+    control_plane.chain(workers).collect()
+}
