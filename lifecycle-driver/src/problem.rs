@@ -7,9 +7,9 @@ use call_definitions::data;
 use lifecycle_core::spec::Located;
 use lifecycle_core::spec::tree::{Position, Positions};
 use lifecycle_core::{Args, Code, Constraint, Finding, Plan, Refusal, Severity, arg};
+use sdk_transport::text::spelling::similarity;
 use sdk_transport::{Error, ErrorKind, Message, Report, write_escaped};
 use serde_json::{Value, json};
-use strsim::normalized_damerau_levenshtein;
 
 /// The engine's hint for too few machines. It cannot name a field, because it does not know the document.
 const SHORTAGE_HINT: &str = "add a matching machine, or lower the requirements of the pool";
@@ -447,7 +447,7 @@ pub(crate) fn most_similar_name<'a>(
     known
         .into_iter()
         .filter(|name| name.len().max(wrong.len()) <= MAX_COMPARED_BYTES)
-        .map(|name| (normalized_damerau_levenshtein(wrong, name), name))
+        .map(|name| (similarity(wrong, name), name))
         .filter(|(similarity, _)| *similarity > 0.5)
         .max_by(|(a, _), (b, _)| a.total_cmp(b))
         .map(|(_, name)| name)

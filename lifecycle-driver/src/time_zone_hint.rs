@@ -4,6 +4,7 @@
 use std::sync::LazyLock;
 
 use jiff::tz::TimeZoneDatabase;
+use sdk_transport::text::spelling::edit_distance;
 
 /// In a shorter name, one letter can make another place.
 const MIN_MISTYPED_BYTES: usize = 6;
@@ -59,7 +60,7 @@ fn zone_of_place(name: &str) -> Option<&'static str> {
                 .rsplit('/')
                 .next()
                 .is_some_and(|city| city.len() >= MIN_MISTYPED_BYTES);
-            is_long && zone.len().abs_diff(name.len()) <= 1 && strsim::osa_distance(zone, name) == 1
+            is_long && zone.len().abs_diff(name.len()) <= 1 && edit_distance(zone, name) == 1
         }
     };
     let mut matches = PLACES.iter().filter(|(zone, _)| is_meant(zone));

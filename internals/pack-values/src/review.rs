@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use strsim::normalized_damerau_levenshtein;
+use untrusted_text::spelling::similarity;
 
 use crate::change::Path;
 use crate::display::name_entries;
@@ -107,7 +107,7 @@ fn nearest_path(root: &Map, parent: &Path, map: &Map, key: &str) -> Option<Path>
 fn most_similar_key<'m>(map: &'m Map, key: &str) -> Option<&'m String> {
     let scored = map.keys().map(|candidate| {
         (
-            normalized_damerau_levenshtein(&candidate.to_lowercase(), &key.to_lowercase()),
+            similarity(&candidate.to_lowercase(), &key.to_lowercase()),
             candidate,
         )
     });

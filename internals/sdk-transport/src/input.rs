@@ -183,7 +183,11 @@ fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
         .map(|known| {
             let same = name.chars().zip(known.chars());
             let same = same.take_while(|(given, known)| given == known).count();
-            (edit_distance(name, known), std::cmp::Reverse(same), *known)
+            (
+                distance_of_start(name, known),
+                std::cmp::Reverse(same),
+                *known,
+            )
         })
         .filter(|(distance, _, known)| *distance <= known.len().div_ceil(3))
         .min()
@@ -191,9 +195,9 @@ fn nearest_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
 }
 
 /// Compares only the start of a long name, because the cost is the product of both lengths.
-fn edit_distance(name: &str, known: &str) -> usize {
+fn distance_of_start(name: &str, known: &str) -> usize {
     const MAX_COMPARED_CHARS: usize = 256;
-    strsim::damerau_levenshtein(
+    untrusted_text::spelling::edit_distance(
         &name.chars().take(MAX_COMPARED_CHARS).collect::<String>(),
         known,
     )
@@ -205,7 +209,7 @@ pub(crate) fn sort_by_similarity<'a>(
     known: impl Iterator<Item = &'a str>,
 ) -> Vec<&'a str> {
     let mut known: Vec<&str> = known.collect();
-    known.sort_by_cached_key(|known| edit_distance(name, known));
+    known.sort_by_cached_key(|known| distance_of_start(name, known));
     known
 }
 

@@ -6,6 +6,8 @@ extern crate alloc;
 
 #[doc(hidden)]
 pub mod secret_names;
+#[doc(hidden)]
+pub mod spelling;
 
 use alloc::{borrow::Cow, format, string::String, string::ToString};
 use core::fmt::{self, Display, Write};

@@ -439,32 +439,17 @@ fn quote_for_message(name: &str) -> String {
 
 /// Returns the known name that is closest to a misspelled `name`.
 pub(crate) fn closest_known_name<'a>(name: &str, known: &[&'a str]) -> Option<&'a str> {
-    let name: Vec<char> = name.chars().take(64).collect();
-    let allowed = (name.len() / 3).max(1);
+    let name: String = name.chars().take(64).collect();
+    let allowed = (name.chars().count() / 3).max(1);
     known
         .iter()
-        .map(|k| (edit_distance(&name, &k.chars().collect::<Vec<_>>()), *k))
+        .map(|known| {
+            (
+                untrusted_text::spelling::edit_distance(&name, known),
+                *known,
+            )
+        })
         .filter(|(d, _)| *d <= allowed)
         .min()
         .map(|(_, k)| k)
-}
-
-/// Edit distance in which swapping two neighbours counts as one edit (optimal string alignment).
-fn edit_distance(a: &[char], b: &[char]) -> usize {
-    let mut before: Vec<usize> = Vec::new();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for i in 1..=a.len() {
-        let mut next = vec![i; b.len() + 1];
-        for j in 1..=b.len() {
-            let change = row[j - 1] + usize::from(a[i - 1] != b[j - 1]);
-            next[j] = change.min(row[j] + 1).min(next[j - 1] + 1);
-            let is_transposition = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
-            if is_transposition {
-                next[j] = next[j].min(before[j - 2] + 1);
-            }
-        }
-        before = row;
-        row = next;
-    }
-    row[b.len()]
 }

@@ -5,6 +5,7 @@
 use std::path::Path;
 
 use lifecycle_core::spec::tree::Node;
+use sdk_transport::text::spelling::edit_distance;
 use serde_json::{Map, Value};
 
 use super::other_files::OtherFile;
@@ -203,7 +204,7 @@ impl Shape {
     fn count_resembling(&self, fields: &[&str]) -> usize {
         let resembles = |key: &&String| {
             let mut fields = fields.iter();
-            fields.any(|field| strsim::damerau_levenshtein(key, &normalize(field)) <= 1)
+            fields.any(|field| edit_distance(key, &normalize(field)) <= 1)
         };
         self.keys.iter().filter(resembles).count()
     }
