@@ -13,7 +13,6 @@ use lifecycle_driver::{Driver, ManagementCluster, Preflight};
 use sdk_transport::{Error, ErrorKind};
 use url::Url;
 
-use crate::context::kubeconfig;
 use crate::context::target_endpoints::format_url_without_credentials;
 use crate::input::inapplicable_options::{self, OptionScope};
 use crate::invocation::Invocation;
@@ -84,10 +83,7 @@ impl BackendArgs {
     /// Describes the management cluster by its URL, or else by its context.
     pub(crate) fn describe_management_cluster(&self) -> String {
         let context = self.context.as_deref();
-        let server = kubeconfig::api_server_url(
-            &kubeconfig::read_kubeconfig_files(self.management.as_deref()),
-            context,
-        );
+        let server = self.management_cluster().server_url();
         let url = server.and_then(|server| Url::parse(&server).ok());
         match (url, context) {
             (Some(url), _) => format!(

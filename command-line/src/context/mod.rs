@@ -3,7 +3,6 @@
 pub(crate) mod api_clients;
 pub(crate) mod driver_selection;
 pub(crate) mod guarded_requests;
-pub(crate) mod kubeconfig;
 pub(crate) mod login_profiles;
 pub(crate) mod server_options;
 pub(crate) mod target_endpoints;

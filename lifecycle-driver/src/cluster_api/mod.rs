@@ -48,6 +48,7 @@ use self::context::Context;
 use crate::gate::Assessment;
 use crate::inventory::forecast::Forecast;
 use crate::kubernetes::ApiServer;
+use crate::kubernetes::kubeconfig_files::KubeconfigFiles;
 use crate::plan::safety_limits::OperationLimits;
 use crate::{
     AppliedCluster, ApplyOptions, ClusterFile, ClusterPreview, DeletedCluster, DeletionPreview,
@@ -65,6 +66,22 @@ pub struct ManagementCluster {
     pub context: Option<String>,
     /// The namespace. Default: the context's namespace, or `default`.
     pub namespace: Option<String>,
+}
+
+impl ManagementCluster {
+    /// Returns the URL in the kubeconfig, without connecting. It may contain credentials.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn server_url(&self) -> Option<String> {
+        KubeconfigFiles::readable(self.kubeconfig.as_deref()).server_url(self.context.as_deref())
+    }
+
+    /// Returns the names of the contexts in the kubeconfig.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn context_names(&self) -> Vec<String> {
+        KubeconfigFiles::readable(self.kubeconfig.as_deref()).context_names()
+    }
 }
 
 impl<P: AsRef<Path>> From<P> for ManagementCluster {

@@ -18,7 +18,7 @@ const SERVICE_ACCOUNT: &str = "/var/run/secrets/kubernetes.io/serviceaccount";
 pub(super) type Environment<'a> = &'a dyn Fn(&str) -> Option<OsString>;
 
 /// Kubeconfig files in order of precedence.
-pub(super) struct KubeconfigFiles {
+pub(crate) struct KubeconfigFiles {
     files: Vec<File>,
     /// The `kubectl` command that reads the same files.
     kubectl: String,
@@ -57,16 +57,7 @@ impl KubeconfigFiles {
     /// Loads the same files as `kubectl`: those in `KUBECONFIG` that exist, or else `~/.kube/config`. In a pod without
     /// any, uses the service account.
     pub(super) fn discover(environment: Environment<'_>) -> Result<Self, Error> {
-        let named = environment("KUBECONFIG").filter(|paths| !paths.is_empty());
-        let paths = named.as_ref().map(|paths| {
-            let paths = std::env::split_paths(paths);
-            paths.filter(|path| !path.as_os_str().is_empty()).collect()
-        });
-        let paths: Vec<PathBuf> = paths.unwrap_or_else(|| {
-            let home = environment::home().unwrap_or_default();
-            vec![home.join(".kube/config")]
-        });
-
+        let paths = default_paths(environment);
         let mut files = Vec::new();
         for path in &paths {
             match sdk_transport::file::read(path) {
@@ -96,6 +87,39 @@ impl KubeconfigFiles {
         })
     }
 
+    /// Loads the file at `path`, or the default files. Unreadable files are skipped, because connecting reports them.
+    pub(crate) fn readable(path: Option<&Path>) -> Self {
+        let paths = path.map_or_else(
+            || default_paths(&environment::variable),
+            |path| vec![path.to_owned()],
+        );
+        let loaded = paths.iter().filter_map(|path| Self::from_path(path).ok());
+        Self {
+            files: loaded.flat_map(|loaded| loaded.files).collect(),
+            kubectl: "kubectl".to_owned(),
+        }
+    }
+
+    pub(crate) fn context_names(&self) -> Vec<String> {
+        self.entries_of_kind("context")
+            .filter_map(|(_, entry)| non_empty_string(entry, "name"))
+            .collect()
+    }
+
+    /// Returns the API server URL of a context, or of the current context.
+    pub(crate) fn server_url(&self, context: Option<&str>) -> Option<String> {
+        let name = context
+            .map(str::to_owned)
+            .or_else(|| self.current_context().ok())?;
+        let cluster = self
+            .find_entry("context", &name)
+            .ok()?
+            .str_field("cluster")?;
+        self.find_entry("cluster", &cluster)
+            .ok()?
+            .str_field("server")
+    }
+
     pub(super) fn format_file_paths(&self) -> String {
         let paths = self
             .files
@@ -111,10 +135,7 @@ impl KubeconfigFiles {
 
     /// Returns the name of the only context. The current one of several may be a cluster that the user does not mean.
     pub(super) fn only_context(&self) -> Result<String, Error> {
-        let names: Vec<_> = self
-            .entries_of_kind("context")
-            .filter_map(|(_, entry)| non_empty_string(entry, "name"))
-            .collect();
+        let names = self.context_names();
         if let [name] = &*names {
             return Ok(name.clone());
         }
@@ -256,6 +277,18 @@ impl<'a> Entry<'a> {
     }
 }
 
+fn default_paths(environment: Environment<'_>) -> Vec<PathBuf> {
+    let named = environment("KUBECONFIG").filter(|paths| !paths.is_empty());
+    let paths = named.as_ref().map(|paths| {
+        let paths = std::env::split_paths(paths);
+        paths.filter(|path| !path.as_os_str().is_empty()).collect()
+    });
+    paths.unwrap_or_else(|| {
+        let home = environment::home().unwrap_or_default();
+        vec![home.join(".kube/config")]
+    })
+}
+
 fn non_empty_string(value: &Value, name: &str) -> Option<String> {
     let text = value.get(name)?.as_str()?;
     (!text.is_empty()).then(|| text.to_owned())
@@ -272,6 +305,38 @@ fn file_read_error(path: &Path, error: &std::io::Error) -> Error {
 mod tests {
 
     use super::*;
+
+    #[test]
+    fn context_resolves_to_its_cluster_address() {
+        let configs = [
+            json!({"current-context": "lab", "contexts": [{"name": "lab", "context": {"cluster": "one"}}]}),
+            json!({
+                "contexts": [{"name": "other", "context": {"cluster": "two"}}],
+                "clusters": [
+                    {"name": "one", "cluster": {"server": "https://one:6443"}},
+                    {"name": "two", "cluster": {"server": "https://two:6443"}},
+                ],
+            }),
+        ];
+        let files = KubeconfigFiles {
+            files: configs
+                .map(|config| File {
+                    path: PathBuf::new(),
+                    config,
+                })
+                .into(),
+            kubectl: String::new(),
+        };
+
+        assert_eq!(files.context_names(), ["lab", "other"]);
+        assert_eq!(files.server_url(None).unwrap(), "https://one:6443");
+        assert_eq!(files.server_url(Some("other")).unwrap(), "https://two:6443");
+        assert_eq!(files.server_url(Some("none")), None);
+        assert_eq!(
+            KubeconfigFiles::readable(Some(Path::new("missing"))).server_url(None),
+            None
+        );
+    }
 
     #[test]
     fn pod_without_kubeconfig_uses_its_service_account() {

@@ -4,7 +4,7 @@ mod auth;
 pub(crate) mod core_v1;
 pub(crate) mod drain;
 mod kubeconfig;
-mod kubeconfig_files;
+pub(crate) mod kubeconfig_files;
 pub(crate) mod manifest;
 mod proxy;
 

@@ -9,7 +9,6 @@ use serde_json::{Map, Value};
 use tokio::time::Instant;
 
 use crate::context::api_clients::ApiConfig;
-use crate::context::kubeconfig;
 use crate::output::columns;
 use crate::output::table::format_json_as_cell;
 
@@ -155,9 +154,5 @@ impl ObjectKind {
 
 /// The contexts of the kubeconfig that `kubectl` uses.
 pub(super) fn kubeconfig_contexts() -> Vec<String> {
-    let files = kubeconfig::read_kubeconfig_files(None).into_iter();
-    let contexts = files.flat_map(|file| file["contexts"].as_array().cloned().unwrap_or_default());
-    contexts
-        .filter_map(|context| Some(context.get("name")?.as_str()?.to_owned()))
-        .collect()
+    lifecycle_driver::ManagementCluster::new().context_names()
 }
