@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# rustdoc as `cargo test --doc` calls it for each crate: beside testing the examples it writes the pages, and no warning passes. Both read what is
+# rustdoc as `cargo test --doc` calls it for each crate: beside testing the examples it writes the pages. Both read what is
 # compiled for the tests already; `cargo doc` would check all dependencies again.
 set -euo pipefail
 pages=()
@@ -7,6 +7,8 @@ for argument; do
     [ "$argument" = --test ] || pages+=("$argument")
 done
 [ ${#pages[@]} -lt $# ] || exec rustdoc "$@"
-rustdoc "${pages[@]}" --document-private-items -D warnings --out-dir target/doc &
+# A newer rustdoc adds lints, so only CI fails on them.
+[ -z "${CI:-}${DENY_WARNINGS:-}" ] || pages+=(-D warnings)
+rustdoc "${pages[@]}" --document-private-items --out-dir target/doc &
 rustdoc "$@"
 wait $!

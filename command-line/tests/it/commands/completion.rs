@@ -162,8 +162,8 @@ async fn bash_completion_script_returns_escaped_candidates() {
         ("maas zones get \"up", "up", "up stairs"),
     ] {
         let script = format!(
-            "eval \"$({program} completion bash)\"\n\
-             COMP_LINE='{program} {typed}'; COMP_POINT=${{#COMP_LINE}}; COMP_WORDS=({program})\n\
+            "eval \"$('{program}' completion bash)\"\n\
+             COMP_LINE='palette-maas {typed}'; COMP_POINT=${{#COMP_LINE}}; COMP_WORDS=('{program}')\n\
              _palette_maas palette-maas '{replaced}' ''; printf '%s\\n' \"${{COMPREPLY[@]}}\""
         );
         let mut bash = std::process::Command::new("bash");
