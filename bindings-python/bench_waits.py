@@ -1,4 +1,4 @@
-"""Prints the CPU time of creating and upgrading the example cluster in virtual time, including the simulator's share."""
+"""Prints the CPU time of creating and upgrading the example cluster in virtual time, including the simulator's."""
 
 from pathlib import Path
 from time import process_time

@@ -48,11 +48,11 @@ for example in "$root"/examples/python/*.py; do
     venv/bin/python "$example"
 done
 
-typed=("$root"/bindings-python/{test.sh,pyproject.toml,src,python,type_tests} "$root/examples/python")
+typed=("$root"/bindings-python/{test.sh,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python")
 sources=$(find "${typed[@]}" -type f ! -name '*.pyc' -exec cksum {} + | sort)
 is_done types.done <<<"$sources" && exit
 checked=("$root/bindings-python/type_tests" "$root/examples/python")
-venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}"
+venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root/bindings-python/bench_waits.py"
 venv/bin/python -m mypy --cache-dir mypy --strict "$root/bindings-python/python/palette_maas"
 venv/bin/python -m mypy.stubtest palette_maas._native
 if command -v node >/dev/null; then

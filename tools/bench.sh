@@ -15,6 +15,9 @@ done
 "$work/libmaas/bin/pip" install --quiet --disable-pip-version-check python-libmaas==0.6.8
 
 "$work/ours/bin/python" bindings-python/bench_waits.py
+if [ -n "${BASELINE_PYTHON:-}" ]; then
+    echo "with $BASELINE_PYTHON, $("$BASELINE_PYTHON" bindings-python/bench_waits.py)"
+fi
 BENCH_PYTHON="$work/ours/bin/python $root/bindings-python/bench.py" BENCH_NODE="node $root/bindings-node/bench.mjs" \
     cargo bench --locked --quiet -p lifecycle-core --bench languages
 clients=$root/maas-client/benches/clients

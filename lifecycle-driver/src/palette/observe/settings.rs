@@ -59,11 +59,12 @@ pub(crate) async fn observe_settings(
     document: &ClusterDocument,
     uid: &str,
 ) -> Result<ObservedSettings, Error> {
-    let ((stored, mut details, profiles), mut gateways, locations) = tokio::try_join!(
+    let ((stored, mut details, profiles), mut gateways) = tokio::try_join!(
         Box::pin(observe_profiles(context, document, uid)),
         list_gateways(&context.palette),
-        list_backup_locations(&context.palette, document),
     )?;
+    // The schedules have just read this list, so the response is cached.
+    let locations = list_backup_locations(&context.palette, document).await?;
     add_planned_gateway(context, document, &mut gateways);
     if document.namespaces.is_some() {
         details.namespaces = Box::pin(fetch_namespaces(&context.palette, &stored)).await?;
