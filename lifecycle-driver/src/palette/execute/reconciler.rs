@@ -624,6 +624,8 @@ impl Reconciler for UpdateReconciler<'_> {
             // A change made during the repave needs its own approval.
             self.is_repave_handled = false;
             self.needs_replan = true;
+            // The approval is a write, whose changes may take a moment to appear.
+            self.rechecks = RecheckSchedule::new(&self.context.watch, status.at_ms);
         }
 
         let has_ended = matches!(
