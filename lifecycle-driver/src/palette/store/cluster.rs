@@ -69,7 +69,7 @@ pub(crate) struct StoredCluster {
     pub(crate) approved: Option<String>,
     /// The user's tags.
     pub(crate) labels: BTreeMap<String, String>,
-    /// The labels with [`SECRET_LABEL_PREFIX`] or [`STORED_FORM_LABEL_PREFIX`].
+    /// The labels in which the driver records secrets and stored forms.
     pub(crate) record_labels: BTreeMap<String, String>,
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
