@@ -19,7 +19,7 @@ const API_KEY = 'consumer-key:token-key:token-secret';
 /** The methods that configure a client, and the one that borrowing.test.mjs covers. */
 const NOT_CALLS = ['close', 'project', 'tenant', 'withResponseLog', 'borrow'];
 /** The values of arguments whose type allows more than the client accepts. */
-const SAMPLES = { email: 'user@example.com', method: 'POST', path: join(process.env.SOURCE, 'NOTICE'), expiry: '2030-01-31T12:00:00Z' };
+const SAMPLES = { email: 'user@example.com', method: 'POST', path: 'package.json', expiry: '2030-01-31T12:00:00Z' };
 const CREDENTIALS = { endpoint: 'http://maas.example/MAAS', api_key: API_KEY };
 const PROFILES = { profiles: [{ uid: UID }] };
 /** The calls that need an option which is optional in their type. */

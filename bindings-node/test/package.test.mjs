@@ -27,8 +27,8 @@ test('each entry point has types for every way to resolve modules', () => {
   writeFileSync(join(folder, 'entries.ts'), `${lines.join('\n')}\nexport const client: entry1.Client | undefined = undefined;\n`);
   const modules = join(source, 'bindings-node/node_modules');
   for (const [module, resolution] of [['commonjs', 'node10'], ['node16', 'node16'], ['esnext', 'bundler']]) {
-    const flags = `--noEmit --strict --skipLibCheck --exactOptionalPropertyTypes --target es2022 --module ${module} --moduleResolution ${resolution} --types node --typeRoots ${join(modules, '@types')}`;
-    const { stdout } = spawnSync(process.execPath, [join(modules, 'typescript/bin/tsc'), ...flags.split(' '), 'entries.ts'], { cwd: folder, encoding: 'utf8' });
+    const flags = `--noEmit --strict --skipLibCheck --exactOptionalPropertyTypes --target es2022 --module ${module} --moduleResolution ${resolution} --types node`;
+    const { stdout } = spawnSync(process.execPath, [join(modules, 'typescript/bin/tsc'), ...flags.split(' '), '--typeRoots', join(modules, '@types'), 'entries.ts'], { cwd: folder, encoding: 'utf8' });
     assert.equal(stdout, '', resolution);
   }
 });

@@ -45,6 +45,11 @@ def test_ctrl_c_ends_it():
         assert simulation.wait(timeout=20) == 130
 
 
+def ansible_environment(folder):
+    """Keeps Ansible's modules out of the account's home folder, and out of the clone, whose path may have a space."""
+    return os.environ | {"ANSIBLE_PYTHON_INTERPRETER": os.path.realpath(sys.executable), "ANSIBLE_REMOTE_TMP": str(folder / "remote")}
+
+
 def test_ansible_reads_the_inventory(tmp_path):
     script = tmp_path / "machines.sh"
     script.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m palette_maas inventory "$@"\n')
@@ -60,7 +65,7 @@ def test_ansible_reads_the_inventory(tmp_path):
         assert inventory["_meta"]["hostvars"]["static-deployed"]["ansible_host"] == "10.10.0.57"
         pinged = subprocess.run(
             [ansible, "all", "-i", script, "-m", "ping", "-c", "local"],
-            env=os.environ | {"ANSIBLE_PYTHON_INTERPRETER": sys.executable},
+            env=ansible_environment(tmp_path),
             capture_output=True,
             text=True,
             timeout=120,
@@ -108,7 +113,7 @@ def test_the_playbook_reports_changed_when_something_changes(tmp_path):
         file.chmod(0o600 if name.endswith(".yaml") else 0o700)
 
     with testbed.start(virtual_time=True, healthy=True) as servers, testbed.environment(servers):
-        environment = os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "ANSIBLE_PYTHON_INTERPRETER": sys.executable}
+        environment = ansible_environment(tmp_path) | {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
         options = {"cwd": tmp_path, "env": environment, "capture_output": True, "text": True, "timeout": 120}
         assert run("init", "cluster", "lab", cwd=tmp_path).returncode == 0
         playbook = [f"{os.path.dirname(sys.executable)}/ansible-playbook", "-i", "inventory", "site.yaml"]

@@ -30,7 +30,9 @@ RENAMED = re.compile(r"ResourcePools\.(update|delete)$")
 def api(tmp_path_factory: pytest.TempPathFactory) -> Path:
     folder = tmp_path_factory.mktemp("release")
     with tarfile.open(RELEASE / "api.tar.gz") as archive:
-        archive.extractall(folder, filter="data")
+        # Python 3.11.2, as in Debian 12, has no filters.
+        archive.extraction_filter = getattr(tarfile, "data_filter", None)
+        archive.extractall(folder)
     return folder
 
 
