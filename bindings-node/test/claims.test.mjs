@@ -65,7 +65,7 @@ function* walk(api, type, path = [api], findOwner = (client) => client) {
     const signature = typeOf(member).getCallSignatures().at(-1);
     const result = signature?.getReturnType() ?? typeOf(member);
     const parameters = signature?.parameters.filter((it) => !['call', 'wait'].includes(it.name)) ?? [];
-    const values = parameters.map((it) => sample(api, it.name, typeOf(it)));
+    const values = parameters.map((it) => (member.name === 'call' && it.name === 'path' ? '/v1/example' : sample(api, it.name, typeOf(it))));
     const name = [...path, member.name].join('.');
 
     if (isResource(result)) {

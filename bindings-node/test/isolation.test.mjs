@@ -25,17 +25,24 @@ async function simulate(context) {
   return servers;
 }
 
-for (const [backEnd, driver] of Object.entries(createDrivers(production))) {
-  test(`every method of the ${backEnd} driver reads or is refused`, async (context) => {
-    await simulate(context);
-    for (const [method, call] of listCalls(backEnd, driver)) {
-      await clearHistory();
-      const message = await call().then(() => '', (error) => error.message);
-      const isRefused = /refusing to write.*fromEnv/s.test(message) && (await production.history()).length === 0;
-      assert.equal(isRefused, !new RegExp(table.reads).test(toSnakeCase(method)), `${method}: ${message}`);
-    }
-    assert.deepEqual(await production.leftovers(), []);
-  });
+// Writes come first, because a request of a failed read can arrive after the history has been cleared.
+const drivers = Object.entries(createDrivers(production));
+for (const isWrite of [true, false]) {
+  for (const [backEnd, driver] of drivers) {
+    test(`every ${isWrite ? 'write' : 'read'} of the ${backEnd} driver is ${isWrite ? 'refused' : 'allowed'}`, async (context) => {
+      await simulate(context);
+      const calls = [...listCalls(backEnd, driver)].filter(([method]) => new RegExp(table.reads).test(toSnakeCase(method)) !== isWrite);
+      assert.notEqual(calls.length, 0);
+
+      for (const [method, call] of calls) {
+        await clearHistory();
+        const message = await call().then(() => '', (error) => error.message);
+        assert.equal(/refusing to write.*fromEnv/s.test(message), isWrite, `${method}: ${message}`);
+        if (isWrite) assert.deepEqual(await production.history(), [], method);
+      }
+      assert.deepEqual(await production.leftovers(), []);
+    });
+  }
 }
 
 test('clients, their collections and their handles follow the simulator', async (context) => {
