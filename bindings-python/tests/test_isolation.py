@@ -62,7 +62,8 @@ async def test_every_driver_method_reads_or_is_refused(production, back_end, is_
     calls = list_calls(back_end, create_driver(back_end, production, is_async))
     refused = set()
     with simulator():
-        for method, call in calls.items():
+        # Writes come first, because a request of a failed read can arrive after the history has been cleared.
+        for method, call in sorted(calls.items(), key=lambda item: bool(re.match(TABLE["reads"], item[0]))):
             clear_history(production)
             try:
                 await finish(call())
