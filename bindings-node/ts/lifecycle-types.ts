@@ -744,7 +744,7 @@ export interface ControlPlaneDocument {
   drain_deadline_s?: number;
   /**
    * How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
-   * `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+   * `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
    * `none`.
    */
   erase?: Erase;
@@ -1806,7 +1806,7 @@ export interface MachinePool {
    */
   same_machine?: boolean;
   /**
-   * Number of machines in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and you
+   * Number of machines in the pool. If `min_size` and `max_size` are set, a new `size` still applies. You can also
    * resize the pool with `palette-maas pools scale`.
    */
   size: number;
@@ -3748,7 +3748,7 @@ export interface WorkerPoolDocument {
   drain_deadline_s?: number;
   /**
    * How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
-   * `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+   * `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
    * `none`.
    */
   erase?: Erase;

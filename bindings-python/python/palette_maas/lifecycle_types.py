@@ -960,7 +960,7 @@ class ControlPlaneDocument(Data):
     """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
     erase: Erase = 'none'
     """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
-    `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
     `none`.
     """
     in_memory: bool = False
@@ -2182,7 +2182,7 @@ class MachinePool(Data):
     requires `rolling_update: contract_first` and a MAAS admin API key. Default: `false`.
     """
     size: int
-    """Number of machines in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and you
+    """Number of machines in the pool. If `min_size` and `max_size` are set, a new `size` still applies. You can also
     resize the pool with `palette-maas pools scale`.
     """
     tests: list[str] = default([])
@@ -4150,7 +4150,7 @@ class WorkerPoolDocument(Data):
     """Time allowed for draining a node, in seconds. Palette ignores this field. Default: 900."""
     erase: Erase = 'none'
     """How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
-    `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
     `none`.
     """
     in_memory: bool = False

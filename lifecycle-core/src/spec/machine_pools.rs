@@ -68,7 +68,7 @@ pub struct MachinePool {
     /// Name of the pool: 1 to 63 lowercase letters, digits and dashes. The name must be unique in the document.
     #[cfg_attr(feature = "schema", schemars(regex(pattern = "^[a-z0-9-]{1,63}$")))]
     pub name: String,
-    /// Number of machines in the pool. If `min_size` and `max_size` are set, `size` is only the initial number, and you
+    /// Number of machines in the pool. If `min_size` and `max_size` are set, a new `size` still applies. You can also
     /// resize the pool with `palette-maas pools scale`.
     pub size: u32,
     /// Minimum size to which `palette-maas pools scale` can scale the pool. If you set this field, also set `max_size`.

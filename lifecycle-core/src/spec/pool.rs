@@ -174,7 +174,7 @@ pub struct ControlPlaneDocument {
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
     /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
-    /// `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    /// `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
     /// `none`.
     #[or_default]
     pub erase: Erase,
@@ -275,7 +275,7 @@ pub struct WorkerPoolDocument {
     #[or_default]
     pub on_drain_deadline: OnDrainDeadline,
     /// How to erase the disks when a machine is released: `none`, `quick` or `secure`. This field applies only with
-    /// `managed_by: engine`. With Palette and Cluster API, the MAAS settings decide whether disks are erased. Default:
+    /// `managed_by: engine`. With Palette and Cluster API, MAAS and the Cluster API provider control erasure. Default:
     /// `none`.
     #[or_default]
     pub erase: Erase,

@@ -111,7 +111,7 @@ const PALETTE: SupportTable = &[
     ),
     (
         "POOL/erase",
-        Other("Ignored. The MAAS settings decide whether released machines are erased."),
+        Other("Ignored. MAAS and the Cluster API provider decide whether disks are erased."),
     ),
     (
         "POOL/max_unhealthy",
@@ -210,7 +210,7 @@ const CLUSTER_API: SupportTable = &[
     ),
     (
         "POOL/erase",
-        Other("Ignored. The MAAS settings decide whether released machines are erased."),
+        Other("Ignored. MAAS and the Cluster API provider decide whether disks are erased."),
     ),
     ("/network/routable_pods", VALIDATION_ONLY),
     (
