@@ -3,8 +3,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use lifecycle_core::spec::ProfileDocument;
 use lifecycle_driver::{ApplyOptions, WatchOptions};
 use sdk_transport::ErrorKind;
+use serde_json::json;
+use testbed::palette::Trouble;
 
 use crate::support::fake_management_cluster::FakeManagementCluster;
 use crate::support::sample_documents::edge_cluster;
@@ -140,4 +143,73 @@ async fn wait_for_an_approval_in_palette_does_not_plan_at_each_poll() {
         load.duration >= 60 * MINUTE && load.requests < 1000,
         "{load:?}"
     );
+}
+
+/// Returns the times of the plans since the last measurement began. Only a plan reads the images.
+fn plan_times_ms(lab: &Lab) -> Vec<i64> {
+    let requests = lab.testbed.history().requests().into_iter();
+    let plans = requests.filter(|request| request.path.contains("/boot-resources"));
+    let mut times: Vec<_> = plans.map(|request| request.sim_ms).collect();
+    times.dedup();
+    times
+}
+
+fn assert_most_polls_do_not_plan(lab: &Lab) {
+    let mut polls = lab.testbed.history().requests();
+    polls.dedup_by_key(|request| request.sim_ms);
+    let (plans, polls) = (plan_times_ms(lab).len(), polls.len());
+    assert!(
+        (1..=polls / 3).contains(&plans),
+        "{plans} plans in {polls} polls"
+    );
+}
+
+#[tokio::test]
+async fn rollout_that_makes_progress_is_planned_every_twenty_minutes() {
+    let lab = Lab::start(WatchOptions::new()).await;
+    lab.apply(&example()).await;
+    lab.apply(&upgraded_example()).await;
+
+    let times = plan_times_ms(&lab);
+    let gaps = times.windows(2).map(|pair| pair[1].abs_diff(pair[0]));
+    let longest_gap = Duration::from_millis(gaps.max().unwrap());
+    assert!(longest_gap <= 20 * MINUTE, "{longest_gap:?}");
+}
+
+#[tokio::test]
+async fn wait_for_an_earlier_stage_does_not_plan_at_each_poll() {
+    let lab = Lab::start(WatchOptions::new()).await;
+    for mut document in [example(), upgraded_example()] {
+        document.workers[0].size = 1;
+        let mut second = document.workers[0].clone();
+        second.name = "second".to_owned();
+        document.workers.push(second);
+        document.update_order = vec!["workers".to_owned(), "second".to_owned()];
+        lab.apply(&document).await;
+    }
+
+    assert_most_polls_do_not_plan(&lab);
+}
+
+#[tokio::test]
+async fn wait_for_an_add_on_does_not_plan_at_each_poll() {
+    let lab = Lab::start(WatchOptions::new()).await;
+    let packs = json!([{"name": "nginx", "version": "1.12.3"}]);
+    let profile = json!({"name": "web", "version": "1.0.0", "type": "add-on", "packs": packs});
+    let profile: ProfileDocument = serde_json::from_value(profile).unwrap();
+    lab.driver
+        .apply(&profile, &ApplyOptions::new())
+        .await
+        .unwrap();
+    let mut document = example();
+    lab.apply(&document).await;
+
+    let palette = lab.testbed.palette();
+    let uid = palette.clusters().pop().unwrap().uid;
+    palette.inject(&uid, Trouble::SlowPacks, 3600);
+    document.addon_profiles = serde_json::from_value(json!([{"name": "web"}])).unwrap();
+    let load = lab.apply(&document).await;
+
+    assert!(load.duration >= 4 * MINUTE, "{load:?}");
+    assert_most_polls_do_not_plan(&lab);
 }
