@@ -1,6 +1,7 @@
 //! Builds, changes and removes a whole site in code: a gateway, a cloud account, a cluster profile and clusters.
 //!
 //! The example starts its own simulator, because it needs Palette to offer an upgrade and to fail a deletion.
+//! In your own project, it needs `serde_json`, `tempfile` and the `testbed` feature.
 
 use std::time::Duration;
 
