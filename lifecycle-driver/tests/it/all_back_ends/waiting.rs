@@ -3,8 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use lifecycle_core::spec::ProfileDocument;
-use lifecycle_driver::{ApplyOptions, WatchOptions};
+use lifecycle_driver::{ApplyOptions, ProfileFile, WatchOptions};
 use sdk_transport::ErrorKind;
 use serde_json::json;
 use testbed::palette::Trouble;
@@ -196,11 +195,8 @@ async fn wait_for_an_add_on_does_not_plan_at_each_poll() {
     let lab = Lab::start(WatchOptions::new()).await;
     let packs = json!([{"name": "nginx", "version": "1.12.3"}]);
     let profile = json!({"name": "web", "version": "1.0.0", "type": "add-on", "packs": packs});
-    let profile: ProfileDocument = serde_json::from_value(profile).unwrap();
-    lab.driver
-        .apply(&profile, &ApplyOptions::new())
-        .await
-        .unwrap();
+    let profile = ProfileFile::parse(&profile.to_string(), "web.json").unwrap();
+    lab.driver.apply_profile(&profile).await.unwrap();
     let mut document = example();
     lab.apply(&document).await;
 
