@@ -77,8 +77,6 @@ node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
 	bash bindings-node/test.sh
 
 bench: ## Run the benchmarks and compare the results with their targets.
-	cargo bench --locked -p lifecycle-core --bench engine --bench plans --bench search
-	cargo bench --locked -p lifecycle-driver --bench cluster_waits --bench pools --bench region_load --bench sets
 	bash tools/bench.sh
 
 # If only some of the variables are set, the program runs and reports which are missing.
