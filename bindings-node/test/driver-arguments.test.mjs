@@ -38,16 +38,20 @@ async function isAccepted(call) {
   return hasSucceeded || (await servers.history()).length > 0;
 }
 
-for (const [backEnd, driver] of Object.entries(createDrivers(servers))) {
-  test(`every method of the ${backEnd} driver accepts only the listed arguments`, async () => {
-    const wrong = [];
-    for (const [method, kinds] of listMethods(backEnd, driver)) {
-      for (const [kind, argument] of candidates) {
-        const isEndless = ['reconcile', 'watch'].includes(method);
-        const accepted = await isAccepted(() => driver[method](argument, isEndless ? { signal: AbortSignal.timeout(3000) } : secondArguments[method]));
-        if (accepted !== kinds.includes(kind)) wrong.push(`${method}(${kind})`);
+// Refusals come first, because a request of an accepted call can arrive after the history has been cleared.
+for (const isListed of [false, true]) {
+  for (const [backEnd, driver] of Object.entries(createDrivers(servers))) {
+    test(`every method of the ${backEnd} driver ${isListed ? 'accepts the listed' : 'refuses all other'} arguments`, async () => {
+      const wrong = [];
+      for (const [method, kinds] of listMethods(backEnd, driver)) {
+        for (const [kind, argument] of candidates) {
+          if (kinds.includes(kind) !== isListed) continue;
+          const isEndless = ['reconcile', 'watch'].includes(method);
+          const accepted = await isAccepted(() => driver[method](argument, isEndless ? { signal: AbortSignal.timeout(3000) } : secondArguments[method]));
+          if (accepted !== isListed) wrong.push(`${method}(${kind})`);
+        }
       }
-    }
-    assert.deepEqual(wrong, []);
-  });
+      assert.deepEqual(wrong, []);
+    });
+  }
 }

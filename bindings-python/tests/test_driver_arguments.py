@@ -53,11 +53,14 @@ def test_every_method_accepts_only_the_listed_arguments(back_end, bed, driver):
     for verb in ("GET", "POST"):
         bed.inject_fault(method=verb, path="*", kind="status", status=401)
 
+    # Refusals come first, because a request of an accepted call can arrive after the history has been cleared.
     wrong = [
         f"{method}({kind}: {type(argument).__name__})"
+        for is_listed in (False, True)
         for method, kinds in list_methods(back_end, tested).items()
         for kind, argument in arguments
-        if is_accepted(bed, getattr(tested, method), argument, **FURTHER_ARGUMENTS.get(method, {})) != (kind in kinds)
+        if (kind in kinds) == is_listed
+        and is_accepted(bed, getattr(tested, method), argument, **FURTHER_ARGUMENTS.get(method, {})) != is_listed
     ]
     assert wrong == []
 

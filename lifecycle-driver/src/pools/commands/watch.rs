@@ -108,6 +108,8 @@ pub(crate) async fn run_continuously(
     repairs: Repairs,
     report: &Reporter,
 ) -> Result<(), Error> {
+    let loaded = source.load()?;
+
     // The loop retries every other error.
     if let Err(error) = ctx.require_pools_support().await
         && error.kind() == sdk_transport::ErrorKind::ServerTooOld
@@ -119,7 +121,7 @@ pub(crate) async fn run_continuously(
         ctx: ctx.for_command(),
         source,
         purpose,
-        loaded: source.load()?,
+        loaded,
         state: ReconcileState::with_repairs(repairs),
         reported: BTreeSet::new(),
         desired: None,
