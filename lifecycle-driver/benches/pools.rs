@@ -86,8 +86,12 @@ async fn measure(pools: usize) {
     for (number, place) in places.take(pools).enumerate() {
         writeln!(text, "  - {{name: p{number}, size: {SIZE}, image: ubuntu/jammy, machines: {{resource_pool: {place}}}}}").unwrap();
     }
-    let driver =
-        PoolDriver::new(client).watch(WatchOptions::new().interval(Duration::from_secs(300)));
+
+    // The clock also runs while this process computes, so a slow host would reach the default timeout.
+    let options = WatchOptions::new()
+        .interval(Duration::from_secs(300))
+        .timeout(Duration::from_secs(7 * 24 * 3600));
+    let driver = PoolDriver::new(client).watch(options);
     let file = PoolsFile::parse(&text, "pools.yaml").unwrap();
     for phase in ["creation", "unchanged document"] {
         let before = count_requests(&testbed);
