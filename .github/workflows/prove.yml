@@ -97,3 +97,8 @@ jobs:
           cargo semver-checks --baseline-rev 57d45a7a --release-type minor
           --package cluster-api --package lifecycle-core --package lifecycle-driver
           --package maas-client --package palette-client --package sdk-transport
+      # This commit has gateway upgrades with a plan. `make test` checks its record in tests/fixtures/api-a4b558b9.
+      - run: >
+          cargo semver-checks --baseline-rev a4b558b9 --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

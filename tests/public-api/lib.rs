@@ -48,3 +48,11 @@ mod api_57d45a7a;
 #[rustfmt::skip]
 #[path = "../fixtures/api-57d45a7a/literals/mod.rs"]
 mod api_57d45a7a_literals;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-a4b558b9/rust/mod.rs"]
+mod api_a4b558b9;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-a4b558b9/literals/mod.rs"]
+mod api_a4b558b9_literals;

@@ -10,7 +10,9 @@ pub(crate) mod prelude {
     pub(crate) use std::hash::Hash;
     pub(crate) use std::time::Duration;
 
-    pub(crate) use palette_maas::{cluster_api, driver, lifecycle, maas, palette, pools, testbed};
+    pub(crate) use palette_maas::{
+        cluster_api, driver, lifecycle, maas, palette, pools, testbed, transport,
+    };
     pub(crate) use serde::de::DeserializeOwned;
     pub(crate) use serde::{Deserialize, Serialize};
 }
