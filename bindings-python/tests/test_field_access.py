@@ -10,7 +10,7 @@ from fastapi.testclient import TestClient
 from palette_maas import Error, lifecycle_types, maas, palette, testbed
 from palette_maas._data import Data, _hints
 from palette_maas._model import Model
-from palette_maas.driver import DocumentSet, Driver
+from palette_maas.driver import ClusterDocument, DocumentSet, Driver
 from palette_maas.pools import PoolDriver
 
 VERDICT_FIELDS = {"ok", "allowed", "enough", "deployable"}
@@ -89,3 +89,9 @@ def test_fastapi_route_returns_a_paginated_list(bed, response_model):
 
     for path in ("/blocking", "/async"):
         assert [gateway["metadata"]["name"] for gateway in TestClient(app).get(path).json()] == ["maas-gateway"]
+
+
+def test_change_to_a_default_from_get_stays_in_the_document():
+    document = ClusterDocument(name="lab")
+    document.get("tags").append("team:shop")
+    assert dict(document)["tags"] == ["team:shop"]

@@ -91,8 +91,10 @@ class Data(dict[str, Any]):
                 return self[key]
             if default is not None:
                 return default
-            own = self._defaults.get(key, self._defaults.get(f"{key}_"))
-            return shaped(_hints(type(self)).get(key, Any), copy.deepcopy(own))
+            try:
+                return self[key]
+            except KeyError:
+                return None
 
         def __setattr__(self, name: str, value: Any) -> None:
             if name.startswith("_"):
