@@ -3,6 +3,7 @@
 //! The text is scanned and not parsed, because it can be a template, a script or a fragment.
 
 use sdk_transport::redact::{TEXT_MASK, names_secret};
+use sdk_transport::text::secret_names::{is_example, is_reference};
 
 const QUOTES: [char; 2] = ['"', '\''];
 /// A shorter value of a field named `key` is a label's key, as in a toleration.
@@ -14,9 +15,38 @@ pub(super) fn is_credential(name: &str, value: &str) -> bool {
     let is_public = value.starts_with("ssh-") || value.starts_with("ecdsa-");
     let is_placeholder = ["true", "false", "null", "~", "[]"].contains(&value)
         || value.starts_with('{')
+        || value.starts_with("-$(<")
         || value.chars().all(|character| character == '*');
 
-    !is_placeholder && !is_label_key && !is_public && names_secret(name)
+    !is_placeholder
+        && !is_label_key
+        && !is_public
+        && names_secret(name)
+        && !is_reference(name, value)
+        && !is_variable(value)
+        && !is_file_path(value)
+}
+
+/// Matches `${NAME}` and `$(NAME)`. A default value could be a credential, unless it is another expansion.
+fn is_variable(value: &str) -> bool {
+    let Some(inner) = value.strip_prefix("${").or(value.strip_prefix("$(")) else {
+        return false;
+    };
+    let rest = inner.trim_start_matches(|character: char| {
+        character.is_ascii_alphanumeric() || character == '_'
+    });
+    ["}", ")"].contains(&rest) || rest.starts_with(":-$(<")
+}
+
+fn is_file_path(value: &str) -> bool {
+    value.starts_with('/')
+        && [".json", ".key", ".pem"]
+            .iter()
+            .any(|extension| value.ends_with(extension))
+}
+
+fn is_comment(line: &str) -> bool {
+    line.trim_start().starts_with('#')
 }
 
 fn starts_block(value: &str) -> bool {
@@ -24,7 +54,9 @@ fn starts_block(value: &str) -> bool {
 }
 
 pub(super) fn mask_credentials(text: &str) -> String {
-    let has_secret_object = text.contains("kind: Secret");
+    let has_secret_object = text
+        .lines()
+        .any(|line| !is_comment(line) && line.contains("kind: Secret"));
     let mut masked = String::with_capacity(text.len());
     // Lines that are indented further than this are secret.
     let mut secret_block = None;
@@ -43,12 +75,13 @@ pub(super) fn mask_credentials(text: &str) -> String {
         }
 
         let entry = line.trim_start_matches([' ', '-']);
-        let opens_block = entry.split_once(':').is_some_and(|(name, value)| {
-            let name = name.trim_matches(QUOTES);
-            let value = value.trim();
-            (starts_block(value) && is_credential(name, value))
-                || (has_secret_object && ["data", "stringData"].contains(&name))
-        });
+        let opens_block = !is_comment(line)
+            && entry.split_once(':').is_some_and(|(name, value)| {
+                let name = name.trim_matches(QUOTES);
+                let value = value.trim();
+                (starts_block(value) && is_credential(name, value))
+                    || (has_secret_object && ["data", "stringData"].contains(&name))
+            });
         secret_block = opens_block.then(|| line.len() - entry.len());
 
         match line.split_once('{').filter(|_| opens_block) {
@@ -81,7 +114,11 @@ fn mask_line<'a>(line: &'a str, last_name: &mut &'a str, masked: &mut String) {
         masked.push_str(&rest[..rest.len() - start.len()]);
         rest = start;
 
-        let name = if name == "value" { *last_name } else { name };
+        let name = if name == "value" && !before.ends_with('$') {
+            *last_name
+        } else {
+            name
+        };
         if is_prose
             || (name != "name" && !names_secret(name))
             || (quote.is_none() && start.starts_with('#'))
@@ -90,9 +127,11 @@ fn mask_line<'a>(line: &'a str, last_name: &mut &'a str, masked: &mut String) {
         }
 
         let value = value_at(start, quote, is_flow);
+        let is_documentation =
+            is_comment(line) && (["|", "|-"].contains(&value) || is_example(value));
         if name == "name" {
             *last_name = value;
-        } else if is_credential(name, value) {
+        } else if is_credential(name, value) && !is_documentation {
             masked.push_str(TEXT_MASK);
             rest = &start[value.len()..];
         }
@@ -116,6 +155,47 @@ fn value_at(text: &str, quote: Option<char>, is_flow: bool) -> &str {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn names_of_secrets_and_examples_stay_visible() {
+        for text in [
+            "existingSecret: web-admin",
+            "imagePullSecret: regcred",
+            "labelKey: example.com/team",
+            "tlsSecret: \"shop.example-tls\"",
+            "extraEnvVarsSecret: shop-env",
+            "existingSecretAdminPasswordKey: ADMIN_PASSWORD",
+            "{userKey: db-user, passwordKey: db-password}",
+            "password: ${DB_PASSWORD}",
+            "--token=$(TOKEN)",
+            r#"DB_PASSWORD="${DB_PASSWORD:-$(< "$FILE")}" backup"#,
+            "name: db-secret\n{{ range $name, $value := .Data }}",
+            "APP_CREDENTIALS: /etc/app/account.json",
+            "# password: your-password\n# token: <API token>\n# privateKey: |\n  port: 1\n",
+            "# kind: Secret\ndata:\n  size: 8Gi\n",
+        ] {
+            assert_eq!(mask_credentials(text), text);
+        }
+    }
+
+    #[test]
+    fn credentials_that_resemble_a_name_or_an_example_are_masked() {
+        for text in [
+            "clientSecret: web-admin",
+            "secretKey: tulip",
+            "existingPassword: tulip",
+            "userKey: uQ7rzpo4DXghDmr9",
+            "imagePullSecret: eyJhdXRocyI6e319==",
+            "tlsSecret: |\n  tulip",
+            "password: your-password",
+            "password: ${DB_PASSWORD:-tulip}",
+            "password: $tulip",
+            "# password: tulip",
+            "# password: secret2024",
+        ] {
+            assert!(mask_credentials(text).contains(TEXT_MASK), "{text}");
+        }
+    }
 
     #[test]
     fn only_the_credentials_of_a_text_are_masked() {

@@ -63,6 +63,80 @@ pub fn names_credential(name: &str) -> bool {
     CREDENTIAL_WORDS.iter().any(ends_with) && !HARMLESS_PARTS.iter().any(ends_with)
 }
 
+/// Whether a field only names a Kubernetes Secret, an entry or a label, as in `existingSecret: web-admin`.
+///
+/// Charts use `secretKey` and `registrySecret` both for names and for credentials, so these do not count.
+#[must_use]
+pub fn is_reference(name: &str, value: &str) -> bool {
+    const KINDS_OF_SECRET: [&str; 11] = [
+        "cert",
+        "certificate",
+        "config",
+        "credential",
+        "env",
+        "envvar",
+        "privatekey",
+        "pull",
+        "script",
+        "ssl",
+        "tls",
+    ];
+    const KINDS_OF_KEY: [&str; 10] = [
+        "annotation",
+        "category",
+        "configmap",
+        "label",
+        "password",
+        "passwordsecret",
+        "selector",
+        "taint",
+        "user",
+        "username",
+    ];
+
+    let letters = name.chars().filter(char::is_ascii_alphabetic);
+    let name = letters.collect::<String>().to_ascii_lowercase();
+    let refers_to = |noun: &str, kinds: &[&str]| {
+        name.strip_suffix(noun).is_some_and(|start| {
+            let singular = start.strip_suffix('s').unwrap_or(start);
+            kinds
+                .iter()
+                .any(|kind| start.ends_with(kind) || singular.ends_with(kind))
+        })
+    };
+    let is_existing_secret = name
+        .split_once("existing")
+        .is_some_and(|(_, rest)| rest.contains("secret"));
+
+    is_readable_name(value)
+        && (is_existing_secret
+            || refers_to("secret", &KINDS_OF_SECRET)
+            || refers_to("key", &KINDS_OF_KEY))
+}
+
+/// A generated credential is longer than a word, or mixes capitals, small letters and digits.
+fn is_readable_name(value: &str) -> bool {
+    value.split(['-', '_', '.', '/']).all(|word| {
+        let has = |class: fn(&u8) -> bool| word.as_bytes().iter().any(class);
+        let is_mixed = has(u8::is_ascii_uppercase) && has(u8::is_ascii_lowercase);
+        let is_generated =
+            word.len() >= 24 || (has(u8::is_ascii_digit) && (is_mixed || word.len() >= 12));
+        !is_generated && word.bytes().all(|byte| byte.is_ascii_alphanumeric())
+    })
+}
+
+/// Whether a value in a comment only illustrates a credential, as `my-password` and `xxx` do.
+#[must_use]
+pub fn is_example(value: &str) -> bool {
+    let lowercase = value.to_lowercase();
+    let describes_itself = ["key", "pass", "secret", "token", "xxx"]
+        .iter()
+        .any(|word| lowercase.contains(word));
+    describes_itself
+        && !value.contains(|character: char| character.is_ascii_digit())
+        && value.split([' ', '$', '<', '>']).all(is_readable_name)
+}
+
 /// Classifies a name for the digests of profile documents, at most as [`Secrecy::Possible`].
 ///
 /// These words are a stored format: with other ones, an unchanged profile would count as edited.
