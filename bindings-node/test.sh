@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # node:test, vitest, jest, the examples and strict TypeScript, against the package as npm installs it.
+# With --install, only installs the package.
 # Needs Node >= 20.17 with npm, and a Rust toolchain. Everything is kept in target/node and node_modules/.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -28,6 +29,7 @@ rm -rf "$modules/palette-maas" "$modules/@palette-maas" "$consumer"/{test,exampl
 mkdir -p "$modules/palette-maas" "$modules/@palette-maas" "$consumer/examples"
 cp -r dist schemas package.json README.md "$modules/palette-maas/"
 cp -r native/* "$modules/@palette-maas/"
+[ "${1:-}" = --install ] && exit
 cp -r test "$consumer/test"
 cp ../examples/node/*.mjs "$consumer/examples/"
 cp ../examples/cluster.yaml "$consumer/"

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # pytest, the examples and, where their sources have changed, the type checkers: mypy, stubtest and (where there is Node) pyright.
-# With --hosts, runs only the tests under Gunicorn, Celery and pytest-xdist.
+# With --hosts, runs only the tests under Gunicorn, Celery and pytest-xdist. With --install, only installs the package.
 # Needs Python 3.10 or newer with venv, and Rust. Everything is kept in target/python.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -35,6 +35,8 @@ mkdir installed
 cp -r "$root/bindings-python/python/palette_maas" installed/
 ln -s "$native" installed/palette_maas/_native.abi3.so
 
+[ "${1:-}" = --install ] && exit
+
 tests=tests
 if [ "${1:-}" = --hosts ]; then
     tests=host_tests
@@ -48,11 +50,11 @@ for example in "$root"/examples/python/*.py; do
     venv/bin/python "$example"
 done
 
-typed=("$root"/bindings-python/{test.sh,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python")
+typed=("$root"/bindings-python/{test.sh,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python" "$root/tests/compatibility/run.py")
 sources=$(find "${typed[@]}" -type f ! -name '*.pyc' -exec cksum {} + | sort)
 is_done types.done <<<"$sources" && exit
 checked=("$root/bindings-python/type_tests" "$root/examples/python")
-venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root/bindings-python/bench_waits.py"
+venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root/bindings-python/bench_waits.py" "$root/tests/compatibility/run.py"
 venv/bin/python -m mypy --cache-dir mypy --strict "$root/bindings-python/python/palette_maas"
 venv/bin/python -m mypy.stubtest palette_maas._native
 if command -v node >/dev/null; then
