@@ -28,7 +28,8 @@ python() {
 
 node() {
     npm init --yes >/dev/null
-    npm install --no-audit --no-fund --loglevel=error "git+file://$CLONE"
+    npm pack --loglevel=error "$CLONE"
+    npm install --no-audit --no-fund --loglevel=error ./palette-maas-*.tgz
     npx --no-install palette-maas --version
     example js bindings-node/README.md >program.mjs
     command node program.mjs
