@@ -31,6 +31,8 @@ struct Options {
     maas_endpoint: Option<String>,
     maas_api_key: Option<String>,
     bootstrap_kubeconfig: Option<String>,
+    #[serde(default)]
+    without_maas: bool,
     interval_ms: Option<u64>,
     timeout_ms: Option<u64>,
 }
@@ -45,8 +47,10 @@ impl Options {
         watch
     }
 
-    fn build_driver(self, maas: maas_client::Client, palette: palette_client::Client) -> Driver {
-        let mut driver = Driver::new(maas, palette).watch(self.watch_options());
+    fn configure(self, driver: Driver) -> Driver {
+        let mut driver = driver
+            .watch(self.watch_options())
+            .without_maas(self.without_maas);
         if let Some(path) = self.bootstrap_kubeconfig {
             driver = driver.bootstrap_kubeconfig(path);
         }
@@ -73,8 +77,7 @@ impl NativeDriver {
         Self::default()
     }
 
-    /// Sets the driver's MAAS and Palette clients, or only the MAAS client for machine pools. Returns an empty JSON
-    /// envelope.
+    /// Sets the driver's clients. Without a Palette client, it manages machine pools. Returns an empty JSON envelope.
     #[napi]
     #[allow(
         clippy::needless_pass_by_value,
@@ -82,19 +85,26 @@ impl NativeDriver {
     )]
     pub fn open(
         &self,
-        maas: &NativeClient,
+        maas: Option<&NativeClient>,
         palette: Option<&NativeClient>,
         options: String,
     ) -> String {
         let opened = || {
             let options = parse_json::<Options>(&options)?;
             let palette = palette.map(NativeClient::require_open_client).transpose()?;
-            match (maas.require_open_client()?, palette) {
-                (Client::Maas(maas), Some(Client::Palette(palette))) => {
-                    let driver = options.build_driver(maas, palette);
+            match (
+                maas.map(NativeClient::require_open_client).transpose()?,
+                palette,
+            ) {
+                (Some(Client::Maas(maas)), Some(Client::Palette(palette))) => {
+                    let driver = options.configure(Driver::new(maas, palette));
                     Ok(AnyDriver::Clusters(Box::new(driver)))
                 }
-                (Client::Maas(maas), None) => {
+                (None, Some(Client::Palette(palette))) => {
+                    let driver = options.configure(Driver::from_palette(palette));
+                    Ok(AnyDriver::Clusters(Box::new(driver)))
+                }
+                (Some(Client::Maas(maas)), None) => {
                     let driver = PoolDriver::new(maas).watch(options.watch_options());
                     Ok(AnyDriver::Pools(Box::new(driver)))
                 }

@@ -16,7 +16,7 @@ import type {
 } from './lifecycle-types.js';
 import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, ProfilePreview, SetCheck, SetOutcome, SetPreview } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
-import { environment, NativeDriver } from './native.js';
+import { environment, lifecycle, NativeDriver } from './native.js';
 import {
   APPLY_LIMITS, type ApplyOptions, APPROVALS, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions,
 } from './operation-options.js';
@@ -79,6 +79,11 @@ export interface DriverOptions {
    * `check()` and `preview()` test that cluster. Default: you apply the manifest.
    */
   bootstrapKubeconfig?: string | undefined;
+  /**
+   * Send MAAS no request, and add and remove nodes without the checks that need it. Palette may then release a machine
+   * that is in maintenance, or allocate one whose disks a machine pool keeps. Default: false.
+   */
+  withoutMaas?: boolean | undefined;
   /** Polling interval during an operation, in milliseconds on the MAAS client's clock. Default: 20,000, and 50,000 in a long wait. */
   intervalMs?: number | undefined;
   /**
@@ -115,6 +120,19 @@ export interface ClusterApiOptions {
   timeoutMs?: number | undefined;
 }
 
+function maasFromEnv(isSkipped?: boolean): MaasClient | null {
+  try {
+    const client = new MaasClient();
+    // A client reads its settings on first use.
+    void client._connection.native;
+    return client;
+  } catch (error) {
+    const variables = Object.fromEntries(Object.entries(process.env).filter(([name]) => name.startsWith('MAAS_')));
+    if (!isSkipped && open(lifecycle('is_maas_configured', [stringify({ variables })]))) throw error;
+    return null;
+  }
+}
+
 /** Passed to the constructor instead of a Palette client to select Cluster API. */
 class ManagementCluster {
   constructor(readonly places: object) {}
@@ -149,18 +167,22 @@ export interface ForceDeleteOptions extends OperationOptions {
 export class Driver {
   readonly #native = new NativeDriver();
 
-  /** Creates an instance whose servers and API keys come from the environment variables. */
+  /** Creates an instance whose servers and API keys come from the environment variables. Those of MAAS are optional. */
   static fromEnv(options?: DriverOptions): Driver {
-    return new Driver(new MaasClient(), new PaletteClient(), options);
+    return new Driver(maasFromEnv(options?.withoutMaas), new PaletteClient(), options);
   }
 
   /** Creates a driver whose MAAS and Palette clients are configured from environment variables. */
   constructor();
-  /** Creates a driver from a MAAS client and a Palette client that is scoped to the project to work in. */
-  constructor(maas: MaasClient, palette: PaletteClient, options?: DriverOptions);
+  /**
+   * Creates a driver from a MAAS client and a Palette client that is scoped to the project to work in.
+   *
+   * If `maas` is `null`, the driver uses only Palette, and adds or removes nodes only if `withoutMaas` is set.
+   */
+  constructor(maas: MaasClient | null, palette: PaletteClient, options?: DriverOptions);
   constructor(...given: unknown[]) {
-    const all = given.length > 0 ? given : [new MaasClient(), new PaletteClient()];
-    const [maas, palette] = all as [MaasClient, PaletteClient];
+    const all = given.length > 0 ? given : [maasFromEnv(), new PaletteClient()];
+    const [maas, palette] = all as [MaasClient | null, PaletteClient];
     const options = optionsOf(all[2] as DriverOptions | undefined);
     if ((palette as unknown) instanceof ManagementCluster) {
       if (!(maas instanceof MaasClient)) throw invalidInput('`maas` must be a MAAS client');
@@ -169,12 +191,12 @@ export class Driver {
       watchClients(this.#native, maas._connection);
       return;
     }
-    if (!(maas instanceof MaasClient) || !(palette instanceof PaletteClient)) {
+    if (!(maas === null || maas instanceof MaasClient) || !(palette instanceof PaletteClient)) {
       throw invalidInput('expected a MAAS client and a Palette client, in this order');
     }
     decided(options, 'maasApiKey', 'maasEndpoint');
-    open(this.#native.open(maas._connection.native, palette._connection.native, stringify(options)));
-    watchClients(this.#native, maas._connection, palette._connection);
+    open(this.#native.open(maas?._connection.native, palette._connection.native, stringify(options)));
+    watchClients(this.#native, ...(maas ? [maas._connection] : []), palette._connection);
   }
 
   /**

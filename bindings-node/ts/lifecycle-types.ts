@@ -1109,7 +1109,7 @@ export interface Eligibility {
 
 /** The endpoints that a saved plan is valid for. */
 export interface Endpoints {
-  /** The MAAS URL. */
+  /** The MAAS URL. Empty if the plan was made without MAAS. */
   maas: string;
   /** The UID of the `kube-system` namespace of the Cluster API management cluster. */
   management_cluster?: string | null;

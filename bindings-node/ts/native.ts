@@ -41,7 +41,7 @@ export interface NativeTestbed {
 
 /** @internal */
 export interface NativeDriver {
-  open(maas: NativeClient, palette: NativeClient | undefined, options: string): string;
+  open(maas: NativeClient | undefined, palette: NativeClient | undefined, options: string): string;
   openClusterApi(maas: NativeClient, management: string, options: string, environment: string): string;
   ask(name: string, environment: string, arguments_: string, options: string, handle: CallHandle, listener: () => void): Promise<string>;
 }

@@ -80,26 +80,35 @@ fn timeout_error(name: &str, timeout: Duration) -> Error {
 #[pymethods]
 impl Driver {
     #[new]
-    #[pyo3(signature = (maas, palette, awaited, watch, endpoint, key, bootstrap_kubeconfig = None))]
+    #[pyo3(signature = (maas, palette, awaited, watch, endpoint, key, bootstrap_kubeconfig = None, without_maas = false))]
+    #[expect(
+        clippy::too_many_arguments,
+        reason = "the arguments of the Python constructor"
+    )]
     fn new(
-        maas: &Client,
+        maas: Option<&Client>,
         palette: Option<&Client>,
         awaited: bool,
         watch: &Bound<'_, PyAny>,
         endpoint: Option<String>,
         key: Option<String>,
         bootstrap_kubeconfig: Option<std::path::PathBuf>,
+        without_maas: bool,
     ) -> PyResult<Self> {
         let watch: WatchOptions = from_python("", watch, Quoting::Plain)?;
 
-        let provenance = maas.provenance.and(
-            palette
-                .map(|palette| palette.provenance)
-                .unwrap_or_default(),
-        );
+        let [first, second] = [maas, palette]
+            .map(|client| client.map(|client| client.provenance).unwrap_or_default());
+        let provenance = first.and(second);
         let palette = palette.map(Client::api_client).transpose()?;
-        let (maas, palette) = match (maas.api_client()?, palette) {
-            (ApiClient::Maas(maas), None) => {
+        let driver = match (maas.map(Client::api_client).transpose()?, palette) {
+            (Some(ApiClient::Maas(maas)), Some(ApiClient::Palette(palette))) => {
+                lifecycle_driver::Driver::new(maas, palette)
+            }
+            (None, Some(ApiClient::Palette(palette))) => {
+                lifecycle_driver::Driver::from_palette(palette)
+            }
+            (Some(ApiClient::Maas(maas)), None) => {
                 let driver = AnyDriver::Pools(Box::new(PoolDriver::new(maas).watch(watch)));
                 return Ok(Self {
                     backend: driver,
@@ -107,20 +116,19 @@ impl Driver {
                     awaited,
                 });
             }
-            (maas, Some(palette)) => (maas, palette),
-            (ApiClient::Palette(_), None) => {
+            (_, None) => {
                 return Err(to_py_err(&Error::invalid_input(
                     "`PoolDriver` requires a MAAS client",
                 )));
             }
-        };
-        let (ApiClient::Maas(maas), ApiClient::Palette(palette)) = (maas, palette) else {
-            return Err(to_py_err(&Error::invalid_input(
-                "expected a MAAS client and a Palette client, in this order",
-            )));
+            (_, Some(_)) => {
+                return Err(to_py_err(&Error::invalid_input(
+                    "expected a MAAS client and a Palette client, in this order",
+                )));
+            }
         };
 
-        let driver = lifecycle_driver::Driver::new(maas, palette).watch(watch);
+        let driver = driver.watch(watch).without_maas(without_maas);
         let driver = match (endpoint, key) {
             (Some(endpoint), Some(key)) => driver.account_credentials(endpoint, key),
             (None, Some(key)) => driver.account_api_key(key),

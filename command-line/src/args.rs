@@ -63,6 +63,12 @@ pub(crate) struct GlobalArgs {
     /// Palette project, by name or UID [default: the login profile's project, or $PALETTE_PROJECT]
     #[arg(long, global = true, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     pub(crate) project: Option<String>,
+    /// Use only Palette, and add or remove nodes without the checks that need MAAS
+    #[arg(long, global = true)]
+    pub(crate) without_maas: bool,
+    /// Whether `--tenant` was given, which only the `palette` commands have.
+    #[arg(skip)]
+    pub(crate) in_tenant: bool,
     /// Maximum wait for one API response, such as 10m [default: 2m; 5m for a MAAS list; 30s for Kubernetes]
     #[arg(long, global = true, env = "PALETTE_MAAS_REQUEST_TIMEOUT", hide_env_values = true, value_name = "TIME", value_parser = parse_request_timeout)]
     pub(crate) request_timeout: Option<std::time::Duration>,
@@ -87,6 +93,8 @@ impl GlobalArgs {
         output_args.show_secrets |= overrides.show_secrets;
         self.profile = call.profile.clone().or(self.profile.take());
         self.project = call.project.clone().or(self.project.take());
+        self.without_maas |= call.without_maas;
+        self.in_tenant |= call.in_tenant;
         self.request_timeout = call.request_timeout.or(self.request_timeout);
     }
 }

@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::net::SocketAddr;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
-use lifecycle_driver::Problem;
+use lifecycle_driver::{MAAS_UNCHECKED, Problem};
 use sdk_transport::{Error, Report};
 use tokio::sync::watch;
 
@@ -46,6 +47,7 @@ pub(crate) struct Invocation {
     metrics: OnceLock<Arc<Metrics>>,
     /// The messages of the warnings that a plan has printed and that its run has not reported yet.
     printed_warnings: Mutex<BTreeSet<String>>,
+    has_listed_skipped_checks: AtomicBool,
 }
 
 impl Invocation {
@@ -70,6 +72,7 @@ impl Invocation {
             api_config: OnceLock::new(),
             metrics: OnceLock::new(),
             printed_warnings: Mutex::default(),
+            has_listed_skipped_checks: AtomicBool::new(false),
         }
     }
 
@@ -106,13 +109,19 @@ impl Invocation {
         printed.extend(warnings.iter().map(|warning| warning.message.clone()));
     }
 
+    /// Whether this warning lists the checks that need MAAS once more. The list is the same for all documents.
+    pub(crate) fn repeats_skipped_checks(&self, warning: &Problem) -> bool {
+        warning.code == MAAS_UNCHECKED
+            && self.has_listed_skipped_checks.swap(true, Ordering::Relaxed)
+    }
+
     /// Whether a plan has printed this warning. A later occurrence counts as new.
     pub(crate) fn take_duplicate_of_plan_warning(&self, warning: &Problem) -> bool {
         let mut printed = self
             .printed_warnings
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        printed.remove(&warning.message)
+        printed.remove(&warning.message) || self.repeats_skipped_checks(warning)
     }
 
     /// Starts serving `/metrics` and `/healthz`.
@@ -145,7 +154,11 @@ impl Invocation {
         }
 
         let config = ApiConfig::from_profile_or_env(self.global_args.profile.as_deref())?;
-        let config = Arc::new(config.with_project(self.project.clone()));
+        let config = Arc::new(
+            config
+                .with_project(self.project.clone())
+                .with_flags(&self.global_args),
+        );
         Ok(Arc::clone(self.api_config.get_or_init(|| config)))
     }
 

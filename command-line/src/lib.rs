@@ -108,6 +108,8 @@ pub fn run(program: Vec<OsString>, arguments: Vec<OsString>) -> u8 {
         .with_arguments(typed.get(1..).unwrap_or_default());
     servers.profile.clone_from(&invocation.global_args.profile);
     servers.project = invocation.project.clone();
+    servers.without_maas = invocation.global_args.without_maas;
+    servers.in_tenant = invocation.global_args.in_tenant;
     let call_options = call
         .as_ref()
         .map(|call| call.options.clone())

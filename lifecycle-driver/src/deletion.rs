@@ -47,7 +47,10 @@ impl DeletionPreview {
     }
 
     /// Like [`Self::of`], for a deletion that releases machines. Its plan says whether MAAS erases their disks.
-    pub(crate) async fn with_erasure(mut proposal: Proposal, maas: &maas_client::Client) -> Self {
+    pub(crate) async fn with_erasure(
+        mut proposal: Proposal,
+        maas: Option<&maas_client::Client>,
+    ) -> Self {
         add_region_erasure(&mut proposal, maas).await;
         Self::of(&proposal)
     }
@@ -109,10 +112,17 @@ impl DeletionPreview {
 display_as_plan!(DeletionPreview);
 
 /// A user who cannot read the setting can still delete.
-async fn add_region_erasure(proposal: &mut Proposal, maas: &maas_client::Client) {
-    let setting = maas.configuration().get(ERASE_ON_RELEASE_SETTING).await;
+async fn add_region_erasure(proposal: &mut Proposal, maas: Option<&maas_client::Client>) {
+    let setting = match maas {
+        Some(maas) => maas
+            .configuration()
+            .get(ERASE_ON_RELEASE_SETTING)
+            .await
+            .ok(),
+        None => None,
+    };
     let erases = setting.map_or_else(
-        |_| "unknown".to_owned(),
+        || "unknown".to_owned(),
         |value| (value != false).to_string(),
     );
     proposal.effect.settings.set(REGION_ERASES, erases);
@@ -121,7 +131,7 @@ async fn add_region_erasure(proposal: &mut Proposal, maas: &maas_client::Client)
 /// Adds whether MAAS erases released machines, if the deletion has a saved plan to compare that with.
 pub(crate) async fn with_erasure_if_planned(
     mut proposal: Proposal,
-    maas: &maas_client::Client,
+    maas: Option<&maas_client::Client>,
     limits: &OperationLimits,
 ) -> Proposal {
     if limits.agreement.is_some() {
@@ -245,12 +255,15 @@ impl fmt::Display for Leftover {
 ///
 /// If `hosts` is empty, returns the names that match the provider's pattern and have no address.
 pub(crate) async fn leftover_dns_names(
-    maas: &maas_client::Client,
+    maas: Option<&maas_client::Client>,
     cluster: &str,
     hosts: &[String],
     nodes: &[crate::ObservedNode],
     report: &Reporter,
 ) -> Vec<Leftover> {
+    let Some(maas) = maas else {
+        return Vec::new();
+    };
     let names = match maas.dns_resources().list(&Default::default()).await {
         Ok(names) => names,
         Err(error) => {
@@ -354,6 +367,8 @@ pub(crate) struct DeletionReconciler<L> {
     is_forced: bool,
     deleted_at_ms: Option<Millis>,
     last_status: Status,
+    /// The highest number of machines that a poll has found in use.
+    most_in_use: u32,
 }
 
 impl<L: DeletionBackend> DeletionReconciler<L> {
@@ -364,6 +379,7 @@ impl<L: DeletionBackend> DeletionReconciler<L> {
             is_forced,
             deleted_at_ms: None,
             last_status: Status::default(),
+            most_in_use: 0,
         }
     }
 
@@ -392,6 +408,9 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
             return Ok(Status::default());
         }
         self.last_status = self.cluster.observe(report).await?;
+        self.most_in_use = self
+            .most_in_use
+            .max(self.last_status.count_machines_in_use());
         let mut machines = self.last_status.machines.iter();
         // The cluster's provider can request disk erasure even if the region's setting is off.
         if machines.any(|machine| machine.status == MachineStatus::DiskErasing) {
@@ -429,9 +448,8 @@ impl<L: DeletionBackend> Reconciler for DeletionReconciler<L> {
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
-        let machines = &self.last_status.machines;
-        let back = count(machines.iter().filter(|machine| machine.back));
-        let total = count(machines.iter());
+        let total = count(self.last_status.machines.iter()).max(self.most_in_use);
+        let back = total - self.last_status.count_machines_in_use();
         let percent = back * 95 / total.max(1);
         Some((u8::try_from(percent).unwrap_or(100), back, total))
     }

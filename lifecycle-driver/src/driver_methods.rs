@@ -108,7 +108,9 @@ macro_rules! cluster_node_methods {
             is_on: bool,
         ) -> Result<Vec<String>, Error> {
             let context = &self.context;
-            let mut pools = PoolDriver::new(context.maas.clone());
+            let access = crate::maas_access::MaasAccess::from(context.maas.clone());
+            let maas = access.require("change maintenance mode", "it is a tag on the machine")?;
+            let mut pools = PoolDriver::new(maas.clone());
             pools.context.policy = context.policy.clone();
             pools.context.limits = context.limits.clone();
             Box::pin(pools.set_maintenance(context, machines, is_on)).await

@@ -36,6 +36,7 @@ mod guarded_requests;
 mod holders;
 mod inventory;
 mod kubernetes;
+mod maas_access;
 pub mod manifests;
 mod palette;
 mod plan;
@@ -64,6 +65,7 @@ pub use gate::protections::IN_MAINTENANCE;
 pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::reservations::RESERVED_MACHINE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
+pub use maas_access::{MAAS_NEEDED, is_maas_configured};
 #[doc(hidden)]
 pub use palette::list_feasible_zones;
 pub use palette::{
@@ -106,7 +108,7 @@ pub use status::{
     ObservedCondition, ObservedMachine, ObservedNode, RepairStatus, Status, UnreadyPack,
 };
 #[doc(hidden)]
-pub use warning_codes::WARNING_CODES;
+pub use warning_codes::{MAAS_UNCHECKED, WARNING_CODES};
 
 // Former names. The reference of the `palette-maas` crate omits hidden aliases, but would list hidden re-exports.
 #[doc(hidden)]

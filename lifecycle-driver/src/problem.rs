@@ -232,6 +232,16 @@ impl Problem {
     pub fn is_error(&self) -> bool {
         self.severity == Severity::Error
     }
+
+    /// Returns the error that a plan has announced with this warning.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_error(&self) -> Error {
+        problems_to_error(&[Self {
+            severity: Severity::Error,
+            ..self.clone()
+        }])
+    }
 }
 
 impl From<Located<Finding>> for Problem {

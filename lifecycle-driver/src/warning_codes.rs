@@ -2,14 +2,17 @@
 
 pub(crate) const ANNOTATION_AT_RISK: &str = "W_ANNOTATION_AT_RISK";
 pub(crate) const AWAITS_RELEASE: &str = "W_AWAITS_RELEASE";
+#[doc(hidden)]
+pub const MAAS_UNCHECKED: &str = "W_MAAS_UNCHECKED";
 pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
 pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 4] = [
+pub const WARNING_CODES: [&str; 5] = [
     ANNOTATION_AT_RISK,
     AWAITS_RELEASE,
+    MAAS_UNCHECKED,
     NODE_NOT_READY,
     SINGLE_ROUTE,
 ];

@@ -205,8 +205,8 @@ class Driver:
     """The native driver behind `Driver` and `PoolDriver`."""
 
     def __new__(
-        cls, maas: Client, palette: Client | None, awaited: bool, watch: dict[str, int], endpoint: str | None, key: str | None,
-        bootstrap_kubeconfig: str | None = None,
+        cls, maas: Client | None, palette: Client | None, awaited: bool, watch: dict[str, int], endpoint: str | None, key: str | None,
+        bootstrap_kubeconfig: str | None = None, without_maas: bool = False,
     ) -> Driver: ...
     @staticmethod
     def cluster_api(maas: Client, awaited: bool, watch: dict[str, int], management: dict[str, str]) -> Driver:

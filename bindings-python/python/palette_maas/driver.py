@@ -202,6 +202,10 @@ BACK: Any = type("Back", (), {"__repr__": lambda self: "BACK"})()
 """Return this value from the `ask` callback of `gateway_wizard()` to go back to the previous prompt."""
 
 
+def _maas_variables() -> dict[str, str]:
+    return {name: value for name, value in os.environ.items() if name.startswith("MAAS_")}
+
+
 class _Driver(Patchable):
     """Constructors and operations shared by `Driver` and `AsyncDriver`."""
 
@@ -213,38 +217,44 @@ class _Driver(Patchable):
     @checked
     def __init__(
         self,
-        maas: maas.Client | maas.AsyncClient,
+        maas: maas.Client | maas.AsyncClient | None,
         palette: palette.Client | palette.AsyncClient,
         *,
         maas_endpoint: str | None = None,
         maas_api_key: str | Secret[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
+        without_maas: bool = False,
         interval: float | timedelta = _DEFAULT_INTERVAL,
         timeout: float | timedelta = 24 * 3600,
     ) -> None:
         """Creates a driver from a MAAS client and a Palette client.
 
         Args:
-            maas: The MAAS client. The driver uses this client's clock.
+            maas: The MAAS client, whose clock the driver uses. With `None`, the driver uses only Palette, and adds or
+                removes nodes only if `without_maas` is set.
             palette: The Palette client, scoped to the project to work in.
             maas_endpoint: The URL at which the Palette gateway reaches MAAS. Default: the URL of `maas`.
             maas_api_key: The MAAS API key for the gateway to use. Required only if the driver has to create the cloud
                 account. Palette stores this key.
             bootstrap_kubeconfig: Kubeconfig, with one context, of the temporary cluster to which the driver applies a
                 new gateway's manifest. `check()` and `preview()` test that cluster. Default: you apply the manifest.
+            without_maas: Send MAAS no request, and add and remove nodes without the checks that need it. Palette may
+                then release a machine that is in maintenance, or allocate one whose disks a machine pool keeps.
             interval: Polling interval during an operation, in seconds or as a timedelta. Default: 20 seconds, and 50 in a long wait.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
         key = maas_api_key.expose() if isinstance(maas_api_key, Secret) else maas_api_key
         if key is not None and not isinstance(key, str):
             raise errors.InvalidInputError(f"`maas_api_key`: expected a str or a Secret, not {type(key).__name__}")
+        if not isinstance(without_maas, bool):
+            raise errors.InvalidInputError(f"`without_maas`: expected a bool, not {type(without_maas).__name__}")
         watch = _watch_options(interval, timeout)
         try:
-            clients = maas._client, palette._client
+            clients = None if maas is None else maas._client, palette._client
         except AttributeError:
             raise errors.InvalidInputError("expected a MAAS client and a Palette client, in this order") from None
         bootstrap = None if bootstrap_kubeconfig is None else os.fspath(bootstrap_kubeconfig)
-        self._native = _native.Driver(*clients, self._awaited, watch, maas_endpoint, key, bootstrap)
+        self._native = _native.Driver(*clients, self._awaited, watch, maas_endpoint, key, bootstrap, without_maas)
 
     @classmethod
     @checked
@@ -254,12 +264,14 @@ class _Driver(Patchable):
         maas_endpoint: str | None = None,
         maas_api_key: str | Secret[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
+        without_maas: bool = False,
         interval: float | timedelta = _DEFAULT_INTERVAL,
         timeout: float | timedelta = 24 * 3600,
     ) -> Self:
         """Creates a driver from environment variables.
 
-        Reads `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
+        Reads `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`. If neither MAAS
+        variable is set, the driver uses only Palette.
 
         Args:
             maas_endpoint: The URL at which the Palette gateway reaches MAAS. Default: `MAAS_URL`.
@@ -267,12 +279,21 @@ class _Driver(Patchable):
                 account. Palette stores this key, so it does not default to your own `MAAS_API_KEY`.
             bootstrap_kubeconfig: Kubeconfig, with one context, of the temporary cluster to which the driver applies a
                 new gateway's manifest. `check()` and `preview()` test that cluster. Default: you apply the manifest.
+            without_maas: Send MAAS no request, and add and remove nodes without the checks that need it. Palette may
+                then release a machine that is in maintenance, or allocate one whose disks a machine pool keeps.
             interval: Polling interval during an operation, in seconds or as a timedelta. Default: 20 seconds, and 50 in a long wait.
             timeout: Maximum duration of an operation, in seconds or as a timedelta.
         """
-        client: maas.Client | maas.AsyncClient = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
+        client: maas.Client | maas.AsyncClient | None = None
+        try:
+            client = maas.AsyncClient.from_env() if cls._awaited else maas.Client.from_env()
+        except errors.InvalidInputError:
+            if not without_maas and _native.call_engine("is_maas_configured", {"variables": _maas_variables()}) == "true":
+                raise
         clusters: palette.Client | palette.AsyncClient = palette.AsyncClient.from_env() if cls._awaited else palette.Client.from_env()
-        return cls(client, clusters, maas_endpoint=maas_endpoint, maas_api_key=maas_api_key, bootstrap_kubeconfig=bootstrap_kubeconfig, interval=interval, timeout=timeout)
+        # The constructor of a subclass may lack this argument.
+        choice = {"without_maas": without_maas} if without_maas else {}
+        return cls(client, clusters, maas_endpoint=maas_endpoint, maas_api_key=maas_api_key, bootstrap_kubeconfig=bootstrap_kubeconfig, interval=interval, timeout=timeout, **choice)
 
     def _begin(
         self,

@@ -1312,7 +1312,7 @@ class Endpoints(Data):
     """The endpoints that a saved plan is valid for."""
 
     maas: str
-    """The MAAS URL."""
+    """The MAAS URL. Empty if the plan was made without MAAS."""
     management_cluster: str | None = None
     """The UID of the `kube-system` namespace of the Cluster API management cluster."""
     palette: str | None = None

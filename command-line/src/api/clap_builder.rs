@@ -3,16 +3,14 @@
 use std::collections::BTreeMap;
 
 use clap::{Arg, ArgAction, Args, Command, ValueHint};
-use sdk_transport::definition::is_former_name;
-use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type};
+use sdk_transport::definition::{Api, Definition, Field, RecordOf, Type, is_former_name};
 
 use super::help_summary::{
     first_paragraph, first_sentence, summarize_api_call, summarize_resource,
 };
 use super::{hardware_filter, help_arguments, help_examples};
-use crate::api::argument_values;
 use crate::api::partial_failure::is_delete_call;
-use crate::api::power_cut;
+use crate::api::{argument_values, power_cut};
 use crate::args::GlobalArgs;
 use crate::output::{api_response, hints};
 
@@ -236,13 +234,20 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
         .long(SHOW_SECRETS)
         .action(ArgAction::SetTrue)
         .help("Show passwords and keys instead of masking them");
-    let common = GlobalArgs::augment_args(Command::new("common")).arg(show_secrets);
+    let tenant = Arg::new("tenant")
+        .long("tenant")
+        .action(ArgAction::SetTrue)
+        .help("Work in the tenant scope, even if a project is selected");
+    let common = GlobalArgs::augment_args(Command::new("common")).args([show_secrets, tenant]);
     let mut options: Vec<&Arg> = common.get_arguments().collect();
     // Headings appear in the order of their first option.
     options.sort_by_key(|option| {
-        ["profile", "project", "request_timeout"].contains(&option.get_id().as_str())
+        ["profile", "project", "request_timeout", "tenant"].contains(&option.get_id().as_str())
     });
-    options.retain(|option| option.get_id() != "project" || client == "palette");
+    options.retain(|option| {
+        !["project", "tenant", "without_maas"].contains(&option.get_id().as_str())
+            || client == "palette"
+    });
 
     for option in options {
         let is_taken = |other: &Arg| {
@@ -263,6 +268,7 @@ fn with_global_args(mut command: Command, client: &str, call: &Definition) -> Co
             "output" => option.help(formats).hide(has_no_format),
             "sort_by" => option.hide(!is_list || api_response::is_streaming_call(call)),
             "no_headers" => option.hide(!is_table),
+            "without_maas" => option.hide(true),
             SHOW_SECRETS => option.hide(!can_contain_secrets(response, 0)),
             _ => option.help_heading(GLOBAL_OPTIONS_HEADING),
         });

@@ -34,7 +34,7 @@ const OPTION_ALIASES: [(&[&str], &[&str]); 13] = [
 ];
 
 /// Global options, which are never treated as abbreviations of other options.
-const GLOBAL_OPTIONS: [&str; 14] = [
+const GLOBAL_OPTIONS: [&str; 16] = [
     "",
     "file",
     "filename",
@@ -47,7 +47,9 @@ const GLOBAL_OPTIONS: [&str; 14] = [
     "request_timeout",
     "show_secrets",
     "sort_by",
+    "tenant",
     "timeout",
+    "without_maas",
     "yes",
 ];
 

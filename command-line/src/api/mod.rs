@@ -382,6 +382,8 @@ fn parse_global_args(known: &ApiCommand, matches: &ArgMatches) -> GlobalArgs {
     GlobalArgs {
         profile: one("profile"),
         project: one("project"),
+        without_maas: matches!(matches.try_get_one("without_maas"), Ok(Some(true))),
+        in_tenant: matches!(matches.try_get_one("tenant"), Ok(Some(true))),
         request_timeout: is_timeout_given
             .then(|| matches.get_one("request_timeout").copied())
             .flatten(),

@@ -403,6 +403,8 @@ fn option_takes_value(name: &str, arguments: &[(&'static Field, bool)]) -> bool 
         "no_headers",
         "show_secrets",
         "ignore_not_found",
+        "tenant",
+        "without_maas",
         "y",
         "yes",
         "auto_approve",

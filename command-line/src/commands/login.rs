@@ -6,7 +6,7 @@ use sdk_transport::{Error, ErrorKind, Report};
 use serde_json::json;
 
 use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
-use crate::context::login_profiles::{DEFAULT, Profiles, Variables};
+use crate::context::login_profiles::{DEFAULT, Profiles, Variables, WITHOUT_MAAS};
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::is_human_readable_format;
 use crate::output::{can_prompt, prompt_for_line, prompt_for_secret};
@@ -79,7 +79,11 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
 
     let mut stored = Variables::new();
     let mut exported = Vec::new();
+    let without_maas = invocation.global_args.without_maas;
     for (variable, prompt) in VARIABLES.into_iter().zip(PROMPTS) {
+        if without_maas && variable.starts_with("MAAS") {
+            continue;
+        }
         let is_needed = match variable {
             "MAAS_API_KEY" => stored.contains_key("MAAS_URL"),
             "PALETTE_API_KEY" | "PALETTE_PROJECT" => stored.contains_key("PALETTE_URL"),
@@ -114,6 +118,15 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
         }
     }
 
+    if without_maas && !stored.contains_key("PALETTE_URL") {
+        let error =
+            Error::invalid_input("a login profile with `--without-maas` needs a Palette URL");
+        return Err(error
+            .with_hint(
+                "enter a URL at the prompt in a terminal, or set PALETTE_URL and PALETTE_API_KEY",
+            )
+            .into());
+    }
     if stored.is_empty() {
         return Err(Error::invalid_input("no MAAS or Palette URL was given")
             .with_hint("enter a URL at the prompt in a terminal, or set MAAS_URL and MAAS_API_KEY")
@@ -133,7 +146,11 @@ pub(crate) async fn login(invocation: &Invocation) -> Result<(), ExitReason> {
         }
     }
 
-    let servers = format_saved_profile_urls(&stored, &exported);
+    let mut servers = format_saved_profile_urls(&stored, &exported);
+    if without_maas {
+        stored.insert(WITHOUT_MAAS.to_owned(), true.to_string());
+        servers.push_str("; without MAAS");
+    }
     let profiles = Profiles::save_or_delete_profile(name, Some(stored))?;
     let file = profiles.file_path().display();
     log!("Saved profile \"{name}\" to {file}: {servers}");

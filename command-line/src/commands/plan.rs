@@ -7,7 +7,7 @@ use lifecycle_core::Pct;
 use lifecycle_driver::any::{AnyDocument, AnyDriver, AnyPreview};
 use lifecycle_driver::ffi::run_cancellable;
 use lifecycle_driver::stepwise::{
-    SetMember, Versions, estimate_offline, plan_members, preview_versions,
+    PlanFile, SetMember, Versions, estimate_offline, plan_members, preview_versions,
 };
 use lifecycle_driver::{PlanView, Preflight, Status, timed_steps};
 use sdk_transport::{Error, ErrorKind};
@@ -24,7 +24,6 @@ use crate::output::format::Format;
 use crate::output::html_report::{Section, Timeline, render_page, schedule_sections};
 use crate::output::plan_text::Layout;
 use crate::output::plans::{print_plans_with_estimate, shows_all};
-use lifecycle_driver::stepwise::PlanFile;
 
 #[derive(Args, Debug)]
 pub(crate) struct CheckArguments {
@@ -320,6 +319,7 @@ pub(crate) fn set_target(
     let mut targets = TargetEndpoints::default();
     targets.add_driver_endpoints(invocation, backend, driver, document)?;
     view.endpoints = targets.names();
+    view.retain_problems(|problem| !invocation.repeats_skipped_checks(problem));
     if document.is_some_and(|document| document.gateway().is_ok()) {
         view.kind = "Gateway";
     }

@@ -14,7 +14,7 @@ use crate::context::driver_selection::BackendArgs;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
-use crate::output::plans::shows_all;
+use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::{Attempt, prompt_for_plan_approval};
 
@@ -110,12 +110,14 @@ pub(crate) async fn run(
     if let Some(preview) = preview.map(AnyPreview::from) {
         let mut view = preview.view(shows_all(invocation));
         set_target(&mut view, invocation, &backend, &driver, None)?;
+        omit_need_for_maas(&mut view);
         log_plan(&view);
         if !preview.feasible() {
             return Err(ExitReason::Exit(1));
         }
 
         if preview.has_work() && !arguments.yes {
+            fail_if_maas_is_needed(&preview)?;
             prompt_for_plan_approval("Apply these changes?", Attempt::First).await?;
             driver = driver.with_limits(preview.agreement(), None);
         }

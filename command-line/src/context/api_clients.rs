@@ -2,10 +2,11 @@
 
 use std::sync::{Arc, OnceLock};
 
-use lifecycle_driver::Driver;
+use lifecycle_driver::{Driver, MAAS_NEEDED, is_maas_configured};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
-use crate::context::login_profiles::{DEFAULT, Profiles, Variables};
+use crate::args::GlobalArgs;
+use crate::context::login_profiles::{DEFAULT, Profiles, Variables, WITHOUT_MAAS};
 
 /// The application name for the `User-Agent` header.
 const APPLICATION: &str = concat!("palette-maas/", env!("CARGO_PKG_VERSION"));
@@ -35,6 +36,8 @@ pub(crate) struct ApiConfig {
     /// The name of the login profile that `stored` was read from.
     profile: Option<String>,
     project: SelectedProject,
+    without_maas: bool,
+    in_tenant: bool,
     clients: SharedClients,
 }
 
@@ -70,6 +73,8 @@ impl ApiConfig {
             stored,
             profile,
             project: SelectedProject::default(),
+            without_maas: false,
+            in_tenant: false,
             clients: SharedClients::default(),
         })
     }
@@ -78,11 +83,25 @@ impl ApiConfig {
         Self { project, ..self }
     }
 
+    pub(crate) fn with_flags(self, flags: &GlobalArgs) -> Self {
+        let stored = self
+            .stored
+            .as_ref()
+            .and_then(|stored| stored.get(WITHOUT_MAAS));
+        Self {
+            without_maas: flags.without_maas || stored.is_some_and(|value| value == "true"),
+            in_tenant: flags.in_tenant,
+            ..self
+        }
+    }
+
     pub(crate) fn from_profile_variables(variables: Variables) -> Self {
         Self {
             stored: Some(variables),
             profile: None,
             project: SelectedProject::default(),
+            without_maas: false,
+            in_tenant: false,
             clients: SharedClients::default(),
         }
     }
@@ -90,6 +109,7 @@ impl ApiConfig {
     /// Returns a variable even if it is empty, so that the client rejects it and does not fall back to an alias.
     fn read_variable_from_profile_or_env(&self, name: &str) -> Option<String> {
         let value = match &self.stored {
+            _ if name == "PALETTE_PROJECT" && self.in_tenant => None,
             _ if name == "PALETTE_PROJECT" && self.project.get().is_some() => {
                 self.project.get().cloned()
             }
@@ -100,12 +120,19 @@ impl ApiConfig {
         value.map(|value| value.trim_start_matches('\u{feff}').to_owned())
     }
 
-    /// Whether a MAAS URL is configured.
+    /// Whether commands use only Palette, by choice or because nothing of MAAS is configured.
+    pub(crate) fn lacks_maas(&self) -> bool {
+        self.without_maas
+            || !is_maas_configured(|name| self.read_variable_from_profile_or_env(name))
+    }
+
+    /// Whether a MAAS URL is configured, and not skipped.
     pub(crate) fn has_maas_url(&self) -> bool {
-        ["MAAS_URL", "MAAS_API_URL"].iter().any(|name| {
-            self.read_variable_from_profile_or_env(name)
-                .is_some_and(|value| is_non_blank(&value))
-        })
+        !self.without_maas
+            && ["MAAS_URL", "MAAS_API_URL"].iter().any(|name| {
+                self.read_variable_from_profile_or_env(name)
+                    .is_some_and(|value| is_non_blank(&value))
+            })
     }
 
     /// Whether a Palette URL is configured.
@@ -153,6 +180,25 @@ impl ApiConfig {
     }
 
     pub(crate) fn maas_client(&self) -> Result<maas_client::Client, Error> {
+        let reason = "this command or document works directly on the machines in MAAS";
+        if self.without_maas {
+            let error = Error::refused(MAAS_NEEDED, "cannot continue without MAAS")
+                .with_evidence("reason", reason);
+            return Err(error.with_hint(
+                "provide the MAAS URL and API key, and omit `--without-maas` here and in `login`",
+            ));
+        }
+        let has_only_palette = self.lacks_maas() && self.has_palette_url();
+        self.configured_maas_client().map_err(|error| {
+            if has_only_palette {
+                error.with_evidence("reason", reason)
+            } else {
+                error
+            }
+        })
+    }
+
+    fn configured_maas_client(&self) -> Result<maas_client::Client, Error> {
         if let Some(client) = self.clients.maas.get() {
             return Ok(client.clone());
         }
@@ -193,9 +239,17 @@ impl ApiConfig {
         Ok(self.clients.palette.get_or_init(|| client).clone())
     }
 
+    pub(crate) fn palette_driver_without_key(&self) -> Result<Driver, Error> {
+        let driver = match self.configured_maas_client() {
+            Err(_) if self.lacks_maas() => Driver::from_palette(self.palette_client()?),
+            maas => Driver::new(maas?, self.palette_client()?),
+        };
+        Ok(driver.without_maas(self.without_maas))
+    }
+
     /// Creates a Palette driver, which uses the configured MAAS API key for new cloud accounts.
     pub(crate) fn palette_driver(&self) -> Result<Driver, Error> {
-        let driver = Driver::new(self.maas_client()?, self.palette_client()?);
+        let driver = self.palette_driver_without_key()?;
         let key = self
             .read_variable_from_profile_or_env("MAAS_API_KEY")
             .filter(|key| is_non_blank(key));

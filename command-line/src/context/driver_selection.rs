@@ -217,7 +217,7 @@ impl Invocation {
             return Ok(driver);
         }
         let servers = self.resolve_api_config()?;
-        let driver = Driver::new(servers.maas_client()?, servers.palette_client()?);
+        let driver = servers.palette_driver_without_key()?;
         let driver = if can_prompt() {
             let prompt = format!("MAAS API key for gateway \"{}\": ", document.name());
             let key = prompt_for_secret(&prompt).await;
@@ -251,10 +251,11 @@ impl Invocation {
 
         let (_, is_explicit, _) = backend.first_given_backend_flag();
         let servers = self.resolve_api_config()?;
+        let may_be_pools = !is_explicit && !servers.lacks_maas();
         let error = if is_explicit || servers.has_palette_url() {
             let driver = self.create_driver(backend, None)?;
             match call(&driver).await {
-                Err(error) if error.kind() == ErrorKind::NotFound && !is_explicit => Some(error),
+                Err(error) if error.kind() == ErrorKind::NotFound && may_be_pools => Some(error),
                 result => return Ok((driver, result?)),
             }
         } else {

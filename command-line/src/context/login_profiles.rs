@@ -16,6 +16,9 @@ use crate::context::api_clients::{VARIABLES, non_empty_env_var};
 /// The profile that is used without `--profile`.
 pub(crate) const DEFAULT: &str = "default";
 
+/// The entry, with the value `true`, of a profile that was saved with `--without-maas`.
+pub(crate) const WITHOUT_MAAS: &str = "without_maas";
+
 /// The format version that is written, and the newest that can be read.
 const VERSION: u64 = 1;
 
@@ -68,7 +71,7 @@ impl Profiles {
         reject_newer_format_version(&location, entry)?;
         let known = entry
             .iter()
-            .filter(|(name, _)| VARIABLES.contains(&&***name));
+            .filter(|(name, _)| VARIABLES.contains(&&***name) || *name == WITHOUT_MAAS);
         let variables = known.map(|(variable, value)| {
             let value = value.as_str().ok_or_else(|| {
                 let message = format!("{location} is invalid: {variable} must be a string");

@@ -20,6 +20,8 @@ const BACKEND_OPTIONS: [(&str, Option<&str>); 4] = [
 pub(crate) struct ServerOptions {
     pub(crate) profile: Option<String>,
     pub(crate) project: SelectedProject,
+    pub(crate) without_maas: bool,
+    pub(crate) in_tenant: bool,
     /// The values of [`BACKEND_OPTIONS`].
     backend: [Option<String>; 4],
 }
@@ -52,9 +54,12 @@ impl ServerOptions {
     /// Returns the options that apply to a `palette-maas` command and that it lacks, each after a space.
     pub(crate) fn options_for(&self, arguments: &[&str]) -> String {
         let name = arguments.first().copied().unwrap_or_default();
+        let has_tenant_flag = arguments.contains(&"--tenant");
+        let in_tenant = has_tenant_flag || (self.in_tenant && name == "palette");
         // Projects belong to the tenant, and the selected project may be the one that does not exist.
-        let takes_project =
-            help::uses_palette_project(name) && !arguments.starts_with(&["palette", "projects"]);
+        let takes_project = help::uses_palette_project(name)
+            && !arguments.starts_with(&["palette", "projects"])
+            && !in_tenant;
         let project = if takes_project {
             self.project.get()
         } else {
@@ -65,7 +70,14 @@ impl ServerOptions {
             let names = BACKEND_OPTIONS.iter().map(|(name, _)| *name);
             options.extend(names.zip(self.backend.iter().map(Option::as_ref)));
         }
-        format_missing_options(arguments, options)
+        let mut text = format_missing_options(arguments, options);
+        if in_tenant && !has_tenant_flag {
+            text.push_str(" --tenant");
+        }
+        if self.without_maas && help::can_skip_maas(name) {
+            text.push_str(" --without-maas");
+        }
+        text
     }
 
     /// Formats a `kubectl` command for the management cluster.

@@ -34,11 +34,10 @@ impl TargetEndpoints {
         document: Option<&AnyDocument>,
     ) -> Result<(), Error> {
         let servers = invocation.resolve_api_config()?;
-        let maas = servers.maas_client()?;
-        self.maas.insert(format!(
-            "MAAS {}",
-            format_url_without_credentials(maas.base_url())
-        ));
+        if let Ok(maas) = servers.maas_client() {
+            let url = format_url_without_credentials(maas.base_url());
+            self.maas.insert(format!("MAAS {url}"));
+        }
 
         match driver {
             AnyDriver::Pools(_) => {}

@@ -172,11 +172,27 @@ fn adapt_global_option(option: Arg, path: &str) -> Arg {
             }
         }
         ("request_timeout", "simulate" | "completion" | "profiles" | "logout") => option.hide(true),
+        ("without_maas", "login") => option.help_heading(GLOBAL_OPTIONS).help(
+            "Save a login profile that uses only Palette, as if every command had this option",
+        ),
+        ("without_maas", _) => option
+            .help_heading(GLOBAL_OPTIONS)
+            .hide(!can_skip_maas(path)),
         ("project", _) => option
             .help_heading(GLOBAL_OPTIONS)
             .hide(!uses_palette_project(path)),
         _ => option.help_heading(GLOBAL_OPTIONS),
     }
+}
+
+/// Whether a command reads MAAS, but also works with Palette alone.
+pub(crate) fn can_skip_maas(path: &str) -> bool {
+    let command = path.split(' ').next().unwrap_or_default();
+    [
+        "abort", "apply", "check", "delete", "describe", "doctor", "gateway", "init", "plan",
+        "scale", "status",
+    ]
+    .contains(&command)
 }
 
 /// Whether the Palette project affects a command, such as `status` or `pools list`.

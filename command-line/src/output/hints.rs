@@ -29,6 +29,7 @@ pub(crate) fn render_suggestion(
         Suggestion::RaiseRequestTimeout => "if the server is only slow, raise `--request-timeout` or PALETTE_MAAS_REQUEST_TIMEOUT".to_owned(),
         Suggestion::ShowSteps => SHOW_STEPS.to_owned(),
         Suggestion::VendorInstaller => "see the Palette documentation".to_owned(),
+        Suggestion::Option("without_maas") => "`--without-maas` (which `login` can store in a login profile)".to_owned(),
         Suggestion::Option(name) => flag(name),
         // A name of one word already reads like its option.
         Suggestion::Argument(name) if name.contains('_') && call_options.contains(&name.as_str()) => flag(name),
@@ -85,6 +86,11 @@ fn arguments_of_suggested_command(suggestion: &Suggestion) -> Option<Vec<String>
         Suggestion::ForObject { call, object } => {
             [arguments_of_suggested_command(call)?, vec![object.clone()]].concat()
         }
+        Suggestion::InTenant(call) => [
+            arguments_of_suggested_command(call)?,
+            words("--tenant", None),
+        ]
+        .concat(),
         Suggestion::Method("abort") => words("abort", None),
         Suggestion::Method("delete_gateway") => words("gateway delete", None),
         Suggestion::Method(method) => words(&cli_command_for_sdk_method(None, method)?, None),

@@ -2,8 +2,10 @@
 
 use std::fmt::Display;
 
-use lifecycle_driver::PlanView;
+use lifecycle_driver::any::AnyPreview;
 use lifecycle_driver::stepwise::RunEstimate;
+use lifecycle_driver::{MAAS_NEEDED, PlanView};
+use sdk_transport::Error;
 use serde::Serialize;
 
 use crate::invocation::{ExitReason, Invocation};
@@ -78,4 +80,24 @@ pub(crate) fn print_plan<T: Serialize + Display>(
         result: Ok(preview),
     };
     print_plans(invocation, vec![preview], &[view], code)
+}
+
+/// Ends the command before its prompt if the plan has announced that the run will fail for lack of MAAS.
+pub(crate) fn fail_if_maas_is_needed(preview: &AnyPreview) -> Result<(), Error> {
+    let AnyPreview::ClusterPreview(preview) = preview else {
+        return Ok(());
+    };
+    match preview
+        .warnings
+        .iter()
+        .find(|warning| warning.code == MAAS_NEEDED)
+    {
+        Some(warning) => Err(warning.to_error()),
+        None => Ok(()),
+    }
+}
+
+/// Removes the warning that a run is about to report as its error.
+pub(crate) fn omit_need_for_maas(view: &mut PlanView) {
+    view.retain_problems(|problem| problem.is_error() || problem.code != MAAS_NEEDED);
 }

@@ -240,8 +240,12 @@ fn style_line(event: &Event, line: Line) -> String {
 /// nothing.
 pub(crate) fn describe_leftover_resources(remainder: &Remainder) -> Option<String> {
     let resources = remainder.created.resources().iter();
-    let resources =
-        resources.map(|resource| format!("{resource}: {}", hint_for_leftover_resource(resource)));
+    let resources = resources.map(|resource| {
+        format!(
+            "{resource}: {}",
+            hint_for_leftover_resource(resource, remainder.created.is_in_tenant())
+        )
+    });
     let lines: Vec<String> = resources
         .chain(remainder.goes_on.clone())
         .map(into_one_line)
@@ -249,7 +253,7 @@ pub(crate) fn describe_leftover_resources(remainder: &Remainder) -> Option<Strin
     (!lines.is_empty()).then(|| lines.join("\n"))
 }
 
-fn hint_for_leftover_resource(resource: &Resource) -> String {
+fn hint_for_leftover_resource(resource: &Resource, is_in_tenant: bool) -> String {
     let Resource { name, uid, .. } = resource;
     let for_cluster = |command: &str| match &resource.namespace {
         Some(namespace) => command!(
@@ -278,7 +282,11 @@ fn hint_for_leftover_resource(resource: &Resource) -> String {
         }
         (ResourceKind::CloudAccount, _) => format!(
             "to delete it once no cluster uses it, run `{}`",
-            command!("palette", "cloud-accounts", "delete", name)
+            if is_in_tenant {
+                command!("palette", "cloud-accounts", "delete", name, "--tenant")
+            } else {
+                command!("palette", "cloud-accounts", "delete", name)
+            }
         ),
         (ResourceKind::Gateway, uid) => {
             // The installation may have renamed the gateway since it registered.

@@ -94,6 +94,8 @@ pub enum Suggestion {
     },
     /// Allow a request more time. The text is a complete hint.
     RaiseRequestTimeout,
+    /// A Palette call on an object of the tenant, whichever project is selected.
+    InTenant(Box<Self>),
 }
 
 impl Suggestion {
@@ -138,6 +140,12 @@ impl Suggestion {
         Self::Kubectl(arguments.into_iter().map(str::to_owned).collect())
     }
 
+    /// Wraps this call in a [`Suggestion::InTenant`].
+    #[must_use]
+    pub fn in_tenant(self) -> Self {
+        Self::InTenant(Box::new(self))
+    }
+
     /// Wraps this call in a [`Suggestion::ForObject`].
     #[must_use]
     pub fn for_object(self, object: impl fmt::Display) -> Self {
@@ -174,6 +182,7 @@ impl Suggestion {
             Self::Command(arguments) => format!("palette-maas {}", shell_words(arguments)),
             Self::Kubectl(arguments) => format!("kubectl {}", shell_words(arguments)),
             Self::ForObject { call, .. } => call.to_sdk_text(rename),
+            Self::InTenant(call) => format!("{} in the tenant scope", call.to_sdk_text(rename)),
         }
     }
 

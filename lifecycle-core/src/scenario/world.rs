@@ -149,6 +149,55 @@ pub(super) fn world_before_change(
     world
 }
 
+/// Completes the world of one cluster whose machines cannot be read. Each node gets a machine with its name, and each
+/// pool of `target` gets enough free machines in each of its zones.
+#[doc(hidden)]
+pub fn assume_machines(world: &mut World, target: &ClusterSpec) {
+    let current = world.desired.clusters.iter().flat_map(ClusterSpec::pools);
+    let hardware = MachineFactory(current.chain(target.pools()).collect());
+    let observed = &mut world.observed;
+    observed.unread.remove("machines");
+
+    for node in &mut observed.nodes {
+        let pool = hardware.0.iter().find(|pool| pool.id == node.pool);
+        let machine = pool
+            .map(|pool| hardware.build_machine(pool, 0))
+            .unwrap_or_default();
+        node.system_id = Some(node.id.clone());
+        observed.machines.push(Machine {
+            system_id: node.id.clone(),
+            hostname: node.id.clone(),
+            zone: node.zone.clone().unwrap_or(machine.zone),
+            status: MachineStatus::Deployed,
+            power: Power::On,
+            owner: Some(Owner {
+                cluster: target.id.clone(),
+                pool: Some(node.pool.clone()),
+                node: Some(node.id.clone()),
+            }),
+            ..machine
+        });
+    }
+
+    let spares = target.pools().flat_map(|pool| {
+        let mut pool = pool.clone();
+        if pool.azs.is_empty() {
+            let nodes = observed.nodes.iter().filter(|node| node.pool == pool.id);
+            let zones: BTreeSet<_> = nodes.filter_map(|node| node.zone.clone()).collect();
+            pool.azs.extend(zones);
+        }
+        let largest = pool.size.saturating_add(pool.surge_and_unavailable().0);
+        let count = to_usize(largest).saturating_add(2 * pool.azs.len().max(1));
+        let hardware = &hardware;
+        (0..count).map(move |index| hardware.build_machine(&pool, index))
+    });
+    let room = to_usize(world.policy.limits.machines).saturating_sub(observed.machines.len());
+    let named = spares
+        .zip(1..=room)
+        .map(|(machine, number)| with_numbered_name(machine, "assumed", number));
+    observed.machines.extend(named);
+}
+
 /// Builds the world of a running gateway named `gateway`.
 pub(super) fn world_with_gateway(size: u32, spare_machines: u32) -> World {
     let gateway = PcgSpec::new("gateway", PoolSpec::control_plane("gateway", size));

@@ -23,7 +23,7 @@ use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{ManagedBy, Pct, Plan};
 use maas_client::Client;
 use palette_client::Kubeconfig;
-use sdk_transport::{Error, Suggestion, message};
+use sdk_transport::{Clock, Error, Suggestion, message};
 
 use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
 use crate::gate::{Assessment, Consent};
@@ -165,11 +165,28 @@ impl AnyDriver {
         }
     }
 
-    pub(crate) fn maas_and_watch(&self) -> (&Client, &WatchOptions) {
+    /// Returns `None` if MAAS is unknown.
+    pub(crate) fn maas(&self) -> Option<&Client> {
         match self {
-            Self::Clusters(driver) => (&driver.context.maas, &driver.context.watch),
-            Self::ClusterApi(driver) => (&driver.context.maas, &driver.context.watch),
-            Self::Pools(driver) => (&driver.context.maas, &driver.context.watch),
+            Self::Clusters(driver) => driver.context.maas.client(),
+            Self::ClusterApi(driver) => Some(&driver.context.maas),
+            Self::Pools(driver) => Some(&driver.context.maas),
+        }
+    }
+
+    pub(crate) fn clock(&self) -> &Clock {
+        match self {
+            Self::Clusters(driver) => &driver.context.clock,
+            Self::ClusterApi(driver) => driver.context.maas.clock(),
+            Self::Pools(driver) => driver.context.maas.clock(),
+        }
+    }
+
+    pub(crate) fn watch_options(&self) -> &WatchOptions {
+        match self {
+            Self::Clusters(driver) => &driver.context.watch,
+            Self::ClusterApi(driver) => &driver.context.watch,
+            Self::Pools(driver) => &driver.context.watch,
         }
     }
 
@@ -186,17 +203,20 @@ impl AnyDriver {
     /// Returns a driver that plans against `forecast`. It must not start operations.
     pub(crate) fn with_forecast(mut self, forecast: &Forecast) -> Self {
         let (own, maas) = match &mut self {
-            Self::Clusters(driver) => (&mut driver.context.forecast, &mut driver.context.maas),
+            Self::Clusters(driver) => {
+                driver.context.forecast.clone_from(forecast);
+                if forecast.responses().is_some() {
+                    driver.context = driver.context.reading_once();
+                }
+                return self;
+            }
             Self::ClusterApi(driver) => (&mut driver.context.forecast, &mut driver.context.maas),
             Self::Pools(driver) => (&mut driver.context.forecast, &mut driver.context.maas),
         };
         own.clone_from(forecast);
 
         if let Some(responses) = forecast.responses() {
-            *maas = maas.with_read_cache(responses.clone());
-            if let Self::Clusters(driver) = &mut self {
-                driver.context.palette = driver.context.palette.with_read_cache(responses);
-            }
+            *maas = maas.with_read_cache(responses);
         }
         self
     }
@@ -278,11 +298,7 @@ impl AnyDriver {
     /// # Errors
     /// Errors of the MAAS client, which looks up the hostnames.
     pub async fn describe_plan(&self, plan: &Plan) -> Result<Plan, Error> {
-        match self {
-            Self::Clusters(driver) => driver.describe_plan(plan).await,
-            Self::ClusterApi(driver) => steps::describe_plan(plan, &driver.context.maas).await,
-            Self::Pools(driver) => steps::describe_plan(plan, &driver.context.maas).await,
-        }
+        steps::describe_plan(plan, self.maas()).await
     }
 
     /// Former name of [`AnyDriver::with_limits`].
@@ -403,7 +419,7 @@ impl AnyDriver {
         let driver = match selected {
             Ok(driver) => driver,
             Err(error) => {
-                let clock = self.maas_and_watch().0.clock().clone();
+                let clock = self.clock().clone();
                 return Operation::start("follow", clock, |_| std::future::ready(Err(error)));
             }
         };

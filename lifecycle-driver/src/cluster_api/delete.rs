@@ -12,9 +12,9 @@ use super::observe::{
     ClusterState, Snapshot, flatten_message, observe_existing_cluster, read_cluster_status,
 };
 use super::watch::{ClusterWatcher, machine_as_created_resource};
-use crate::deletion::with_erasure_if_planned;
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
+    with_erasure_if_planned,
 };
 use crate::gate::{Cause, Consent, Effect, Permit, Proposal, Target};
 use crate::inventory::vm_hosts::check_no_guest_vms;
@@ -43,7 +43,7 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     let proposal = propose_deletion(ctx, observed, cluster).await?;
-    Ok(DeletionPreview::with_erasure(proposal, &ctx.maas).await)
+    Ok(DeletionPreview::with_erasure(proposal, Some(&ctx.maas)).await)
 }
 
 async fn propose_deletion(
@@ -90,7 +90,7 @@ async fn delete_cluster(
     report.report_step(format!("{name} (cluster): reading current state"));
     let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
     let proposal = propose_deletion(ctx, observed, cluster).await?;
-    let proposal = with_erasure_if_planned(proposal, &ctx.maas, &ctx.limits).await;
+    let proposal = with_erasure_if_planned(proposal, Some(&ctx.maas), &ctx.limits).await;
     let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
     let before = read_cluster_status(ctx, observed, &Status::default()).await?;
 
@@ -140,9 +140,9 @@ async fn find_leftover_dns_names(
 ) -> Vec<Leftover> {
     let mut names = Vec::new();
     if !host.is_empty() {
-        names = leftover_dns_names(&ctx.maas, cluster, &[host.to_owned()], &[], report).await;
+        names = leftover_dns_names(Some(&ctx.maas), cluster, &[host.to_owned()], &[], report).await;
     }
-    let mut similar = leftover_dns_names(&ctx.maas, cluster, &[], &[], report).await;
+    let mut similar = leftover_dns_names(Some(&ctx.maas), cluster, &[], &[], report).await;
     similar.retain(|name| !names.contains(name));
     [names, similar].concat()
 }

@@ -91,7 +91,7 @@ impl<'a> ApplyReconciler<'a> {
 
         let uid = staged.observed.cluster.as_ref().map_or("", Object::uid);
         Self {
-            attempts: NodeAttempts::new(&ctx.maas, &watch.last),
+            attempts: NodeAttempts::new(Some(&ctx.maas), &watch.last),
             addons: (!source.document.addons.is_empty() && !has_unsent_addons(&staged))
                 .then(AddonWatch::default),
             uid: uid.to_owned(),

@@ -75,7 +75,7 @@ impl<'a> ClusterWatcher<'a> {
             fatal_polls: 0,
             allocations: AllocationTracker::new(&last),
             started_ms: ctx.now_ms(),
-            failures: MachineFailures::new(&ctx.maas, DEPLOYMENT_RETRY_NOTE),
+            failures: MachineFailures::new(Some(&ctx.maas), DEPLOYMENT_RETRY_NOTE),
             version: String::new(),
             last,
         }

@@ -18,6 +18,7 @@ use super::queries::only_reads;
 use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
 use crate::any::offline_preview::{plan_documents, to_world_source};
+use crate::maas_access::is_maas_configured;
 use crate::problem::bad_argument_to_error;
 use crate::set::plan_file::save_preview;
 use crate::set::preview_change;
@@ -92,6 +93,11 @@ pub fn call_engine(
         ),
         "sensitive_fields" => to_json(&SENSITIVE_FIELDS),
         "only_reads" => to_json(&only_reads(&args.required::<String>("name")?)),
+        "is_maas_configured" => {
+            let variables: std::collections::BTreeMap<String, String> =
+                args.required("variables")?;
+            to_json(&is_maas_configured(|name| variables.get(name).cloned()))
+        }
         "kind_of" => to_json(&args.required::<DocumentArg>("document")?.detect_kind()),
         "order_documents" => order_documents(&args.required::<Vec<_>>("documents")?),
         "running_world" => {

@@ -173,9 +173,15 @@ pub(super) fn start_operation(
         SetRequest::Apply(set) => (AnyDriver::apply_set, set),
         SetRequest::Delete(set) => (AnyDriver::delete_set, set),
     };
-    let (pool_driver, requests, replies) = pool_driver_like(driver).forward_hooks(hooks)?;
     let documents = set.to_set()?;
-    let options = set.options.parse()?.pool_driver(pool_driver);
+    let options = set.options.parse()?;
+    // Without MAAS, the operation refuses machine pools, and nothing else calls hooks.
+    let Ok(pool_driver) = pool_driver_like(driver) else {
+        let operation = start(driver, &documents, &options).into_json();
+        return Ok(HookedOperation::new(operation, None, Default::default()));
+    };
+    let (pool_driver, requests, replies) = pool_driver.forward_hooks(hooks)?;
+    let options = options.pool_driver(pool_driver);
 
     let operation = start(driver, &documents, &options).into_json();
     Ok(HookedOperation::new(operation, Some(requests), replies))

@@ -3,9 +3,9 @@
 use sdk_transport::Error;
 
 use super::proposal::Proposal;
-use crate::ClusterPreview;
 use crate::inventory::usage::Usage;
 use crate::plan::safety_limits::OperationLimits;
+use crate::{ClusterPreview, Problem};
 
 /// A preview, and the proposal that it shows.
 pub(crate) struct Assessment<P> {
@@ -48,6 +48,14 @@ impl Assessment<ClusterPreview> {
         proposal.effect.hide_revisions(&mut preview.plan);
         preview.blockers = verdict.blockers;
         preview.warnings.extend(verdict.limit_warning);
+        preview
+            .warnings
+            .extend(proposal.effect.base.unchecked_warning());
+        preview.warnings.extend(
+            verdict
+                .unknown_maas
+                .map(|error| Problem::from_error(&error).into_warning()),
+        );
         Self::new(preview, proposal)
     }
 

@@ -172,6 +172,8 @@ pub(crate) struct Effect {
     pub(super) key: Option<DigestKey>,
     /// The fingerprint of the document in the plans of earlier releases, if it can differ from that in `base`.
     pub(super) former_fingerprint: Option<String>,
+    /// An error for each field of the document that has a mask in place of a secret.
+    pub(crate) masks: Vec<crate::Problem>,
     pub(super) takedowns: Vec<Takedown>,
     pub(super) unrequested: Unrequested,
     /// The size that each pool has been asked for, if this operation removes all its nodes.
@@ -190,6 +192,7 @@ impl Effect {
             other_documents: BTreeSet::new(),
             key: None,
             former_fingerprint: None,
+            masks: Vec::new(),
             unrequested: Unrequested::default(),
             emptied_pools: BTreeMap::new(),
             takedowns: Vec::new(),
@@ -316,6 +319,13 @@ impl Effect {
 
     pub(crate) fn allocates_for(&self, pool: &str) -> bool {
         self.allocating_pools.contains(pool)
+    }
+
+    /// Returns whether this operation allocates or releases machines. A cluster can get some until it is deleted.
+    pub(crate) fn moves_machines(&self) -> bool {
+        self.base.deletes_cluster()
+            || !self.allocating_pools.is_empty()
+            || self.own_takedowns().next().is_some()
     }
 
     /// Returns the takedowns that happen only if this operation starts.

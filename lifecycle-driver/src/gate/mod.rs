@@ -8,6 +8,7 @@
 
 pub(crate) mod assessment;
 pub(crate) mod effect;
+pub(crate) mod masks;
 mod opening_plan;
 pub(crate) mod proposal;
 pub(crate) mod protections;
@@ -15,6 +16,7 @@ pub(crate) mod repave;
 mod saved_plans;
 #[cfg(test)]
 mod tests;
+mod unknown_maas;
 pub(crate) mod verdict;
 
 pub(crate) use self::assessment::Assessment;

@@ -7,6 +7,7 @@ use lifecycle_core::spec::{ClusterDocument, fingerprint};
 use serde::Serialize;
 
 use super::effect::{Cause, Effect, Target, add_count};
+use super::masks::find_masks;
 use crate::plan::digest::{DigestKey, fingerprint_without_line_ends};
 use crate::plan::endpoints::Endpoints;
 use crate::plan::settings::PlannedSettings;
@@ -24,6 +25,7 @@ impl Effect {
         let mut effect = Self::new(SavedPlan::new(Purpose::Apply, name, place, digest));
         effect.former_fingerprint = Some(fingerprint(document));
         effect.key = key;
+        effect.masks = find_masks(document);
         effect
     }
 

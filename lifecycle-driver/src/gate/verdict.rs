@@ -30,6 +30,8 @@ pub(crate) struct Verdict {
     pub(crate) blockers: Vec<Problem>,
     /// Set if the saved plan is for another operation, target or document.
     wrong_plan: Option<Error>,
+    /// Set if the operation needs the choice to run without MAAS. Like `too_many_lost`, it leaves the plan valid.
+    pub(super) unknown_maas: Option<Error>,
     too_many_lost: Option<Error>,
     /// The changes that the saved plan does not cover.
     unplanned: Vec<String>,
@@ -47,6 +49,7 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
     let effect = &proposal.effect;
 
     let mut problems = proposal.blockers.clone();
+    problems.extend(effect.masks.iter().cloned());
     let protections = &proposal.protections;
     problems.extend(protections.check(effect, consent.tolerates_maintenance()));
     if !consent.ignores_blockers {
@@ -83,9 +86,14 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
     let is_approved = consent.approves_repave || limits.plan_approves_replacement();
     let repave = proposal.repave.filter(|_| !is_approved);
 
+    let only_waits = matches!(proposal.progress, Progress::Idle);
+
     Verdict {
         blockers,
         wrong_plan,
+        unknown_maas: effect
+            .check_unknown_maas(limits.accepts_unknown_maas || only_waits)
+            .err(),
         too_many_lost: check_limit("nothing was changed"),
         unplanned,
         unshown: find_unshown(proposal, limits),
@@ -177,6 +185,7 @@ impl Verdict {
 
         let objections = [
             self.wrong_plan,
+            self.unknown_maas,
             self.too_many_lost,
             unplanned,
             self.missing_approval,
@@ -208,8 +217,8 @@ impl Proposal {
     /// Returns the permit to start the operation.
     ///
     /// # Errors
-    /// All blockers together. Without blockers, the first of a wrong saved plan, `TOO_MANY_LOST`, `PLAN_CHANGED` and
-    /// `APPROVAL_NEEDED`.
+    /// All blockers together. Without blockers, the first of a wrong saved plan, `MAAS_NEEDED`, `TOO_MANY_LOST`,
+    /// `PLAN_CHANGED` and `APPROVAL_NEEDED`.
     pub(crate) fn admit(self, limits: &OperationLimits, consent: Consent) -> Result<Permit, Error> {
         judge(&self, limits, consent).into_permit(self)
     }

@@ -1,17 +1,20 @@
 //! The read-only context of the Palette back end, and the project that it is scoped to.
 
-use lifecycle_core::{Millis, Policy, World};
+use lifecycle_core::{ClusterSpec, Millis, Policy, World, assume_machines};
 use palette_client::MaasCredentials;
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
 use super::store::stored_forms::FoundForms;
 use crate::WatchOptions;
+use crate::gate::{Consent, Permit, Proposal};
 use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
+use crate::maas_access::MaasAccess;
 use crate::plan::digest::{CachedKey, DigestKey};
 use crate::plan::endpoints::{Endpoints, normalize_url};
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
+use crate::reconcile::operation::Reporter;
 use crate::region::LocalClusters;
 use crate::status::planning_input::EngineInput;
 
@@ -63,11 +66,12 @@ pub(crate) struct PlannedProfile {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Context {
-    pub(crate) maas: maas_client::Client,
+    pub(crate) maas: MaasAccess,
     pub(crate) palette: palette_client::Client,
     pub(crate) project: Project,
     pub(crate) clock: Clock,
-    pub(crate) account: Option<(String, Secret)>,
+    /// The MAAS URL, if it is known, and the API key for new cloud accounts.
+    pub(crate) account: Option<(Option<String>, Secret)>,
     /// The kubeconfig of the temporary cluster that registers a new gateway.
     pub(crate) bootstrap_kubeconfig: Option<std::path::PathBuf>,
     /// Where [`Driver::apply`](crate::Driver::apply) writes a new gateway's manifest, if not at the default path.
@@ -91,10 +95,13 @@ pub(crate) struct Context {
 }
 
 impl Context {
-    pub(crate) fn new(maas: maas_client::Client, palette: palette_client::Client) -> Self {
+    pub(crate) fn new(maas: Option<maas_client::Client>, palette: palette_client::Client) -> Self {
         Self {
-            clock: maas.clock().clone(),
-            maas,
+            clock: maas
+                .as_ref()
+                .map_or(palette.clock(), maas_client::Client::clock)
+                .clone(),
+            maas: MaasAccess::new(maas),
             palette,
             project: Project::default(),
             account: None,
@@ -137,7 +144,9 @@ impl Context {
     pub(crate) fn reading_once(&self) -> Self {
         let responses = self.forecast.responses().unwrap_or_default();
         Self {
-            maas: self.maas.with_read_cache(responses.clone()),
+            maas: self
+                .maas
+                .map(|maas| maas.with_read_cache(responses.clone())),
             palette: self.palette.with_read_cache(responses),
             ..self.clone()
         }
@@ -147,14 +156,35 @@ impl Context {
         self.clock.now().as_millisecond()
     }
 
-    pub(crate) fn maas_address(&self) -> String {
-        let base = self.maas.base_url().as_str().trim_end_matches('/');
-        base.trim_end_matches("/api/2.0").to_owned()
+    /// Asks the gate, and reports what it could not check.
+    pub(crate) fn admit(
+        &self,
+        proposal: Proposal,
+        consent: Consent,
+        report: &Reporter,
+    ) -> Result<Permit, Error> {
+        let unchecked = proposal.effect.base.unchecked_warning();
+        let permit = proposal.admit(&self.limits, consent)?;
+        if let Some(warning) = unchecked {
+            report.warn(warning);
+        }
+        Ok(permit)
     }
 
-    pub(crate) fn maas_credentials(&self) -> Result<MaasCredentials, Error> {
-        match &self.account {
+    /// Returns the credentials for a new cloud account. `url` takes the place of the driver's URL.
+    pub(crate) fn maas_credentials(&self, url: Option<&String>) -> Result<MaasCredentials, Error> {
+        let account = self.account.as_ref();
+        match account.and_then(|(endpoint, key)| Some((url.or(endpoint.as_ref())?, key))) {
             Some((endpoint, key)) => Ok(MaasCredentials::new(endpoint.clone(), key.clone())),
+            None if self.maas.is_unknown() => {
+                let error = self.maas.refuse(
+                    "create the cloud account",
+                    "the account stores a MAAS URL and API key",
+                );
+                Err(error.with_hint(
+                    "use an existing cloud account, or provide the MAAS URL and API key",
+                ))
+            }
             None => Err(Error::invalid_input(
                 "cannot create the cloud account without a MAAS API key",
             )
@@ -168,7 +198,11 @@ impl Context {
         Endpoints {
             palette: Some(normalize_url(self.palette.base_url())),
             project: self.project.name().map(str::to_owned),
-            ..Endpoints::for_maas(&self.maas)
+            ..self
+                .maas
+                .client()
+                .map(Endpoints::for_maas)
+                .unwrap_or_default()
         }
     }
 
@@ -180,6 +214,19 @@ impl Context {
 
     pub(crate) fn build_planning_input(&self, parts: EngineInput<'_>) -> World {
         parts.into_planner_state(self.now_ms(), &self.policy)
+    }
+
+    /// Returns the engine's input for a change to `target`. Without MAAS, it has as many machines as the change needs.
+    pub(crate) fn build_input_for_change(
+        &self,
+        parts: EngineInput<'_>,
+        target: &ClusterSpec,
+    ) -> World {
+        let mut world = self.build_planning_input(parts);
+        if self.maas.is_unknown() {
+            assume_machines(&mut world, target);
+        }
+        world
     }
 
     /// Switches to the tenant scope, which owns gateways and their clusters.

@@ -29,14 +29,15 @@ use super::gateway::install::{InstalledGateway, start_gateway_install};
 use super::gateway::preflight::{fetch_gateway_status, preflight_gateway};
 use super::gateway::preview::assess_gateway;
 use super::gateway::upgrade::start_gateway_upgrade;
-use super::gateway::upgrade_plan::GatewayUpgrade;
+use super::gateway::upgrade_plan::preview_gateway_upgrade;
 use super::gateway::wizard::{
     GatewayAnswers, GatewayQuestion, GatewayStep, Reply, next_wizard_step, run_wizard,
 };
-use super::gateway::{VendorInstaller, gateway_context_or_error, vendor_installers};
+use super::gateway::{VendorInstaller, context_for_existing_gateway, vendor_installers};
 use super::observe::machine_claims::list_local_nodes;
 use super::plan::update::{UpdatePreview, fetch_planning_input};
 use super::{ClusterOrGateway, Driver};
+use crate::maas_access::is_maas_configured;
 
 use super::commands::follow::{start_cluster_event_stream, start_gateway_event_stream};
 use super::commands::profile_export::Overrides;
@@ -68,8 +69,40 @@ impl Driver {
     /// The Palette client needs no project if the tenant has only one.
     #[must_use]
     pub fn new(maas: maas_client::Client, palette: palette_client::Client) -> Self {
-        let context = Context::new(maas, palette);
+        let context = Context::new(Some(maas), palette);
         Self { context }
+    }
+
+    /// Creates a driver that has no access to MAAS, and uses the clock of the Palette client.
+    ///
+    /// It reads, plans and makes changes in place, and warns of the checks that it skips. To add or remove nodes, also
+    /// set [`without_maas`](Self::without_maas).
+    ///
+    /// ```no_run
+    /// # mod palette_maas { pub(crate) use {lifecycle_driver as driver, palette_client as palette}; }
+    /// # async fn example() -> Result<(), sdk_transport::Error> {
+    /// use palette_maas::{driver::Driver, palette};
+    ///
+    /// let driver = Driver::from_palette(palette::Client::from_env()?).without_maas(true);
+    /// driver.scale("edge-lab", Some("workers"), 5).await?;
+    /// # Ok(()) }
+    /// ```
+    #[must_use]
+    pub fn from_palette(palette: palette_client::Client) -> Self {
+        let context = Context::new(None, palette);
+        Self { context }
+    }
+
+    /// Makes the driver send MAAS no request, and add and remove nodes without the checks that need MAAS. Default: `false`.
+    ///
+    /// Palette may then release a machine that is in maintenance, or allocate one whose disks a machine pool keeps.
+    /// Approvals, `max_lost`, saved plans and the deletion rules still apply. Calls that act on machines, such as
+    /// [`service`](Self::service), fail with [`MAAS_NEEDED`](crate::MAAS_NEEDED).
+    #[must_use]
+    pub fn without_maas(mut self, skip: bool) -> Self {
+        self.context.maas.is_skipped = skip;
+        self.context.limits.accepts_unknown_maas = skip;
+        self
     }
 
     /// Creates a driver that manages clusters through a Cluster API management cluster, without Palette.
@@ -93,15 +126,16 @@ impl Driver {
         endpoint: impl Into<String>,
         api_key: impl Into<Secret>,
     ) -> Self {
-        self.context.account = Some((endpoint.into(), api_key.into()));
+        self.context.account = Some((Some(endpoint.into()), api_key.into()));
         self
     }
 
     /// Sets the MAAS API key for cloud accounts that the driver creates, with the URL of the driver's MAAS client.
     #[must_use]
-    pub fn maas_api_key(self, api_key: impl Into<Secret>) -> Self {
-        let endpoint = self.context.maas_address();
-        self.account_credentials(endpoint, api_key)
+    pub fn maas_api_key(mut self, api_key: impl Into<Secret>) -> Self {
+        let endpoint = self.context.maas.address().map(str::to_owned);
+        self.context.account = Some((endpoint, api_key.into()));
+        self
     }
 
     /// Makes the driver apply a new gateway's manifest itself, to the temporary cluster in this kubeconfig.
@@ -130,13 +164,15 @@ impl Driver {
 
     /// Creates a driver from `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
     ///
+    /// If neither MAAS variable is set, the driver is that of [`from_palette`](Self::from_palette).
+    ///
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) names a variable that is missing or malformed.
     pub fn from_env() -> Result<Self, Error> {
-        Ok(Self::new(
-            maas_client::Client::from_env()?,
-            palette_client::Client::from_env()?,
-        ))
+        let maas = is_maas_configured(sdk_transport::environment::text)
+            .then(maas_client::Client::from_env);
+        let context = Context::new(maas.transpose()?, palette_client::Client::from_env()?);
+        Ok(Self { context })
     }
 
     polling_setters!();
@@ -439,7 +475,7 @@ impl Driver {
     /// # Errors
     /// Any error from the MAAS client, which looks up the hostnames.
     pub fn describe_plan<'a>(&'a self, plan: &'a Plan) -> BoxFuture<'a, Result<Plan, Error>> {
-        Box::pin(steps::describe_plan(plan, &self.context.maas))
+        Box::pin(steps::describe_plan(plan, self.context.maas.client()))
     }
 
     /// Returns the worker machines of a cluster as the target of a rolling restart or a repair.
@@ -447,7 +483,9 @@ impl Driver {
     pub fn workers(&self, cluster: &str) -> ServiceTargets {
         let context = &self.context;
         let manager = Arc::new(context.clone());
-        let maas = &context.maas;
+        let Some(maas) = context.maas.client() else {
+            return ServiceTargets::without_maas(&context.maas, &context.clock);
+        };
         ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }
 
@@ -460,13 +498,12 @@ impl Driver {
     }
 
     /// Returns a driver for the Palette URL and API key in a gateway document. Use it for methods that take a gateway
-    /// name.
+    /// name. If that key is missing and the URL is the driver's, the driver keeps its own key.
     ///
     /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the key is missing, or the driver has no key for
-    /// that URL.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the document names another Palette, and has no key for it.
     pub fn for_gateway(&self, gateway: &GatewayDocument) -> Result<Self, Error> {
-        gateway_context_or_error(&self.context, gateway).map(|context| Self { context })
+        context_for_existing_gateway(&self.context, gateway).map(|context| Self { context })
     }
 
     /// Returns the next question of the gateway wizard, or the finished document. An invalid answer repeats its
@@ -518,6 +555,8 @@ impl Driver {
 
     /// Returns the plan for [`upgrade_gateway`](Self::upgrade_gateway). Changes nothing.
     ///
+    /// If MAAS is unreachable, the plan skips the checks that need it, and has a warning.
+    ///
     /// # Errors
     /// [`NotFound`](sdk_transport::ErrorKind::NotFound), and errors of the API clients. Problems that prevent the upgrade are
     /// the preview's blockers.
@@ -525,10 +564,7 @@ impl Driver {
         &'a self,
         name: &'a str,
     ) -> BoxFuture<'a, Result<ClusterPreview, Error>> {
-        Box::pin(async move {
-            let upgrade = GatewayUpgrade::observe(&self.context, name).await?;
-            Ok(upgrade.assess().await?.preview)
-        })
+        Box::pin(preview_gateway_upgrade(&self.context, name))
     }
 
     /// Installs the updates that Palette offers for a gateway, and waits until its nodes are replaced. Repeat the call to
@@ -556,7 +592,13 @@ impl Driver {
     /// # Errors
     /// Errors of [`machine_holders`](crate::machine_holders).
     pub fn machine_holders(&self) -> BoxFuture<'_, Result<crate::MachineHolders, Error>> {
-        crate::holders::list_holders(&self.context.maas, vec![self])
+        Box::pin(async move {
+            let maas = self.context.maas.require(
+                "list the holders of machines",
+                "only MAAS lists the allocated machines",
+            )?;
+            crate::holders::list_holders(maas, vec![self]).await
+        })
     }
 
     /// Reports the status of a gateway and then each change, until the gateway is deleted. Changes nothing.

@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// The endpoints that a saved plan is valid for.
 #[data(Default, Eq)]
 pub struct Endpoints {
-    /// The MAAS URL.
+    /// The MAAS URL. Empty if the plan was made without MAAS.
     pub maas: String,
     /// The Palette URL.
     pub palette: Option<String>,
@@ -27,6 +27,11 @@ pub struct Endpoints {
 }
 
 impl Endpoints {
+    /// Returns whether the plan was made with Palette alone.
+    pub(crate) const fn lacks_maas(&self) -> bool {
+        self.palette.is_some() && self.maas.is_empty()
+    }
+
     pub(crate) fn for_maas(maas: &maas_client::Client) -> Self {
         Self {
             maas: normalize_url(maas.base_url()),

@@ -97,7 +97,9 @@ impl PlanView {
         }
 
         let maas = place.maas.trim_end_matches("/api/2.0");
-        view.endpoints.push(format!("MAAS {maas}"));
+        if !place.lacks_maas() {
+            view.endpoints.push(format!("MAAS {maas}"));
+        }
         view.project.clone_from(&place.project);
         view
     }
@@ -296,6 +298,11 @@ impl PlanView {
     /// Gives access to the problems, so that a front end can say where they are.
     pub fn problems_mut(&mut self) -> &mut [Problem] {
         &mut self.problems
+    }
+
+    /// Keeps only the problems that a front end has not shown yet.
+    pub fn retain_problems(&mut self, is_new: impl FnMut(&Problem) -> bool) {
+        self.problems.retain(is_new);
     }
 
     /// Merges problems that many machines have for the same reason.

@@ -138,6 +138,8 @@ pub(crate) struct OperationLimits {
     pub(crate) fails_fast: bool,
     /// Whether another document waits until this cluster has stayed healthy.
     pub(crate) is_canary: bool,
+    /// Whether machines may be allocated and released while MAAS is unknown.
+    pub(crate) accepts_unknown_maas: bool,
 }
 
 impl OperationLimits {
@@ -156,12 +158,14 @@ impl OperationLimits {
     /// Pass `pools` if an earlier request under the same plan is in progress.
     ///
     /// # Errors
-    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED).
+    /// [`Refused`](sdk_transport::ErrorKind::Refused) with [`PLAN_CHANGED`](crate::PLAN_CHANGED), or with
+    /// [`MAAS_NEEDED`](crate::MAAS_NEEDED) if a change in place has come to involve machines.
     pub(crate) fn check_request(
         &self,
         effect: &Effect,
         pools: Option<&[PoolSize]>,
     ) -> Result<(), Error> {
+        effect.check_unknown_maas(self.accepts_unknown_maas)?;
         match pools {
             Some(pools) => self
                 .check_excess("changes that were already requested continue", |plan| {

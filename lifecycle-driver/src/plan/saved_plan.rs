@@ -5,9 +5,8 @@
 use std::collections::BTreeMap;
 
 use call_definitions::data;
-use lifecycle_core::Millis;
 use lifecycle_core::spec::fingerprint;
-use lifecycle_core::{Plan, Verb};
+use lifecycle_core::{Millis, Plan, Verb};
 use sdk_transport::Error;
 use serde_json::json;
 
@@ -333,7 +332,10 @@ impl SavedPlan {
             return Err(reject("was modified or is incomplete"));
         }
 
-        let [own, wanted_fields] = [self, wanted].map(Self::fields_that_must_match);
+        // Palette identifies a cluster by itself, so its plan holds with and without MAAS.
+        let compares_maas = !self.place.lacks_maas() && !wanted.place.lacks_maas();
+        let [own, wanted_fields] =
+            [self, wanted].map(|plan| plan.fields_that_must_match(compares_maas));
         let mut fields = own.into_iter().zip(wanted_fields);
         if let Some(((what, then), (_, now))) = fields.find(|(then, now)| then != now) {
             let error = reject(&format!("is for a different {what}"));
@@ -358,7 +360,7 @@ impl SavedPlan {
         )))
     }
 
-    fn fields_that_must_match(&self) -> [(&'static str, &str); 6] {
+    fn fields_that_must_match(&self, compares_maas: bool) -> [(&'static str, &str); 6] {
         let purpose = match self.purpose {
             Purpose::Apply => "`apply`",
             Purpose::Delete => "`delete`",
@@ -370,11 +372,17 @@ impl SavedPlan {
         [
             ("operation", purpose),
             ("target", &self.name),
-            ("MAAS server", &place.maas),
+            ("MAAS server", if compares_maas { &place.maas } else { "" }),
             ("Palette server", palette),
             ("Palette project", project),
             ("management cluster", management),
         ]
+    }
+
+    /// Returns whether the plan deletes a cluster or a gateway.
+    pub(crate) fn deletes_cluster(&self) -> bool {
+        let mut kinds = self.lost.iter().map(|resource| resource.kind);
+        kinds.any(|kind| matches!(kind, ResourceKind::Cluster | ResourceKind::Gateway))
     }
 
     /// Returns whether the plan replaces the nodes of a pool more than once.

@@ -27,6 +27,7 @@ impl PlanView {
             Purpose::Delete => {
                 view.add_takedowns(saved, LineKind::Remove, "release");
                 view.notes.extend(describe_erasure(saved));
+                view.problems.extend(saved.unchecked_warning());
             }
         }
         view
@@ -40,7 +41,7 @@ impl PlanView {
             return;
         }
 
-        let noun = if self.endpoints.len() == 1 {
+        let noun = if saved.place.palette.is_none() && saved.place.management_cluster.is_none() {
             "machine"
         } else {
             "node"

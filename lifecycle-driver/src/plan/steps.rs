@@ -34,7 +34,11 @@ const BOOKKEEPING: [&str; 4] = [
     "detach_endpoint",
 ];
 
-pub(crate) async fn describe_plan(plan: &Plan, maas: &Client) -> Result<Plan, Error> {
+pub(crate) async fn describe_plan(plan: &Plan, maas: Option<&Client>) -> Result<Plan, Error> {
+    let Some(maas) = maas else {
+        return Ok(describe_actions(plan, &BTreeMap::new()));
+    };
+
     let actions = plan.steps.iter().flat_map(|step| &step.actions);
     let ids = actions.clone().filter_map(|action| action.verb.system_id());
     let mut ids: BTreeSet<&str> = ids.filter(|id| !id.is_empty()).collect();

@@ -9,10 +9,12 @@ use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
 use crate::problem::{Problem, did_you_mean_hint};
 
+/// The summary of a check that was skipped because MAAS is unknown or unreachable.
+pub(crate) const REQUIRES_MAAS: &str = "requires access to MAAS";
+
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};
-    [Domain, Image, Placement, Machines]
-        .map(|name| Check::skipped(name, "could not connect to MAAS"))
+    [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, REQUIRES_MAAS))
 }
 
 pub(crate) fn check_referenced_resources(

@@ -27,7 +27,7 @@ fn select_driver(
 ) -> Result<AnyDriver, Error> {
     let mut selected = match (document.kind(), &options.pool_driver) {
         (DocumentKind::Pools, Some(pools)) => AnyDriver::Pools(Box::new(pools.clone())),
-        (DocumentKind::Pools, None) => AnyDriver::Pools(Box::new(pool_driver_like(driver))),
+        (DocumentKind::Pools, None) => AnyDriver::Pools(Box::new(pool_driver_like(driver)?)),
         _ => driver.clone(),
     };
     Subject::of_document(document)
@@ -43,14 +43,18 @@ fn select_driver(
         .ignore_windows(options.ignore_windows))
 }
 
-pub(crate) fn pool_driver_like(driver: &AnyDriver) -> PoolDriver {
-    if let AnyDriver::Pools(pools) = driver {
-        return (**pools).clone();
-    }
-    let (maas, watch) = driver.maas_and_watch();
-    let mut pools = PoolDriver::new(maas.clone()).watch(watch.clone());
+pub(crate) fn pool_driver_like(driver: &AnyDriver) -> Result<PoolDriver, Error> {
+    let maas = match driver {
+        AnyDriver::Pools(pools) => return Ok((**pools).clone()),
+        AnyDriver::ClusterApi(driver) => &driver.context.maas,
+        AnyDriver::Clusters(driver) => driver
+            .context
+            .maas
+            .require("manage machine pools", "they exist only in MAAS")?,
+    };
+    let mut pools = PoolDriver::new(maas.clone()).watch(driver.watch_options().clone());
     pools.context.limits.clone_from(driver.limits());
-    pools
+    Ok(pools)
 }
 
 fn to_members(

@@ -105,14 +105,14 @@ fn pools_to_any(driver: &PoolDriver) -> AnyDriver {
 }
 
 fn start_apply(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
-    let clock = driver.maas_and_watch().0.clock().clone();
+    let clock = driver.clock().clone();
     Operation::start("apply_set", clock, |report| async move {
         calls::apply(&driver, &set, &options, &report).await
     })
 }
 
 fn start_delete(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
-    let clock = driver.maas_and_watch().0.clock().clone();
+    let clock = driver.clock().clone();
     Operation::start("delete_set", clock, |report| async move {
         calls::delete(&driver, &set, &options, &report).await
     })

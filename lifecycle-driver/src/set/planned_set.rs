@@ -117,8 +117,12 @@ impl PlannedSet {
 
         // The plan of machine pools includes their last erasure.
         let releases_nodes = |planned: &PlannedMember<'_>| planned.is_cluster() && planned.drains();
-        let erase = match planned.iter().position(releases_nodes) {
-            Some(index) => expected_erasure(self.planner.driver(index).maas_and_watch().0).await,
+        let releasing = planned
+            .iter()
+            .position(releases_nodes)
+            .map(|index| self.planner.driver(index));
+        let erase = match releasing.as_ref().and_then(AnyDriver::maas) {
+            Some(maas) => expected_erasure(maas).await,
             None => Erase::None,
         };
         if options == ScheduleOptions::default() && erase == Erase::None {
@@ -139,9 +143,11 @@ impl PlannedSet {
             footprint.erasure_s = [time.p50_s, time.p90_s];
         }
 
-        let mut surveyor = Surveyor::new(&self.planner.members, &footprints)?;
         // As in a run, nothing counts as free if MAAS cannot be read.
-        let capacity = surveyor.survey(&[]).await.unwrap_or_default();
+        let capacity = match Surveyor::new(&self.planner.members, &footprints) {
+            Some(mut surveyor) => surveyor.survey(&[]).await.unwrap_or_default(),
+            None => Default::default(),
+        };
         Some(RunEstimate::new(&footprints, options, &capacity))
     }
 
@@ -210,14 +216,9 @@ impl PlannedSet {
         if let Some(index) = footprints
             .iter()
             .position(|footprint| !footprint.needs.is_empty())
+            && let Some(maas) = self.planner.driver(index).maas()
         {
-            let driver = self.planner.driver(index);
-            owners = self
-                .planner
-                .forecast
-                .owners(driver.maas_and_watch().0)
-                .await
-                .unwrap_or_default();
+            owners = self.planner.forecast.owners(maas).await.unwrap_or_default();
         }
         let Self {
             planner,
@@ -281,7 +282,14 @@ pub(super) async fn read_footprint(
     driver: &AnyDriver,
     forecast: &Forecast,
 ) -> Footprint {
-    let maas = driver.maas_and_watch().0;
+    let Some(maas) = driver.maas() else {
+        // The free machines and addresses are unknown, so they delay no document.
+        return Footprint {
+            needs: Vec::new(),
+            addresses: Default::default(),
+            ..planned.to_footprint(&[], false)
+        };
+    };
     let departing = planned.departing_machines();
     let machines = forecast
         .find_machines(maas, &departing)

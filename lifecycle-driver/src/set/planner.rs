@@ -147,10 +147,10 @@ impl SetPlanner {
         }
         let pools = pools_of(&self.members[index].document);
         let driver = self.driver(index);
-        let releasing = self
-            .forecast
-            .releasing_machines(driver.maas_and_watch().0)
-            .await;
+        let Some(maas) = driver.maas() else {
+            return Ok(first);
+        };
+        let releasing = self.forecast.releasing_machines(maas).await;
         let mut awaited = releasing.unwrap_or_default();
         awaited.retain(|machine| pools.iter().any(|pool| machine.fits(pool)));
         if awaited.is_empty() {
@@ -200,7 +200,9 @@ impl SetPlanner {
 
         let mut releases = Vec::new();
         for (later, system_ids) in self.members.iter().zip(&self.released).skip(index + 1) {
-            let maas = later.driver.maas_and_watch().0;
+            let Some(maas) = later.driver.maas() else {
+                continue;
+            };
             let machines = self.forecast.find_machines(maas, system_ids).await;
             releases.push(LateRelease {
                 document: later.document.heading(),

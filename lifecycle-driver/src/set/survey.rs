@@ -25,10 +25,14 @@ pub(super) struct Surveyor {
 }
 
 impl Surveyor {
-    /// Returns `None` for an empty set.
+    /// Returns `None` if no document has access to MAAS.
     pub(super) fn new(members: &[SetMember], footprints: &[Footprint]) -> Option<Self> {
         let mut surveyor = Self {
-            maas: members.last()?.driver.maas_and_watch().0.clone(),
+            maas: members
+                .iter()
+                .rev()
+                .find_map(|member| member.driver.maas())?
+                .clone(),
             members: members.to_vec(),
             resource_pools: BTreeSet::new(),
             named_subnets: BTreeSet::new(),

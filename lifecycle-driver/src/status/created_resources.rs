@@ -154,10 +154,7 @@ impl Resource {
                 Delete.for_object(name),
                 Suggestion::delete_request("/v1/spectroclusters", uid)
             ),
-            (ResourceKind::CloudAccount, Some(uid)) => format!(
-                "delete it in Palette once no cluster uses it ({})",
-                Suggestion::delete_request("/v1/cloudaccounts/maas", uid)
-            ),
+            (ResourceKind::CloudAccount, Some(uid)) => account_removal_hint(&delete_account(uid)),
             (ResourceKind::Gateway, Some(_)) => format!(
                 "delete it with {} once no cluster uses it",
                 Suggestion::Method("delete_gateway").for_object(name)
@@ -203,6 +200,9 @@ impl Resource {
     }
 
     pub(crate) fn leftover_removal_hint(&self) -> String {
+        if self.kind == ResourceKind::Machine && self.uid.is_none() {
+            return "if it is unused, release it in MAAS".to_owned();
+        }
         let (ResourceKind::Machine, Some(id)) = (self.kind, &self.uid) else {
             return self.how_to_remove();
         };
@@ -213,6 +213,14 @@ impl Resource {
     fn is_same_resource(&self, other: &Self) -> bool {
         self.kind == other.kind && self.name == other.name
     }
+}
+
+fn delete_account(uid: &str) -> Suggestion {
+    Suggestion::delete_request("/v1/cloudaccounts/maas", uid)
+}
+
+fn account_removal_hint(request: &Suggestion) -> String {
+    format!("delete it in Palette once no cluster uses it ({request})")
 }
 
 impl fmt::Display for Resource {
@@ -231,6 +239,22 @@ impl fmt::Display for Resource {
 pub struct Created(Vec<Resource>);
 
 impl Created {
+    /// Returns whether the resources belong to the tenant, as a gateway and its cloud account do.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_in_tenant(&self) -> bool {
+        self.get(ResourceKind::Gateway).is_some()
+    }
+
+    fn how_to_remove(&self, resource: &Resource) -> String {
+        match (resource.kind, &resource.uid) {
+            (ResourceKind::CloudAccount, Some(uid)) if self.is_in_tenant() => {
+                account_removal_hint(&delete_account(uid).in_tenant())
+            }
+            _ => resource.how_to_remove(),
+        }
+    }
+
     /// Returns the resources in the order in which to remove them.
     #[must_use]
     pub fn resources(&self) -> &[Resource] {
@@ -285,7 +309,7 @@ impl fmt::Display for Created {
             if i > 0 {
                 f.write_str("\n")?;
             }
-            write_escaped!(f, "{resource}: {}", resource.how_to_remove())?;
+            write_escaped!(f, "{resource}: {}", self.how_to_remove(resource))?;
         }
         Ok(())
     }

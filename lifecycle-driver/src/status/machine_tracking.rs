@@ -19,7 +19,7 @@ const FAILED_DEPLOYMENT: &str = "Failed deployment";
 const SCRIPT_TAIL_LINES: usize = 5;
 
 pub(crate) struct MachineFailures {
-    maas: Client,
+    maas: Option<Client>,
     /// Appended to the reason of a failed deployment, to say what the back end does next.
     retry_note: &'static str,
     /// The number of failures and the latest reason, by hostname.
@@ -27,9 +27,9 @@ pub(crate) struct MachineFailures {
 }
 
 impl MachineFailures {
-    pub(crate) fn new(maas: &Client, retry_note: &'static str) -> Self {
+    pub(crate) fn new(maas: Option<&Client>, retry_note: &'static str) -> Self {
         Self {
-            maas: maas.clone(),
+            maas: maas.cloned(),
             retry_note,
             failures: BTreeMap::new(),
         }
@@ -95,7 +95,10 @@ impl MachineFailures {
     }
 
     async fn find_failure_reason(&mut self, machine: &ObservedMachine, since_ms: Millis) -> String {
-        let handle = self.maas.machine(&machine.system_id);
+        let Some(maas) = &self.maas else {
+            return String::new();
+        };
+        let handle = maas.machine(&machine.system_id);
         let (reason, output) = match handle.diagnose().await {
             // The machine was released and allocated again in the meantime.
             Ok(diagnosis) if diagnosis.status_name != machine.label => {
@@ -121,10 +124,11 @@ impl MachineFailures {
     async fn latest_error_event(&self, system_id: &str, since_ms: Millis) -> Option<String> {
         let latest = EventFilter::new().system_id([system_id]);
         let latest = latest.level("ERROR").limit(1);
-        let found = self.maas.events().query(&latest).await.ok()?;
+        let maas = self.maas.as_ref()?;
+        let found = maas.events().query(&latest).await.ok()?;
         let event = found.events.into_iter().next()?;
         let at_ms = event.created.map(Timestamp::as_millisecond)?;
-        (at_ms >= since_ms).then(|| self.maas.cleaned(&event.to_string()))
+        (at_ms >= since_ms).then(|| maas.cleaned(&event.to_string()))
     }
 }
 

@@ -182,6 +182,14 @@ impl Status {
         self.machines.iter().filter(|machine| !machine.back)
     }
 
+    /// Counts the machines in use, or else the nodes that have one, which is all that is known without MAAS.
+    pub(crate) fn count_machines_in_use(&self) -> u32 {
+        if self.machines.is_empty() {
+            return count(self.nodes.iter().filter(|node| !node.name.is_empty()));
+        }
+        count(self.unreleased_machines())
+    }
+
     /// Describes the state and health for display.
     #[must_use]
     pub fn describe(&self) -> String {

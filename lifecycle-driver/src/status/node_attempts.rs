@@ -30,7 +30,7 @@ struct Failure {
 }
 
 pub(crate) struct NodeAttempts {
-    maas: Client,
+    maas: Option<Client>,
     /// The UIDs of the nodes that have joined.
     joined: BTreeSet<String>,
     /// By node UID and system ID.
@@ -42,13 +42,13 @@ pub(crate) struct NodeAttempts {
 }
 
 impl NodeAttempts {
-    pub(crate) fn new(maas: &Client, before: &Status) -> Self {
+    pub(crate) fn new(maas: Option<&Client>, before: &Status) -> Self {
         let joined = before
             .nodes
             .iter()
             .filter(|node| node.has_joined() || node.is_deleting());
         Self {
-            maas: maas.clone(),
+            maas: maas.cloned(),
             joined: joined.map(|node| node.uid.clone()).collect(),
             open: BTreeMap::new(),
             failures: BTreeSet::new(),
@@ -62,9 +62,12 @@ impl NodeAttempts {
         let mut has_new_ready_node = false;
         for node in &status.nodes {
             has_new_ready_node |= node.ready && self.joined.insert(node.uid.clone());
+            // Palette need not report system IDs, so without MAAS the hostname tells the attempts apart.
+            let hostname = Some(&node.name).filter(|name| self.maas.is_none() && !name.is_empty());
             let Some(system_id) = node
                 .system_id
                 .as_ref()
+                .or(hostname)
                 .filter(|_| !self.joined.contains(&node.uid))
             else {
                 continue;
@@ -167,11 +170,14 @@ impl NodeAttempts {
 
     /// Returns the machine's failed deployments since the attempt began, or none if its events cannot be read.
     async fn read_failures(&self, system_id: &str, attempt: &Attempt) -> Vec<Failure> {
+        let Some(maas) = &self.maas else {
+            return Vec::new();
+        };
         let filter = EventFilter::new()
             .system_id([system_id])
             .level("ERROR")
             .limit(20);
-        let page = Box::pin(self.maas.events().query(&filter))
+        let page = Box::pin(maas.events().query(&filter))
             .await
             .unwrap_or_default();
 
@@ -186,11 +192,7 @@ impl NodeAttempts {
             (failed_ms > begun_ms).then(|| Failure {
                 failed_ms,
                 begun_ms: std::mem::replace(&mut begun_ms, failed_ms),
-                cause: format!(
-                    "{}: {}",
-                    attempt.hostname,
-                    self.maas.cleaned(&event.description)
-                ),
+                cause: format!("{}: {}", attempt.hostname, maas.cleaned(&event.description)),
             })
         });
         failures.collect()

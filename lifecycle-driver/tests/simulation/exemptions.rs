@@ -30,7 +30,12 @@ exemptions! {
         "If palette-maas has powered a machine off, palette-maas may power that machine on again.";
     UpdateOnlyWarns: [Maintenance],
         "The SDK methods `update` and `install_gateway` only warn about a machine in maintenance mode.";
-    ClientCall: [Maintenance, ReadBeforeWrite],
+    WithoutMaas: [Maintenance],
+        "With `--without-maas`, palette-maas cannot see that a machine is locked or in maintenance mode. \
+         - Neither can a gateway upgrade without MAAS credentials.";
+    UnknownCapacity: [FeasiblePlan],
+        "A plan without MAAS assumes that enough machines are free.";
+    ClientCall: [Maintenance, ReadBeforeWrite, UnknownMaas],
         "Direct API calls ignore maintenance mode, and do not check a machine's state before each request.";
     FailedOrRemoved: [MaxLost],
         "`max_lost` does not count machines that have failed, or machines that you have removed from their pool.";

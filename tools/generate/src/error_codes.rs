@@ -7,8 +7,8 @@ use std::path::Path;
 use lifecycle_core::Code;
 use lifecycle_driver::pools::CODES;
 use lifecycle_driver::{
-    APPROVAL_NEEDED, IN_MAINTENANCE, NOT_STARTED, OTHER_REGION, PLAN_CHANGED, RESERVED_MACHINE,
-    TOO_MANY_LOST, VM_HOST_IN_USE, WARNING_CODES,
+    APPROVAL_NEEDED, IN_MAINTENANCE, MAAS_NEEDED, NOT_STARTED, OTHER_REGION, PLAN_CHANGED,
+    RESERVED_MACHINE, TOO_MANY_LOST, VM_HOST_IN_USE, WARNING_CODES,
 };
 use sdk_transport::ErrorKind;
 
@@ -20,6 +20,7 @@ fn driver_codes() -> Vec<&'static str> {
     let mut codes = vec![
         APPROVAL_NEEDED,
         IN_MAINTENANCE,
+        MAAS_NEEDED,
         NOT_STARTED,
         OTHER_REGION,
         PLAN_CHANGED,

@@ -13,7 +13,7 @@ use crate::input::documents::log_document_warnings;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::DocumentResult;
 use crate::output::plan_text::{log_plan, log_totals};
-use crate::output::plans::shows_all;
+use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, shows_all};
 use crate::output::progress::{blocked_plan_error, finish_restoring};
 use crate::output::{Attempt, can_prompt, prompt_for_plan_approval};
 
@@ -141,6 +141,7 @@ impl<'a> Review<'a> {
                 plan.mark_progress(&mut view, current, shows_all(invocation));
             }
             log_document_warnings(document, view.problems_mut());
+            omit_need_for_maas(&mut view);
             log_plan(&view);
 
             warnings.extend_from_slice(view.problems_mut());
@@ -229,6 +230,7 @@ impl<'a> Review<'a> {
                 warnings.extend_from_slice(&document.warnings);
             }
 
+            omit_need_for_maas(&mut view);
             log_plan(&view);
             warnings.extend_from_slice(match preview {
                 AnyPreview::ClusterPreview(preview) => &preview.warnings,
@@ -281,6 +283,11 @@ impl<'a> Review<'a> {
         if !self.was_prompted {
             return Ok(ApplyApproval::Automatic);
         }
+
+        previews
+            .iter()
+            .flatten()
+            .try_for_each(fail_if_maas_is_needed)?;
 
         let approves_repave = previews.iter().flatten().any(AnyPreview::needs_approval);
         let prompt = if approves_repave {

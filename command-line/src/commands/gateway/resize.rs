@@ -13,7 +13,7 @@ use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::document_results::DocumentResult;
 use crate::output::plan_text::log_plan;
-use crate::output::plans::{print_plans, shows_all};
+use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, print_plans, shows_all};
 use crate::output::progress::{LogArgs, run_with_progress};
 use crate::output::{Attempt, prompt_for_plan_approval};
 
@@ -46,7 +46,7 @@ pub(super) async fn run(
     let size = arguments.size;
 
     let preview = AnyPreview::from(driver.preview_resize_gateway(name, size).await?);
-    let view = build_gateway_view(invocation, &driver, &preview)?;
+    let mut view = build_gateway_view(invocation, &driver, &preview)?;
     if arguments.dry_run || !preview.feasible() {
         let code = u8::from(!preview.feasible());
         return print_plans(
@@ -56,9 +56,11 @@ pub(super) async fn run(
             code,
         );
     }
+    omit_need_for_maas(&mut view);
     log_plan(&view);
 
     if preview.has_work() && !arguments.yes {
+        fail_if_maas_is_needed(&preview)?;
         prompt_for_plan_approval(
             "Resize the gateway? It cannot shrink again.",
             Attempt::First,

@@ -1,14 +1,14 @@
 //! `palette-maas gateway upgrade`: installs the available updates of a gateway.
 
 use clap::Args;
-use lifecycle_driver::ApplyOptions;
 use lifecycle_driver::any::AnyPreview;
-use sdk_transport::Error;
+use lifecycle_driver::{ApplyOptions, Driver};
 
 use super::resize::build_gateway_view;
 use crate::input::timeout::TimeoutArgs;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::plan_text::log_plan;
+use crate::output::plans::fail_if_maas_is_needed;
 use crate::output::progress::run_with_progress;
 use crate::output::prompt_for_confirmation;
 
@@ -46,18 +46,12 @@ pub(super) async fn run(
         show_updates(invocation, &arguments, updates)?;
     }
 
-    let mut driver = match config.palette_driver() {
-        Ok(driver) => arguments.wait.limit_palette(driver),
-        // Only the plan and the upgrade need MAAS.
-        Err(_) if arguments.dry_run || !(has_updates || gateway.is_upgrading()) => {
-            if !has_updates {
-                log_state(name, gateway.is_upgrading());
-            }
-            return Ok(());
-        }
-        Err(error) => return Err(explain_need_for_maas(error).into()),
-    };
-
+    let driver = config.palette_driver().unwrap_or_else(|error| {
+        // Released scripts run this command whatever their MAAS variables are.
+        log!("warning: cannot use MAAS: {}", error.message());
+        Driver::from_palette(palette)
+    });
+    let mut driver = arguments.wait.limit_palette(driver);
     let preview = AnyPreview::from(driver.preview_upgrade_gateway(name).await?);
     if has_updates {
         log_plan(&build_gateway_view(invocation, &driver, &preview)?);
@@ -72,6 +66,7 @@ pub(super) async fn run(
     }
 
     if has_updates && !arguments.yes {
+        fail_if_maas_is_needed(&preview)?;
         prompt_for_confirmation("Upgrade the gateway? Palette may replace the gateway's nodes.")
             .await?;
     }
@@ -108,11 +103,4 @@ fn log_state(name: &str, is_upgrading: bool) {
         "up to date"
     };
     log!("Gateway \"{name}\" is {state}.");
-}
-
-fn explain_need_for_maas(error: Error) -> Error {
-    error.with_evidence(
-        "reason",
-        "an upgrade checks and follows the gateway's machines in MAAS",
-    )
 }

@@ -167,6 +167,11 @@ async fn fetch_template_values(
         return palette_values::fetch_pack_versions(&servers.palette_client()?).await;
     }
 
+    if kind != DocumentKind::Pools && servers.lacks_maas() {
+        log!("Without MAAS, the zones, resource pools, domain and subnet are examples.");
+        return palette_values::fetch_cluster_values(&servers.palette_client()?, None).await;
+    }
+
     let maas = servers.maas_client()?;
     let images = BootResourceFilter::new();
     let (zones, pools, domains, subnets, images, keys) = tokio::try_join!(
@@ -213,7 +218,7 @@ async fn fetch_template_values(
         values.extend(
             palette_values::fetch_cluster_values(
                 &servers.palette_client()?,
-                maas.base_url().as_str(),
+                Some(maas.base_url().as_str()),
             )
             .await?,
         );

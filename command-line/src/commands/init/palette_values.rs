@@ -21,7 +21,7 @@ const MAX_LISTED_VERSIONS: usize = 8;
 
 pub(super) async fn fetch_cluster_values(
     palette: &Client,
-    maas_url: &str,
+    maas_url: Option<&str>,
 ) -> Result<TemplateValues, Error> {
     let filter = ClusterProfileFilter::new()
         .clouds(["maas".to_owned()])
@@ -54,10 +54,8 @@ pub(super) async fn fetch_cluster_values(
 
     // An account belongs to one gateway and one MAAS region.
     let is_for_region = |account: &&CloudAccount| {
-        maas_url.starts_with(&format!(
-            "{}/",
-            account.spec.api_endpoint.trim_end_matches('/')
-        ))
+        let prefix = format!("{}/", account.spec.api_endpoint.trim_end_matches('/'));
+        maas_url.is_none_or(|url| url.starts_with(&prefix))
     };
     let account_of = |gateway: &Gateway| {
         accounts

@@ -18,3 +18,4 @@ mod scale;
 mod service_machines;
 mod simulate;
 mod status;
+mod without_maas;

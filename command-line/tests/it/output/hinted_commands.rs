@@ -299,3 +299,62 @@ async fn printed_commands_carry_the_project_and_the_management_cluster() {
     let list = "`kubectl get clusters --all-namespaces --kubeconfig west.conf --context west`";
     assert!(error.contains(list), "{error}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn hint_about_a_tenants_account_leaves_the_selected_project() {
+    let shell = Shell::start().await;
+    shell.succeed("init gateway north").await;
+    shell.succeed("apply gateway.yaml --yes").await;
+    let gateway = shell
+        .succeed("palette gateway get north -o jsonpath={.metadata.uid}")
+        .await;
+    let palette = palette_client::Client::builder(shell.testbed.palette_url())
+        .api_key(shell.testbed.palette_api_key())
+        .build()
+        .unwrap();
+    let credentials = palette_client::MaasCredentials::new(
+        shell.testbed.maas_url(),
+        shell.testbed.maas_api_key(),
+    );
+    let options = palette_client::CloudAccountOptions::new("shared", gateway.trim(), credentials);
+    let uid = palette.cloud_accounts().create(&options).await.unwrap();
+
+    let output = shell
+        .succeed("gateway delete north --yes --project Default")
+        .await;
+    let hint = output
+        .lines()
+        .find(|line| line.contains(&uid))
+        .expect(&output);
+    shell.succeed(&hinted_command(hint)).await;
+    assert!(palette.cloud_account(&uid).get().await.is_err());
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn check_finds_a_mask_in_every_kind_of_document() {
+    let shell = Shell::start().await;
+    let mask = sdk_transport::redact::TEXT_MASK;
+    shell.write("values.yaml", &format!("#cloud-config\npassword: {mask}\n"));
+    let machines = "machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192}";
+    let cluster = |packs: &str| {
+        format!(
+            "domain: lab.test\ncloud_account: {{name: a, gateway: maas-gateway}}\n\
+             control_plane: {{size: 1, allow_workloads: true, {machines}}}\n\
+             cluster_profile: {{name: maas-infra, version: 1.0.0, packs: [{packs}]}}"
+        )
+    };
+    shell.write("it.yaml", &format!("name: old\n{}", cluster("")));
+    shell.succeed("apply it.yaml --yes").await;
+
+    for document in [
+format!("name: new\n{}", cluster("{name: cni-calico, values: values.yaml}")),
+format!("name: old\n{}", cluster(&format!("{{name: cni-calico, patch: {{password: {mask}}}}}"))),
+"name: web\nversion: 1.0.0\ntype: add-on\npacks: [{name: nginx, version: 1.12.3, values: values.yaml}]".to_owned(),
+"name: db\npools: [{name: db, size: 1, image: ubuntu/jammy, user_data: values.yaml}]".to_owned(),
+] {
+shell.write("it.yaml", &document);
+for command in ["check", "plan"] {
+let output = shell.fail(&format!("{command} it.yaml")).await;
+assert_eq!(output.matches("has the mask").count(), 1, "{document}: {output}");
+} }
+}

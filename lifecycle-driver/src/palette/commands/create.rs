@@ -10,7 +10,6 @@ use palette_client::{CloudAccount, CloudAccountOptions, Gateway};
 use sdk_transport::{Error, ErrorKind, write_escaped};
 
 use super::preflight::{fetch_maas_and_palette_inventories, run_preflight_checks};
-use crate::Change;
 use crate::gate::{Assessment, Consent, Permit, Proposal};
 use crate::inventory::cluster_moves::predict_moves;
 use crate::palette::context::Context;
@@ -32,13 +31,12 @@ use crate::palette::plan::sections::role_bindings::describe_new_grants;
 use crate::palette::plan::update::{blocked_plan_error, new_cluster_planning_input};
 use crate::palette::store::cluster::is_palette_not_found_error;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
-use crate::reconcile::is_transient;
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
-use crate::reconcile::{Awaited, Reporter, Wait, retry};
+use crate::reconcile::{Awaited, Reporter, Wait, is_transient, retry};
 use crate::{
-    ClusterPreview, Created, DocumentRef, EventKind, Operation, Preflight, Problem, Resource,
-    ResourceKind, Status,
+    Change, ClusterPreview, Created, DocumentRef, EventKind, Operation, Preflight, Problem,
+    Resource, ResourceKind, Status,
 };
 
 /// The label on a cloud account that the driver created. Its value is the cluster name, so deletion can find the
@@ -222,7 +220,7 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
     let preflight = run_preflight_checks(context, source, &maas, &palette).await;
     let planned = maas.and_then(|maas| {
         let palette = palette?;
-        let world = new_cluster_planning_input(context, maas, &palette)?;
+        let world = new_cluster_planning_input(context, document, maas, &palette)?;
         if matches!(palette.cluster, Ok(None)) {
             let required = creation_effect(context, document).to_saved_plan();
             let moves = || predict_moves(document, &required, &[], &world.observed.machines);
@@ -298,7 +296,7 @@ pub(crate) async fn submit_new_cluster(
         ignores_blockers: on_blockers == OnBlockers::Wait,
         ..Consent::NONE
     };
-    let permit = proposal.admit(&context.limits, consent)?;
+    let permit = context.admit(proposal, consent, report)?;
     report.set_eta(plan.duration_p50_s);
     let account = ensure_cloud_account(context, document, &palette, permit, report).await?;
 

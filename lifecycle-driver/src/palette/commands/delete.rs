@@ -8,10 +8,9 @@ use lifecycle_core::{
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::create::{CREATED_FOR_LABEL, find_resource_uid};
-use crate::deletion::with_erasure_if_planned;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    leftover_dns_names,
+    leftover_dns_names, with_erasure_if_planned,
 };
 use crate::gate::{Consent, Permit, Progress, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
@@ -100,8 +99,11 @@ async fn is_machine_released(
     resource: &Resource,
     system_id: &str,
 ) -> Result<bool, Error> {
+    let Some(maas) = context.maas.client() else {
+        return Ok(false);
+    };
     // A virtual machine is deleted, not released.
-    let Some(machine) = none_if_not_found(context.maas.machine(system_id).get().await)? else {
+    let Some(machine) = none_if_not_found(maas.machine(system_id).get().await)? else {
         return Ok(true);
     };
     let status = crate::inventory::convert_machine_status(machine.status);
@@ -133,7 +135,7 @@ pub(crate) async fn preview_deletion(
     // A blocked preview has no saved plan, which would name the scope.
     let scope = scoped.project.format_project_phrase().unwrap_or_default();
     let target = format!("{name} {scope}");
-    let mut preview = DeletionPreview::with_erasure(planned.proposal, &context.maas).await;
+    let mut preview = DeletionPreview::with_erasure(planned.proposal, context.maas.client()).await;
     for blocker in &mut preview.blockers {
         *blocker = blocker.clone().with_evidence("cluster", target.trim_end());
     }
@@ -175,7 +177,9 @@ async fn plan_deletion<'a>(
         proposal.protections = read_protections(context, &proposal.effect, status).await?;
         let hosts = proposal.effect.system_ids_at_risk();
         let consequence = format!("cluster \"{name}\" cannot be deleted");
-        let checked = check_no_guest_vms(&context.maas, &hosts, &consequence, &context.forecast);
+        let checked = context
+            .maas
+            .read(|maas| check_no_guest_vms(maas, &hosts, &consequence, &context.forecast));
         if let Err(error) = checked.await {
             proposal.reject(error);
         }
@@ -266,7 +270,7 @@ async fn run_deletion(
         duration_s: report.duration_s(),
         machines: Vec::new(),
         leftovers,
-        dns_names: leftover_dns_names(&context.maas, name, &[], &[], report).await,
+        dns_names: leftover_dns_names(context.maas.client(), name, &[], &[], report).await,
         objects: Vec::new(),
     })
 }
@@ -300,8 +304,8 @@ async fn delete_existing_cluster(
         accounts,
         proposal,
     } = plan_deletion(context, name, &found.uid, mode).await?;
-    let proposal = with_erasure_if_planned(proposal, &context.maas, &context.limits).await;
-    let permit = proposal.admit(&context.limits, Consent::NONE)?;
+    let proposal = with_erasure_if_planned(proposal, context.maas.client(), &context.limits).await;
+    let permit = context.admit(proposal, Consent::NONE, report)?;
     let before = watch.last.clone();
     let is_forced = matches!(mode, DeletionMode::Force { .. });
 
@@ -346,7 +350,7 @@ async fn delete_existing_cluster(
     }
     report.report_step(format!("{name} (cluster): checking for leftover resources"));
     leftovers.extend(find_undeleted_cluster(context, name, &found.uid).await?);
-    leftovers.extend(watch.unreleased_machines());
+    leftovers.extend(watch.unreleased_machines(if is_forced { &before.nodes } else { &[] }));
 
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
@@ -355,7 +359,8 @@ async fn delete_existing_cluster(
         duration_s: report.duration_s(),
         machines: status.machines,
         leftovers,
-        dns_names: leftover_dns_names(&context.maas, name, &hosts, &before.nodes, report).await,
+        dns_names: leftover_dns_names(context.maas.client(), name, &hosts, &before.nodes, report)
+            .await,
         objects: Vec::new(),
     })
 }
@@ -461,7 +466,7 @@ pub(crate) async fn delete_and_wait(
 
 /// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
 async fn estimate_deletion_s(context: &Context, status: &Status) -> Option<u32> {
-    let settings = context.maas.configuration();
+    let settings = context.maas.client()?.configuration();
     let erases = settings.get(ERASE_ON_RELEASE_SETTING).await;
     if !erases.is_ok_and(|erases| erases != true) {
         return None;

@@ -105,6 +105,10 @@ pub(crate) async fn export_cluster_api_document(
     context: &Context,
     name: &str,
 ) -> Result<ClusterDocument, Error> {
+    let maas = context.maas.require(
+        "describe a cluster for Cluster API",
+        "only MAAS knows the image of its machines",
+    )?;
     let mut document = Box::pin(export_document(context, name, Overrides::Values)).await?;
     document.managed_by = ManagedBy::ClusterApi;
     for addon in std::mem::take(&mut document.addon_profiles) {
@@ -120,7 +124,7 @@ pub(crate) async fn export_cluster_api_document(
 
     let status = Box::pin(fetch_status(context, name)).await?;
     if let Some(deployed) = status.unreleased_machines().next() {
-        let machine = context.maas.machine(&deployed.system_id).get().await?;
+        let machine = maas.machine(&deployed.system_id).get().await?;
         document.image = Some(match machine.distro_series {
             series if series.contains('/') => series,
             series => format!("{}/{series}", machine.osystem),

@@ -12,7 +12,7 @@ use crate::inventory::reservations::check_reservations;
 use crate::palette::context::Context;
 use crate::palette::counted;
 use crate::palette::observe::inventory::{
-    PaletteInventory, format_palette_user, unknown_backup_location,
+    PaletteInventory, fetch_maas_inventory, format_palette_user, unknown_backup_location,
 };
 use crate::palette::observe::project::try_scope_to_cluster_project;
 use crate::palette::observe::settings::observe_profiles;
@@ -48,16 +48,11 @@ pub(crate) async fn fetch_maas_and_palette_inventories(
     context: &Context,
     document: &ClusterDocument,
 ) -> (
-    Result<MaasInventory, Error>,
+    Result<Option<MaasInventory>, Error>,
     Result<PaletteInventory, Error>,
 ) {
     let (maas, mut palette) = tokio::join!(
-        MaasInventory::fetch_cached(
-            &context.maas,
-            document,
-            &context.machine_cache,
-            &context.forecast
-        ),
+        fetch_maas_inventory(context, document),
         PaletteInventory::fetch(context, document),
     );
 
@@ -82,18 +77,20 @@ pub(crate) async fn run_preflight_checks(
         document,
         positions,
     }: DocumentRef<'_>,
-    maas: &Result<MaasInventory, Error>,
+    maas: &Result<Option<MaasInventory>, Error>,
     palette: &Result<PaletteInventory, Error>,
 ) -> Preflight {
     let mut checks = vec![check_cluster_document(document)];
     match maas {
-        Ok(inventory) => checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user())),
+        Ok(None) => checks.push(Check::skipped(CheckName::MaasKey, resources::REQUIRES_MAAS)),
+        Ok(Some(inventory)) => {
+            checks.push(Check::passed(CheckName::MaasKey, inventory.describe_user()));
+        }
         Err(error) => checks.extend(failed_maas_login_checks(error)),
     }
 
+    let maas = maas.as_ref().ok().and_then(Option::as_ref);
     let subnets = maas
-        .as_ref()
-        .ok()
         .and_then(|inventory| inventory.subnets.as_deref().ok())
         .unwrap_or_default();
     match palette {
@@ -115,7 +112,7 @@ pub(crate) async fn run_preflight_checks(
         }
     }
 
-    if let Ok(inventory) = maas {
+    if let Some(inventory) = maas {
         let known = inventory.machines.as_deref().unwrap_or_default();
         let [domain, image, mut placement] =
             resources::check_referenced_resources(document, inventory);
@@ -140,7 +137,7 @@ pub(crate) async fn run_preflight_checks(
         checks.extend(resources::skipped_maas_checks());
     }
 
-    let (check, addresses) = check_network(document, maas.as_ref().ok(), &context.policy);
+    let (check, addresses) = check_network(document, maas, &context.policy);
     checks.push(check);
 
     // Palette would only repeat what another check has found.

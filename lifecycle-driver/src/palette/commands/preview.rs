@@ -183,9 +183,11 @@ pub(crate) fn preflight_document<'a>(
     Box::pin(async move {
         let scoped = try_scope_to_cluster_project(context, source.name()).await;
         let creation = plan_creation(&scoped, source).await;
-        let preflight = creation.preflight.clone();
+        let mut preflight = creation.preflight.clone();
         let assessed = match &creation.planned {
             Ok((.., palette)) if matches!(palette.cluster, Ok(Some(_))) => {
+                // Otherwise, the name that is in use would hide an error of the plan.
+                preflight = preflight.for_existing_cluster();
                 assess_apply(context, source).await
             }
             _ => creation.assess(&scoped, source.document),

@@ -12,7 +12,6 @@ use tokio::sync::Mutex;
 use super::update::build_apply_result;
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Assessment, Consent, Effect, PoolChange, Proposal, Target};
-use crate::inventory::vm_hosts::Guests;
 use crate::palette::context::Context;
 use crate::palette::execute::gateway_pool::update_gateway_pool;
 use crate::palette::observe::account_key::check_account_key;
@@ -23,11 +22,12 @@ use crate::palette::observe::watch::{
 };
 use crate::palette::plan::awaited::Expectation;
 use crate::palette::plan::gateway_pool::single_route_warning;
-use crate::palette::plan::maintenance::read_protections;
+use crate::palette::plan::maintenance::{read_guests, read_protections};
 use crate::palette::plan::pool_edit::plan_pool_edit;
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::validation::overridable;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
+use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
 use crate::palette::store::node_pool_spec::{autoscaling_bounds, gb_to_gib};
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
@@ -161,7 +161,7 @@ impl Resize {
         preview.project = context.project.name().map(str::to_owned);
         let current = self.stored.pool(&self.pool).map_or(0, |pool| pool.size);
         let mut proposal = Proposal::new(self.to_effect(current));
-        proposal.in_use = count(self.status.unreleased_machines());
+        proposal.in_use = self.status.count_machines_in_use();
 
         if let Some(blocker) = &self.size_blocker {
             proposal.blockers.push(blocker.clone());
@@ -170,10 +170,10 @@ impl Resize {
 
         if self.size < current {
             let effect = &proposal.effect;
-            let hosts = effect.system_ids_at_risk();
+
             let (protections, guests) = tokio::try_join!(
                 read_protections(context, effect, &self.status),
-                Guests::list_on_machines(&context.maas, &hosts)
+                read_guests(context, effect)
             )?;
             proposal.blockers.extend(guests.check_effect(effect, false));
             proposal.protections = protections;
@@ -198,6 +198,9 @@ impl Resize {
                 }
             };
             preview.plan = plan_pool_edit(context, &self.stored, resize, &mut proposal).await?;
+            if self.is_gateway {
+                adapt_plan_to_gateway(&mut preview.plan);
+            }
             proposal
                 .blockers
                 .extend(plan_blocking_problems(&preview.plan));
@@ -247,7 +250,7 @@ impl Resize {
         let Assessment {
             preview, proposal, ..
         } = self.assess().await?;
-        let permit = proposal.admit(&context.limits, Consent::NONE)?;
+        let permit = context.admit(proposal, Consent::NONE, report)?;
 
         let mut watch = ClusterWatch::for_cluster(context, name, &self.stored);
         watch.poll_initial_status().await?;

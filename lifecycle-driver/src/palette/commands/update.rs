@@ -25,8 +25,9 @@ use crate::palette::observe::project::{find_cluster_and_project, find_cluster_or
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::requests::profile_options;
-use crate::palette::plan::proposal::palette_requires_approval;
-use crate::palette::plan::proposal::{ProposedUpdate, locate_protections};
+use crate::palette::plan::proposal::{
+    ProposedUpdate, locate_protections, palette_requires_approval,
+};
 use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
 use crate::palette::plan::update::{UpdatePreview, build_update_plan};
 use crate::palette::store::cluster::ClusterState;
@@ -58,6 +59,9 @@ pub(crate) fn preview_cluster_update<'a>(
             return Err(problems_to_error(&problems));
         }
         preview.warnings.extend(problems);
+        preview
+            .warnings
+            .extend(plan.diff.effect.base.unchecked_warning());
         Ok(UpdatePreview {
             needs_approval,
             ..preview
@@ -124,6 +128,9 @@ async fn admit_update(
     let mut verdict = judge(&proposal, &context.limits, consent);
     if let Ok(preview) = &mut outcome {
         preview.warnings.append(&mut verdict.warnings);
+        preview
+            .warnings
+            .extend(proposal.effect.base.unchecked_warning());
     }
     Ok(AdmittedUpdate {
         permit: verdict.into_permit(proposal)?,
@@ -201,6 +208,13 @@ async fn run_update(
     if nothing_differs {
         // The run waited for an earlier operation, which this plan does not describe.
         comparison.differences.clear();
+    }
+    if context.maas.is_unknown() {
+        // Only MAAS shows how many machines were allocated.
+        comparison.observed.peak_machines.clear();
+        comparison
+            .differences
+            .retain(|difference| difference.figure != crate::Figure::PeakMachines);
     }
     for difference in &comparison.differences {
         report.emit(EventKind::Difference {

@@ -25,8 +25,7 @@ use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
 use crate::palette::plan::update::{
     UpdatePlan, build_update_plan, settings_match, validate_changes,
 };
-use crate::palette::store::cluster::ClusterState;
-use crate::palette::store::cluster::StoredCluster;
+use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::stored_forms::{
     ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict,
 };
@@ -208,7 +207,7 @@ impl<'a> UpdateReconciler<'a> {
             approval: Approval::default(),
             watch,
             goal,
-            attempts: NodeAttempts::new(&context.maas, status),
+            attempts: NodeAttempts::new(context.maas.client(), status),
             canary: CanaryWatch::default(),
             sent: Vec::new(),
             unconfirmed: Vec::new(),

@@ -8,8 +8,7 @@ use palette_client::{ClusterSummary, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use tokio::sync::Mutex;
 
-use crate::deletion::DeletedCluster;
-use crate::deletion::with_erasure_if_planned;
+use crate::deletion::{DeletedCluster, with_erasure_if_planned};
 use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::commands::delete::delete_and_wait;
 use crate::palette::context::Context;
@@ -19,6 +18,7 @@ use crate::palette::observe::watch::{ClusterWatch, poll_status_once};
 use crate::palette::plan::effects::deletion_effect;
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, is_deletion_started};
+use crate::palette::store::profiles::in_scope_of;
 use crate::problem::{none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Wait, poll_until};
 use crate::status::count;
@@ -44,7 +44,7 @@ pub(crate) async fn preview_gateway_deletion(
     let scoped = context.for_tenant();
     let gateway = scoped.palette.gateways().find(name).await?;
     let proposal = propose_gateway_deletion(&scoped, &gateway).await?;
-    Ok(DeletionPreview::with_erasure(proposal, &context.maas).await)
+    Ok(DeletionPreview::with_erasure(proposal, context.maas.client()).await)
 }
 
 async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Result<Proposal, Error> {
@@ -101,8 +101,8 @@ async fn run_gateway_deletion(
     report.report_step(format!("{name} (gateway): reading current state"));
     let gateway = context.palette.gateways().find(name).await?;
     let proposal = propose_gateway_deletion(context, &gateway).await?;
-    let proposal = with_erasure_if_planned(proposal, &context.maas, &context.limits).await;
-    let permit = proposal.admit(&context.limits, Consent::NONE)?;
+    let proposal = with_erasure_if_planned(proposal, context.maas.client(), &context.limits).await;
+    let permit = context.admit(proposal, Consent::NONE, report)?;
 
     let uid = gateway.metadata.uid;
     let handle = context.palette.gateway(&uid);
@@ -136,7 +136,7 @@ async fn run_gateway_deletion(
         } else {
             report.warn(machines_kept_warning(name));
         }
-        leftovers = watch.unreleased_machines();
+        leftovers = watch.unreleased_machines(&watch.last.nodes);
         machines = watch.last.machines;
     }
 
@@ -152,7 +152,10 @@ async fn run_gateway_deletion(
 
     let dns_names = match &*hosts {
         [] => Vec::new(),
-        hosts => crate::deletion::leftover_dns_names(&context.maas, name, hosts, &[], report).await,
+        hosts => {
+            crate::deletion::leftover_dns_names(context.maas.client(), name, hosts, &[], report)
+                .await
+        }
     };
     Ok(DeletedCluster {
         name: name.to_owned(),
@@ -217,18 +220,22 @@ async fn warn_about_remaining_accounts(context: &Context, gateway_uid: &str, rep
         .former_project()
         .into_iter()
         .chain([context.palette.clone()]);
-    let mut names = BTreeMap::new();
+    let mut by_uid = BTreeMap::new();
     for palette in scopes {
         let accounts = list_cloud_accounts(&palette).await.into_iter().flatten();
         let remaining = accounts.filter(|account| account.gateway_uid() == Some(gateway_uid));
-        names.extend(remaining.map(|account| (account.metadata.uid, account.metadata.name)));
+        by_uid.extend(remaining.map(|account| (account.metadata.uid.clone(), account.metadata)));
     }
 
-    for (uid, name) in names {
+    for (uid, account) in by_uid {
+        let name = &account.name;
         let message =
             format!("cloud account \"{name}\" remains, and refers to the deleted gateway");
         let delete = Suggestion::call_on("cloud_account", "delete").for_object(&uid);
-        let hint = message!["delete it in the Palette UI, or with ", delete];
+        let hint = message![
+            "delete it in the Palette UI, or with ",
+            in_scope_of(&account, delete)
+        ];
         report.warn(
             Problem::new(Code::Orphans, "", message)
                 .hint(hint)

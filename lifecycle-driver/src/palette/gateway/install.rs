@@ -23,8 +23,7 @@ use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
     installed_gateway_to_cluster_document,
 };
-use crate::gate::Effect;
-use crate::gate::{Permit, Progress};
+use crate::gate::{Effect, Permit, Progress};
 use crate::palette::commands::create::{awaited_gateway, wait_for_creation, wait_until_readable};
 use crate::palette::commands::update::update_when_created;
 use crate::palette::context::Context;
@@ -127,11 +126,12 @@ async fn admit_installation(
     let is_installed = found
         .as_ref()
         .is_some_and(|gateway| !gateway.spec.spectro_cluster_uid.is_empty());
-    if is_installed {
+    let permit = if is_installed {
         proposal.progress = Progress::Idle;
-    }
-
-    let permit = proposal.admit(&context.limits, options.into())?;
+        proposal.admit(&context.limits, options.into())?
+    } else {
+        context.admit(proposal, options.into(), report)?
+    };
     Ok((found, bootstrap?, permit))
 }
 

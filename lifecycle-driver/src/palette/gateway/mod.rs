@@ -78,8 +78,7 @@ pub(crate) fn context_for_gateway(
     };
 
     let current = context.palette.base_url();
-    let is_current = Url::parse(&access.url)
-        .is_ok_and(|configured| is_same_palette_instance(&configured, current));
+    let is_current = is_drivers_palette(context, access);
     let key = access.api_key.as_ref();
     let Some(key) = key.filter(|key| !refers_to_current_api_key(key, "PALETTE_API_KEY")) else {
         if is_current {
@@ -126,6 +125,22 @@ pub(crate) fn gateway_context_or_error(
     context_for_gateway(context, gateway).map_err(|problem| problems_to_error(&[*problem]))
 }
 
+/// The document's key is for the installation, and may be gone by now. In the driver's Palette, its own key then applies.
+pub(crate) fn context_for_existing_gateway(
+    context: &Context,
+    gateway: &GatewayDocument,
+) -> Result<Context, Error> {
+    match (gateway_context_or_error(context, gateway), &gateway.palette) {
+        (Err(_), Some(access)) if is_drivers_palette(context, access) => Ok(context.clone()),
+        (scoped, _) => scoped,
+    }
+}
+
+fn is_drivers_palette(context: &Context, access: &PaletteAccess) -> bool {
+    Url::parse(&access.url)
+        .is_ok_and(|url| is_same_palette_instance(&url, context.palette.base_url()))
+}
+
 /// Returns whether two URLs belong to one Palette. The vendor's service has separate API and console hosts.
 fn is_same_palette_instance(one: &Url, other: &Url) -> bool {
     let is_vendors = |url: &Url| {
@@ -148,7 +163,7 @@ pub(crate) fn gateway_maas_credentials(
     gateway: &GatewayDocument,
 ) -> Result<MaasCredentials, Error> {
     let Some(maas) = &gateway.maas else {
-        return context.maas_credentials();
+        return context.maas_credentials(None);
     };
     let key = match context.account.as_ref() {
         Some((_, key)) if refers_to_current_api_key(&maas.api_key, "MAAS_API_KEY") => key.clone(),

@@ -16,6 +16,7 @@ use super::bootstrap::check_bootstrap_cluster;
 use super::installed_account::{check_installed_account, check_installed_key};
 use super::network::check_proxy;
 use super::{MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_cluster_document};
+use crate::gate::masks::find_masks;
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
 use crate::inventory::reservations::check_reservations;
@@ -28,7 +29,7 @@ use crate::palette::observe::watch::poll_status_once;
 use crate::palette::plan::effects::creation_effect;
 use crate::palette::plan::sections::cluster_settings::check_managed_by_palette;
 use crate::palette::store::cluster::build_warning;
-use crate::palette::store::gateway_cluster::map_problem_path_to_gateway;
+use crate::palette::store::gateway_cluster::adapt_problem_to_gateway;
 use crate::palette::store::node_pool_spec::gib_to_gb;
 use crate::preflight::capacity::check_machines;
 use crate::preflight::network::check_network;
@@ -50,12 +51,14 @@ pub(crate) async fn preflight_gateway(
     let maas_log = ResponseLog::default();
     let palette_log = ResponseLog::default();
     let started = context.clock.now();
-    let maas = context.maas.with_response_log(maas_log.clone());
+    let maas = context
+        .maas
+        .map(|maas| maas.with_response_log(maas_log.clone()));
     // `check_gateway_endpoints` reports an invalid URL or key.
     let scoped = context_for_gateway(context, gateway).unwrap_or_else(|_| context.clone());
     let palette = scoped.palette.with_response_log(palette_log.clone());
     let (mut maas, palette, dns, endpoint_checks) = tokio::join!(
-        MaasInventory::fetch(&maas, &cluster, &context.forecast),
+        maas.read(|maas| MaasInventory::fetch(maas, &cluster, &context.forecast)),
         fetch_user_and_gateway(&scoped, &palette, gateway),
         check_endpoint_dns(context, gateway),
         check_gateway_endpoints(context, gateway),
@@ -73,12 +76,15 @@ pub(crate) async fn preflight_gateway(
         Ok(inventory) => {
             checks.push(match existing.filter(|existing| existing.has_account) {
                 Some(_) => Box::pin(check_stored_key(&scoped, gateway)).await,
-                None => check_maas_api_key(context, gateway, inventory),
+                None => check_maas_api_key(context, gateway, inventory.as_ref()),
             });
             if let Some(size @ 1..) = existing.map(|existing| existing.size) {
                 cluster.control_plane.size = gateway.size.saturating_sub(size);
                 // The existing nodes and the API endpoint already have their addresses.
-                for subnet in inventory.subnets.iter_mut().flatten() {
+                let subnets = inventory
+                    .iter_mut()
+                    .flat_map(|inventory| &mut inventory.subnets);
+                for subnet in subnets.flatten() {
                     subnet.free_ips += size + 1;
                 }
             }
@@ -114,24 +120,25 @@ pub(crate) async fn preflight_gateway(
     let logs = [("MAAS", &maas_log), ("Palette", &palette_log)];
     checks.push(check_clock_skew(&logs, started, ended));
 
+    let maas = maas.ok().flatten();
     match &maas {
-        Ok(inventory) => checks.extend([
+        Some(inventory) => checks.extend([
             resources::check_domain(&cluster, inventory),
             resources::check_zone_and_pool(&cluster, inventory),
             check_gateway_machines(context, &cluster, inventory, existing),
         ]),
-        Err(_) => checks.extend(
+        None => checks.extend(
             [CheckName::Domain, CheckName::Placement, CheckName::Machines]
-                .map(|name| Check::skipped(name, "requires access to MAAS")),
+                .map(|name| Check::skipped(name, resources::REQUIRES_MAAS)),
         ),
     }
 
     cluster.control_plane.size = gateway.size;
-    let (network, addresses) = check_network(&cluster, maas.as_ref().ok(), &context.policy);
+    let (network, addresses) = check_network(&cluster, maas.as_ref(), &context.policy);
     checks.push(network);
 
     let problems = checks.iter_mut().flat_map(|check| &mut check.problems);
-    problems.for_each(map_problem_path_to_gateway);
+    problems.for_each(adapt_problem_to_gateway);
     Preflight::from_checks(checks, addresses).with_line_numbers(positions)
 }
 
@@ -207,7 +214,7 @@ async fn check_stored_key(context: &Context, document: &GatewayDocument) -> Chec
 fn check_maas_api_key(
     context: &Context,
     gateway: &GatewayDocument,
-    inventory: &MaasInventory,
+    inventory: Option<&MaasInventory>,
 ) -> Check {
     const NAME: CheckName = CheckName::MaasKey;
     let key = gateway_maas_credentials(context, gateway)
@@ -216,7 +223,10 @@ fn check_maas_api_key(
         let problem = Problem::from_error(&error).with_path("/maas/api_key");
         return Check::failed(NAME, "missing or invalid", problem);
     }
-    Check::passed(NAME, inventory.describe_user())
+    match inventory {
+        Some(inventory) => Check::passed(NAME, inventory.describe_user()),
+        None => Check::skipped(NAME, resources::REQUIRES_MAAS),
+    }
 }
 
 async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -> Vec<Check> {
@@ -226,8 +236,8 @@ async fn check_gateway_endpoints(context: &Context, gateway: &GatewayDocument) -
         checks.push(Check::failed(CheckName::PaletteServer, summary, *problem));
     }
     let configured = gateway.maas.as_ref().map(|maas| maas.url.as_str());
-    let current = context.maas.base_url();
-    if let Some(configured) = configured
+    let current = context.maas.client().map(maas_client::Client::base_url);
+    if let Some((configured, current)) = configured.zip(current)
         && Url::parse(configured).is_ok_and(|configured| configured.origin() != current.origin())
     {
         let client = maas_client::Client::builder(configured).retry(RetryPolicy::never());
@@ -249,17 +259,17 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
         .maas
         .as_ref()
         .and_then(|maas| Url::parse(&maas.url).ok());
-    let urls = [
-        context.palette.base_url().clone(),
-        gateway_maas_url.unwrap_or_else(|| context.maas.base_url().clone()),
-    ];
+    let palette = (context.palette.base_url(), context.palette.proxy());
+    let maas = context.maas.client().map(|maas| {
+        (
+            gateway_maas_url.as_ref().unwrap_or(maas.base_url()),
+            maas.proxy(),
+        )
+    });
 
     let mut resolved = Vec::new();
     let mut problems = Vec::new();
-    for (url, proxy) in urls
-        .iter()
-        .zip([context.palette.proxy(), context.maas.proxy()])
-    {
+    for (url, proxy) in std::iter::once(palette).chain(maas) {
         let Some(url::Host::Domain(host)) = url.host() else {
             continue;
         };
@@ -282,6 +292,9 @@ async fn check_endpoint_dns(context: &Context, gateway: &GatewayDocument) -> Che
         }
     }
 
+    if context.maas.is_unknown() && problems.is_empty() {
+        return Check::skipped(CheckName::Dns, resources::REQUIRES_MAAS);
+    }
     let summary = match resolved.len() {
         0 if problems.is_empty() => {
             "not needed: the MAAS and Palette URLs use IP addresses".to_owned()
@@ -308,7 +321,7 @@ fn check_gateway_document(gateway: &GatewayDocument, is_new: bool) -> Check {
         ManagedBy::Engine => check_managed_by_palette(gateway.managed_by),
         _ => None,
     };
-    let problems = problems.chain(wrong_manager);
+    let problems = problems.chain(wrong_manager).chain(find_masks(gateway));
 
     let summary = format!(
         "{}: gateway with {}",

@@ -14,7 +14,7 @@ use crate::palette::commands::preview::assess_existing_cluster;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
 use crate::palette::plan::effects::creation_effect;
-use crate::palette::store::gateway_cluster::map_problem_path_to_gateway;
+use crate::palette::store::gateway_cluster::adapt_problem_to_gateway;
 use crate::problem::problems_to_error;
 use crate::{ClusterPreview, Preflight, Problem, Unfinished};
 
@@ -113,7 +113,7 @@ async fn assess_installed_gateway(
         .warnings
         .extend(warnings.map(|warning| warning.with_position(positions)));
     let problems = preview.blockers.iter_mut().chain(&mut preview.warnings);
-    problems.for_each(map_problem_path_to_gateway);
+    problems.for_each(adapt_problem_to_gateway);
     Ok((assessed, size))
 }
 

@@ -142,10 +142,11 @@ async fn wait_for_nodes(
         goal.set_pool_sizes(&stored.to_cluster_spec());
     }
     goal.mark_nodes_possibly_outdated(&watch.last);
-    let state = Mutex::new((watch, goal));
+    goal.expect_replacement_of_all_pools();
+    let state = Mutex::new((watch, goal, Default::default()));
 
     let poll = || async {
-        let (watch, goal) = &mut *state.lock().await;
+        let (watch, goal, reported) = &mut *state.lock().await;
         let status = watch.poll(Some(report)).await?;
         watch.fail_if_ended(&status)?;
         watch.fail_if_readiness_is_unknown()?;
@@ -155,9 +156,12 @@ async fn wait_for_nodes(
             goal.set_pool_sizes(&fetch_cluster(context, &watch.uid).await?.to_cluster_spec());
         }
         goal.track_node_changes(&status);
+        let (percent, done, total) = goal.progress(&status, &context.policy.timings);
         if goal.is_reached(&status) {
+            report.report_progress(reported, (100, total, total));
             return Ok(ControlFlow::Break(Ok(status)));
         }
+        report.report_progress(reported, (percent, done, total));
 
         let awaited = goal
             .awaited(name, &status)

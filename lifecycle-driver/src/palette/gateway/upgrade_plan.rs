@@ -3,20 +3,21 @@
 use lifecycle_core::spec::fingerprint;
 use lifecycle_core::{Code, PoolSpec};
 use palette_client::{ClusterProfileTemplate, Gateway};
-use sdk_transport::Error;
+use sdk_transport::{Error, message};
 
 use crate::deletion::cluster_deleting_error;
 use crate::gate::{Assessment, Cause, Effect, PoolChange, Progress, Proposal, Target};
-use crate::inventory::vm_hosts::Guests;
+use crate::maas_access::{MAAS_NEEDED, WITHOUT_MAAS, is_maas_outage};
 use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::watch::poll_status_once;
-use crate::palette::plan::maintenance::read_protections;
+use crate::palette::plan::maintenance::{read_guests, read_protections};
 use crate::palette::plan::pool_edit::plan_pool_edit;
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::update::blocked_plan_error;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
+use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
 use crate::plan::settings::CONTENT;
 use crate::problem::plan_blocking_problems;
 use crate::status::count;
@@ -35,7 +36,9 @@ pub(crate) struct GatewayUpgrade {
 
 impl GatewayUpgrade {
     pub(crate) async fn observe(context: &Context, name: &str) -> Result<Self, Error> {
-        let context = context.for_tenant();
+        let mut context = context.for_tenant();
+        // Released programs upgrade gateways with only a Palette key, and pass no option.
+        context.limits.accepts_unknown_maas = true;
         let mut upgrade = Self {
             gateway: context.palette.gateways().find(name).await?,
             context,
@@ -150,14 +153,15 @@ impl GatewayUpgrade {
         }
 
         let effect = &proposal.effect;
-        let guests = Guests::list_on_machines(&context.maas, &effect.system_ids_at_risk()).await?;
+        let guests = read_guests(context, effect).await?;
         proposal.protections = read_protections(context, effect, status).await?;
         proposal.blockers.extend(guests.check_effect(effect, false));
         proposal.blockers.extend(paused_cluster_problem(stored));
-        proposal.in_use = count(status.unreleased_machines());
+        proposal.in_use = status.count_machines_in_use();
 
         let upgrade = |pool: &mut PoolSpec| "upgraded".clone_into(&mut pool.revision);
         preview.plan = plan_pool_edit(context, stored, upgrade, proposal).await?;
+        adapt_plan_to_gateway(&mut preview.plan);
         let mut problems = plan_blocking_problems(&preview.plan);
         problems.extend(check_account_key(context, &stored.account).await);
 
@@ -170,6 +174,34 @@ impl GatewayUpgrade {
         }
         Ok(())
     }
+}
+
+/// Plans without MAAS if it is unreachable, because the offered updates are of interest anyway.
+pub(crate) async fn preview_gateway_upgrade(
+    context: &Context,
+    name: &str,
+) -> Result<ClusterPreview, Error> {
+    let outage = match Box::pin(observe_and_preview(context, name)).await {
+        Err(error) if is_maas_outage(&error) => error,
+        preview => return preview,
+    };
+
+    let mut context = context.clone();
+    context.maas.is_skipped = true;
+    let mut preview = Box::pin(observe_and_preview(&context, name)).await?;
+    let warning = Problem::warning(MAAS_NEEDED, "MAAS is configured, but unreachable")
+        .with_evidence("cause", outage.message())
+        .hint(message![
+            "before you upgrade the gateway, restore the connection or skip MAAS with ",
+            WITHOUT_MAAS
+        ]);
+    preview.warnings.push(warning);
+    Ok(preview)
+}
+
+async fn observe_and_preview(context: &Context, name: &str) -> Result<ClusterPreview, Error> {
+    let upgrade = GatewayUpgrade::observe(context, name).await?;
+    Ok(upgrade.assess().await?.preview)
 }
 
 /// Palette does not say whether an update of a gateway keeps its nodes, so every node counts as replaced.

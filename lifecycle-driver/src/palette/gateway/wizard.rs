@@ -31,10 +31,18 @@ fn initial_draft_document(palette: &str) -> Value {
     })
 }
 
+fn require_maas(context: &Context) -> Result<&maas_client::Client, Error> {
+    context.maas.require(
+        "run the gateway wizard",
+        "it offers the domains, zones and resource pools of the region",
+    )
+}
+
 pub(crate) async fn next_wizard_step(
     context: &Context,
     answers: &GatewayAnswers,
 ) -> Result<GatewayStep, Error> {
+    require_maas(context)?;
     let mut document =
         initial_draft_document(context.palette.base_url().as_str().trim_end_matches('/'));
 
@@ -154,7 +162,7 @@ async fn fetch_answer_choices_and_default(
         "/ubuntu_pro_token" => (secret("UBUNTU_PRO_TOKEN"), Value::Null),
         "/image_registry/password" => from_variable("REGISTRY_PASSWORD"),
         "/maas/api_key" => from_variable("MAAS_API_KEY"),
-        "/maas/url" => open(json!(context.maas_address())),
+        "/maas/url" => open(json!(context.maas.address())),
         "/proxy/http_proxy" => open(document["proxy"]["https_proxy"].clone()),
         "/proxy/no_proxy" => open(build_default_no_proxy_list(context).await?),
         "/network/pod_cidr" => open(
@@ -168,7 +176,7 @@ async fn fetch_answer_choices_and_default(
                 .into(),
         ),
         "/domain" => {
-            let domains = context.maas.domains().list().await?.complete()?;
+            let domains = require_maas(context)?.domains().list().await?.complete()?;
             let default = domains.iter().find(|domain| domain.is_default);
             let choices = domains.iter().map(|domain| {
                 let detail = counted(
@@ -181,7 +189,7 @@ async fn fetch_answer_choices_and_default(
         }
         "/machines/availability_zones" => {
             let machines = list_usable_machines(context, document).await?;
-            let zones = list_zones(&context.maas).await?;
+            let zones = list_zones(require_maas(context)?).await?;
             let fit = |zone: &str| {
                 machines
                     .iter()
@@ -193,7 +201,7 @@ async fn fetch_answer_choices_and_default(
         }
         "/machines/resource_pool" => {
             let machines = list_usable_machines(context, document).await?;
-            let mut pools = list_resource_pools(&context.maas).await?;
+            let mut pools = list_resource_pools(require_maas(context)?).await?;
             let fit = |pool: &str| {
                 machines
                     .iter()
@@ -225,7 +233,7 @@ async fn fetch_answer_choices_and_default(
 
 async fn list_usable_machines(context: &Context, document: &Value) -> Result<Vec<Machine>, Error> {
     let ready = MachineFilter::new().status(NodeStatus::Ready);
-    let machines = context.maas.machines().list(&ready).await?;
+    let machines = require_maas(context)?.machines().list(&ready).await?;
     let min = |name: &str| document["machines"][name].as_u64().unwrap_or_default();
     let zones = document["machines"]["availability_zones"].as_array();
     let pool = document["machines"]["resource_pool"].as_str();
@@ -242,7 +250,7 @@ async fn list_usable_machines(context: &Context, document: &Value) -> Result<Vec
 }
 
 async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String, Error> {
-    let taken = list_subnet_cidrs(&context.maas).await?;
+    let taken = list_subnet_cidrs(require_maas(context)?).await?;
     let free = ranges.iter().find(|range| {
         let overlaps = |range: IpNet| {
             taken
@@ -255,11 +263,11 @@ async fn first_unused_cidr(context: &Context, ranges: &[&str]) -> Result<String,
 }
 
 async fn build_default_no_proxy_list(context: &Context) -> Result<Value, Error> {
-    let host = context.maas.base_url().host_str();
+    let host = require_maas(context)?.base_url().host_str();
     let mut direct: Vec<_> = host.map(str::to_owned).into_iter().collect();
-    let domains = context.maas.domains().list().await?.complete()?;
+    let domains = require_maas(context)?.domains().list().await?.complete()?;
     direct.extend(domains.into_iter().map(|domain| domain.name));
-    let subnets = list_subnet_cidrs(&context.maas).await?;
+    let subnets = list_subnet_cidrs(require_maas(context)?).await?;
     direct.extend(subnets.iter().map(ToString::to_string));
     direct.push(first_unused_cidr(context, POD_CIDR_CANDIDATES).await?);
     direct.push(first_unused_cidr(context, SERVICE_CIDR_CANDIDATES).await?);

@@ -7,6 +7,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use crate::Problem;
 use crate::palette::context::Context;
 use crate::palette::optional_routes::not_reported;
+use crate::palette::store::profiles::in_scope_of;
 
 /// Reads from MAAS through the account, as Palette's console does. Returns an error if MAAS rejects the account's key.
 pub(crate) async fn check_account_key(context: &Context, account: &Reference) -> Option<Problem> {
@@ -26,6 +27,10 @@ pub(crate) async fn check_account_key(context: &Context, account: &Reference) ->
     let command = Suggestion::call_on("cloud_account", "replace_key")
         .for_object(uid)
         .for_object("env:MAAS_API_KEY");
+    let command = match Box::pin(handle.get()).await {
+        Ok(account) => in_scope_of(&account.metadata, command),
+        Err(_) => command,
+    };
     let hint = message!["store a valid MAAS API key in the account with ", command];
     Some(problem.with_evidence("cause", error.message()).hint(hint))
 }

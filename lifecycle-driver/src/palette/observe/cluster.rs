@@ -149,6 +149,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
         name: metadata.name,
         labels,
         record_labels,
+        is_in_tenant: context.palette.project_name_or_uid().is_none(),
         is_paused: lifecycle.is_some_and(|lifecycle| lifecycle.is_paused),
         settings: cluster.spec.cluster_config,
         profiles: cluster.spec.profiles,

@@ -8,6 +8,7 @@ use sdk_transport::Error;
 use super::cluster::{ClusterMatch, find_cluster};
 use super::profiles::resolve_profiles;
 use crate::guarded_requests::read_path;
+use crate::inventory::MaasInventory;
 use crate::palette::context::Context;
 use crate::palette::optional_routes::is_route_unavailable;
 use crate::palette::store::cluster::string_or_empty;
@@ -167,4 +168,15 @@ pub(crate) fn unknown_backup_location(policy: &BackupPolicy, known: &[BackupLoca
     let known = known.iter().map(|location| location.name.as_str());
     Problem::new(Code::NotFound, "/features/backup_policy/location", message)
         .hint(did_you_mean_hint(&policy.location, known))
+}
+
+/// Returns `None` if MAAS is unknown.
+pub(crate) async fn fetch_maas_inventory(
+    context: &Context,
+    document: &ClusterDocument,
+) -> Result<Option<MaasInventory>, Error> {
+    let fetch = |maas| {
+        MaasInventory::fetch_cached(maas, document, &context.machine_cache, &context.forecast)
+    };
+    context.maas.read(fetch).await
 }

@@ -5,7 +5,7 @@ use sdk_transport::{Error, ErrorKind};
 use url::Url;
 
 use crate::ObservedNode;
-use crate::palette::context::{Context, normalize_maas_endpoint};
+use crate::palette::context::{Context, is_same_url};
 use crate::plan::endpoints::normalize_url;
 use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
@@ -28,7 +28,7 @@ pub(crate) async fn check_region(
         api_host: endpoint.map_or("", |endpoint| &endpoint.host),
         nodes,
     };
-    if !context.local_clusters.needs_check(&reported) {
+    if context.maas.is_unknown() || !context.local_clusters.needs_check(&reported) {
         return Ok(());
     }
 
@@ -36,13 +36,20 @@ pub(crate) async fn check_region(
     let unreadable = [ErrorKind::Forbidden, ErrorKind::NotFound, ErrorKind::Scope];
     let url =
         ignore_error_kinds(&unreadable, read_maas_url(palette, cluster).await)?.unwrap_or_default();
-    if normalize_maas_endpoint(&url) == normalize_maas_endpoint(context.maas.base_url().as_str()) {
+    if context
+        .maas
+        .address()
+        .is_some_and(|own| is_same_url(&url, own))
+    {
         context.local_clusters.add(&reported);
         return Ok(());
     }
 
-    let checked = context.local_clusters.check(&context.maas, &reported).await;
-    checked.map_err(|error| match Url::parse(&url) {
+    let checked = context
+        .maas
+        .read(|maas| context.local_clusters.check(maas, &reported))
+        .await;
+    checked.map(drop).map_err(|error| match Url::parse(&url) {
         Ok(url) => error.with_evidence("cloud account", normalize_url(&url)),
         Err(_) => error,
     })

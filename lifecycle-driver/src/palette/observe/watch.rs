@@ -84,7 +84,7 @@ impl<'a> ClusterWatch<'a> {
             last: Status::default(),
             allocations: AllocationTracker::default(),
             started_ms: context.now_ms(),
-            failures: MachineFailures::new(&context.maas, ""),
+            failures: MachineFailures::new(context.maas.client(), ""),
         }
     }
 
@@ -257,7 +257,17 @@ impl<'a> ClusterWatch<'a> {
         AllocationTracker::default().track_allocations(&self.last, resource_of, report);
     }
 
-    pub(crate) fn unreleased_machines(&self) -> Vec<Leftover> {
+    /// `abandoned` are the nodes whose machines Palette will not release. They are the only evidence without MAAS.
+    pub(crate) fn unreleased_machines(&self, abandoned: &[ObservedNode]) -> Vec<Leftover> {
+        if self.context.maas.is_unknown() {
+            let named = abandoned.iter().filter(|node| !node.name.is_empty());
+            let leftovers = named.map(|node| Leftover {
+                resource: Resource::machine(&node.name, node.system_id.clone()),
+                detail: "Palette still listed its node; its MAAS status is unknown".to_owned(),
+            });
+            return leftovers.collect();
+        }
+
         find_unreleased_machines(&self.last, |machine| {
             self.machine_as_created_resource(machine)
         })
@@ -319,10 +329,13 @@ impl<'a> ClusterWatch<'a> {
 
     /// Adds the MAAS machines and their repair states to a status that has its nodes.
     async fn add_machines(&mut self, status: &mut Status) -> Result<(), Error> {
-        let found = self
-            .node_machines
-            .fetch(&self.context.maas, &mut status.nodes)
-            .await?;
+        let read = self
+            .context
+            .maas
+            .read(|maas| self.node_machines.fetch(maas, &mut status.nodes));
+        let Some(found) = read.await? else {
+            return Ok(());
+        };
         add_cluster_repairs(status, &found);
 
         let ids = [self.uid.as_str(), self.name.as_str()];

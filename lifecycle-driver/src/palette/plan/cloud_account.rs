@@ -23,11 +23,7 @@ pub(crate) fn new_account_credentials(
     context: &Context,
     desired: &AccountDocument,
 ) -> Result<MaasCredentials, Error> {
-    let mut credentials = context.maas_credentials()?;
-    if let Some(url) = &desired.maas_url {
-        credentials.endpoint.clone_from(url);
-    }
-    Ok(credentials)
+    context.maas_credentials(desired.maas_url.as_ref())
 }
 
 /// An existing account must belong to the gateway and to this MAAS region. The gateway tests the account's key.
@@ -157,9 +153,11 @@ pub(crate) async fn find_mismatch(
         return differs("MAAS URL", actual, &hint).filter(|_| !is_same_url(actual, url));
     }
 
+    // Without MAAS, there is no region that the account could differ from.
+    let region_url = context.maas.client()?.base_url().as_str();
     let own_url = match &context.account {
-        Some((endpoint, _)) => endpoint,
-        None => context.maas.base_url().as_str(),
+        Some((Some(endpoint), _)) => endpoint,
+        _ => region_url,
     };
     if is_same_url(actual, own_url) || Box::pin(is_gateways_region(context, account, gateway)).await
     {

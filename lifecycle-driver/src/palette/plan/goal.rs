@@ -96,6 +96,11 @@ impl UpdateGoal {
         self.possibly_outdated.extend(nodes);
     }
 
+    /// Makes the progress count only new nodes.
+    pub(crate) fn expect_replacement_of_all_pools(&mut self) {
+        self.replaced.extend(self.sizes.keys().cloned());
+    }
+
     /// Palette has not stored a change that was to replace nodes, so it may keep them.
     pub(crate) fn doubt_outdated_nodes(&mut self) {
         self.possibly_outdated.append(&mut self.outdated);

@@ -1,11 +1,14 @@
 //! Checks of a change against the machines in maintenance.
 
+use std::collections::BTreeSet;
+
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Code, Machine, MachineStatus, arg};
 use sdk_transport::{Error, Suggestion, message};
 
 use crate::gate::{Effect, Protections};
 use crate::inventory::system_ids_in_maintenance;
+use crate::inventory::vm_hosts::Guests;
 use crate::palette::context::Context;
 use crate::preflight::constraints::machines_matching_sent_constraints;
 use crate::preflight::resources::pools_with_paths;
@@ -20,8 +23,25 @@ pub(crate) async fn read_protections(
     if effect.machines_at_risk().next().is_none() {
         return Ok(Protections::default());
     }
-    let in_maintenance = system_ids_in_maintenance(&context.maas, &context.policy).await?;
+    let in_maintenance = read_maintenance(context).await?;
     Ok(Protections::new(in_maintenance, &status.machines))
+}
+
+/// Returns the system IDs of the machines that are known to be in maintenance.
+pub(crate) async fn read_maintenance(context: &Context) -> Result<BTreeSet<String>, Error> {
+    let read = context
+        .maas
+        .read(|maas| system_ids_in_maintenance(maas, &context.policy));
+    Ok(read.await?.unwrap_or_default())
+}
+
+/// Returns the guest VMs that are known to run on the machines which the effect may take down.
+pub(crate) async fn read_guests(context: &Context, effect: &Effect) -> Result<Guests, Error> {
+    let hosts = effect.system_ids_at_risk();
+    let read = context
+        .maas
+        .read(|maas| Guests::list_on_machines(maas, &hosts));
+    Ok(read.await?.unwrap_or_default())
 }
 
 pub(crate) fn warn_if_maintenance_machines_allocatable(

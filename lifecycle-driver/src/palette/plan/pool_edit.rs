@@ -22,8 +22,10 @@ pub(crate) async fn plan_pool_edit(
     proposal: &mut Proposal,
 ) -> Result<Plan, Error> {
     let maas = &context.maas;
-    let (gateways, resource_pools) =
-        tokio::try_join!(list_gateways(&context.palette), list_resource_pools(maas))?;
+    let (gateways, resource_pools) = tokio::try_join!(
+        list_gateways(&context.palette),
+        maas.read(list_resource_pools)
+    )?;
     let gateway = gateways
         .iter()
         .find(|gateway| stored.gateway_uid.as_ref() == Some(&gateway.metadata.uid));
@@ -37,27 +39,26 @@ pub(crate) async fn plan_pool_edit(
         .chain(&mut target.workers)
         .for_each(edit);
 
-    let machines = list_candidate_machines(
-        maas,
-        &target,
-        &resource_pools,
-        &Default::default(),
-        &context.forecast,
-    )
-    .await?;
+    let resource_pools = resource_pools.unwrap_or_default();
+    let no_nodes = std::collections::BTreeMap::new();
+    let list = |maas| {
+        list_candidate_machines(maas, &target, &resource_pools, &no_nodes, &context.forecast)
+    };
+    let machines = maas.read(list).await?.unwrap_or_default();
     // The paths would refer to a document.
     let reserved = check_reservations(&target, &machines).into_iter();
     proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
 
     // Listing a large region takes long enough for the engine to reject the status as stale.
     let status = poll_status_once(context, &stored.name, stored).await?;
-    let world = context.build_planning_input(EngineInput {
+    let input = EngineInput {
         spec: Some(&spec),
         status: Some(&status),
         machines: Some(machines),
         gateways: &gateways,
         ..EngineInput::default()
-    });
+    };
+    let world = context.build_input_for_change(input, &target);
 
     match admit(&Request::update(target.clone()), &world) {
         Ok(_) => return Ok(plan_update(&world, target)),

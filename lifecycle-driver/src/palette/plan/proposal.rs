@@ -83,7 +83,7 @@ impl ProposedUpdate {
     }
 
     pub(crate) fn is_rejected(&self) -> bool {
-        !self.proposal.blockers.is_empty()
+        !self.proposal.blockers.is_empty() || !self.proposal.effect.masks.is_empty()
     }
 
     /// Tests the key of the cloud account. Adds a blocker, or returns a warning.

@@ -14,7 +14,7 @@ use sdk_transport::{Error, Suggestion, message};
 use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
 use super::effects::Update;
 use super::gateway_pool::single_route_warning;
-use super::maintenance::warn_if_maintenance_machines_allocatable;
+use super::maintenance::{read_maintenance, warn_if_maintenance_machines_allocatable};
 use super::profiles::compare::{ProfileComparison, all_value_changes};
 use super::profiles::requests::check_repave;
 use super::profiles::settings::resolved_versions;
@@ -25,19 +25,21 @@ use super::stages::{delay_growth_of_waiting_pools, record_delayed_pools, split_u
 use super::validation::overridable;
 use super::zones::missing_zones_warnings;
 use crate::gate::Protections;
+use crate::inventory::MaasInventory;
 use crate::inventory::region_erasure::expected_erasure;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{MaasInventory, system_ids_in_maintenance};
 use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_repave_reasons;
-use crate::palette::observe::inventory::PaletteInventory;
+use crate::palette::observe::inventory::{PaletteInventory, fetch_maas_inventory};
 use crate::palette::observe::project::find_cluster_and_project;
 use crate::palette::observe::settings::{ObservedSettings, observe_settings};
 use crate::palette::observe::watch::poll_status_once;
 use crate::palette::store::cluster::StoredCluster;
-use crate::palette::store::gateway_cluster::{is_gateway_cluster, map_problem_path_to_gateway};
+use crate::palette::store::gateway_cluster::{
+    adapt_plan_to_gateway, adapt_problem_to_gateway, is_gateway_cluster,
+};
 use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
 use crate::plan::digest::DigestKey;
@@ -84,8 +86,10 @@ pub(crate) async fn build_update_plan(
         let observed = Box::pin(observe_cluster(context, document, uid)).await?;
         let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
         let mut diff = diff_cluster(context, observed, document);
-        if diff.effect.replaces_nodes() {
-            diff.world.policy.region_erase = expected_erasure(&context.maas).await;
+        if diff.effect.replaces_nodes()
+            && let Some(maas) = context.maas.client()
+        {
+            diff.world.policy.region_erase = expected_erasure(maas).await;
         }
 
         let (outcome, shortage) = match validate_update(&diff, source) {
@@ -117,7 +121,7 @@ pub(crate) async fn build_update_plan(
 /// Points a problem to the document that the user wrote. A gateway document has other fields than its cluster.
 pub(crate) fn locate(mut problem: Problem, source: DocumentRef<'_>) -> Problem {
     if is_gateway_cluster(source.document) {
-        map_problem_path_to_gateway(&mut problem);
+        adapt_problem_to_gateway(&mut problem);
     }
     problem.with_position(source.positions)
 }
@@ -189,7 +193,7 @@ fn validate_update(
         locate(finding.into(), source)
     }));
 
-    let preview = UpdatePreview {
+    let mut preview = UpdatePreview {
         changes: diff.changes.to_changes(),
         needs_approval: false,
         warnings,
@@ -198,6 +202,9 @@ fn validate_update(
             ..plan_update(&diff.world, diff.target.clone())
         },
     };
+    if is_gateway_cluster(source.document) {
+        adapt_plan_to_gateway(&mut preview.plan);
+    }
     Ok((preview, shortage))
 }
 
@@ -236,12 +243,18 @@ pub(crate) fn blocked_plan_error(blockers: &[Problem]) -> Option<Error> {
 pub(crate) struct ObservedCluster {
     digest_key: Option<DigestKey>,
     settings: ObservedSettings,
-    machines: Vec<Machine>,
-    reserved: Vec<Machine>,
-    subnets: Vec<Subnet>,
+    region: ObservedRegion,
     status: Status,
     repave_reasons: Vec<RepaveReason>,
     in_maintenance: BTreeSet<String>,
+}
+
+/// Empty if MAAS is unknown.
+#[derive(Clone, Default)]
+struct ObservedRegion {
+    machines: Vec<Machine>,
+    reserved: Vec<Machine>,
+    subnets: Vec<Subnet>,
     guests: Guests,
 }
 
@@ -295,15 +308,10 @@ async fn observe_cluster(
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
     let context = &context.reading_once();
-    let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
+    let (mut settings, maas, in_maintenance) = tokio::try_join!(
         Box::pin(observe_settings(context, document, uid)),
-        MaasInventory::fetch_cached(
-            &context.maas,
-            document,
-            &context.machine_cache,
-            &context.forecast
-        ),
-        system_ids_in_maintenance(&context.maas, &context.policy),
+        fetch_maas_inventory(context, document),
+        read_maintenance(context),
     )?;
     let ObservedSettings {
         stored, profiles, ..
@@ -335,10 +343,10 @@ async fn observe_cluster(
             };
     }
 
-    maas.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
-    let machines = status.unreleased_machines();
-    let system_ids = machines.map(|machine| &*machine.system_id).collect();
-    let guests = Guests::list_on_hosts(&context.maas, &maas.vm_hosts, &system_ids).await?;
+    let region = match context.maas.client().zip(maas) {
+        Some((client, inventory)) => observe_region(client, inventory, document, &status).await?,
+        None => ObservedRegion::default(),
+    };
 
     // A gateway's document has no secrets, and its installation uses no key.
     let digest_key = if is_gateway_cluster(document) {
@@ -350,13 +358,27 @@ async fn observe_cluster(
     Ok(ObservedCluster {
         digest_key,
         settings,
-        machines: maas.machines?,
-        reserved: maas.reserved,
-        subnets: maas.subnets?,
+        region,
         status,
         repave_reasons,
         in_maintenance,
-        guests,
+    })
+}
+
+async fn observe_region(
+    maas: &maas_client::Client,
+    mut inventory: MaasInventory,
+    document: &ClusterDocument,
+    status: &Status,
+) -> Result<ObservedRegion, Error> {
+    inventory.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
+    let machines = status.unreleased_machines();
+    let system_ids = machines.map(|machine| &*machine.system_id).collect();
+    Ok(ObservedRegion {
+        guests: Guests::list_on_hosts(maas, &inventory.vm_hosts, &system_ids).await?,
+        machines: inventory.machines?,
+        reserved: inventory.reserved,
+        subnets: inventory.subnets?,
     })
 }
 
@@ -366,6 +388,7 @@ fn diff_cluster(
     document: &ClusterDocument,
 ) -> ClusterDiff {
     let status = observed.status;
+    let region = observed.region;
     let (scaled, mut changes) = compare_settings(&observed.settings, &status, document);
     let ObservedSettings {
         stored,
@@ -406,16 +429,15 @@ fn diff_cluster(
         target: &target,
     };
     let effect = update.to_effect(context, observed.digest_key);
-    let guest_problem = observed.guests.check_effect(&effect, scaled.vm_hosts);
+    let guest_problem = region.guests.check_effect(&effect, scaled.vm_hosts);
     changes.problems.extend(guest_problem);
     let protections = Protections {
-        reservations: check_reservations(&target, &observed.reserved),
+        reservations: check_reservations(&target, &region.reserved),
         ..Protections::new(observed.in_maintenance, &status.machines)
     };
 
-    let mut pool_warnings = ignored_constraint_warnings(document, &observed.machines);
-    let allocatable =
-        warn_if_maintenance_machines_allocatable(context, document, &observed.machines);
+    let mut pool_warnings = ignored_constraint_warnings(document, &region.machines);
+    let allocatable = warn_if_maintenance_machines_allocatable(context, document, &region.machines);
     pool_warnings.extend(allocatable);
     pool_warnings.retain(|problem| {
         let pool_name = problem.args.read(arg::POOL);
@@ -427,21 +449,22 @@ fn diff_cluster(
     changes.problems.extend(missing_zones_warnings(
         context,
         document,
-        &observed.machines,
+        &region.machines,
         is_new_worker,
     ));
 
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.
-    let mut subnets = observed.subnets;
+    let mut subnets = region.subnets;
     subnets.retain(|subnet| Some(&subnet.id) == spec.network.subnet.as_ref());
-    let mut world = context.build_planning_input(EngineInput {
+    let input = EngineInput {
         spec: Some(&spec),
         status: Some(&status),
-        machines: Some(observed.machines),
+        machines: Some(region.machines),
         subnets,
         gateways: &gateways,
-    });
+    };
+    let mut world = context.build_input_for_change(input, &target);
     world.policy.max_pools_rolling = if stored.settings.update_worker_pools_in_parallel {
         u32::MAX
     } else {
@@ -522,29 +545,37 @@ pub(crate) async fn fetch_planning_input(
     document: &ClusterDocument,
 ) -> Result<World, Error> {
     reject_other_back_end(document.into())?;
+    context.maas.require(
+        "build the engine's input",
+        "it lists the machines of the region",
+    )?;
     let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
     if let Some(observed) = observed {
         let observed = observe_cluster(&scoped, document, &observed.uid).await?;
         return Ok(diff_cluster(&scoped, observed, document).world);
     }
     let (maas, palette) = tokio::try_join!(
-        MaasInventory::fetch(&scoped.maas, document, &scoped.forecast),
+        fetch_maas_inventory(&scoped, document),
         PaletteInventory::fetch(&scoped, document),
     )?;
-    new_cluster_planning_input(&scoped, maas, &palette)
+    new_cluster_planning_input(&scoped, document, maas, &palette)
 }
 
 pub(crate) fn new_cluster_planning_input(
     context: &Context,
-    maas: MaasInventory,
+    document: &ClusterDocument,
+    maas: Option<MaasInventory>,
     palette: &PaletteInventory,
 ) -> Result<World, Error> {
-    Ok(context.build_planning_input(EngineInput {
-        machines: Some(maas.machines?),
-        subnets: maas.subnets?,
+    let mut input = EngineInput {
         gateways: palette.gateways.as_deref().unwrap_or_default(),
         ..EngineInput::default()
-    }))
+    };
+    if let Some(maas) = maas {
+        input.machines = Some(maas.machines?);
+        input.subnets = maas.subnets?;
+    }
+    Ok(context.build_input_for_change(input, &document.plan()))
 }
 
 /// The changes and the plan for a cluster update.

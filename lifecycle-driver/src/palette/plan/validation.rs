@@ -2,6 +2,7 @@
 
 use lifecycle_core::Code;
 use palette_client::ClusterProblem;
+use sdk_transport::redact::TEXT_MASK;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use crate::Problem;
@@ -72,6 +73,10 @@ impl<'a> Validation<'a> {
                 .collect::<Vec<_>>(),
             // Another run has just created it, which the create request handles.
             Err(error) if is_name_taken(&error) => Vec::new(),
+            // The gate reports the mask, with its field.
+            Err(error) if error.status().is_none() && error.message().contains(TEXT_MASK) => {
+                Vec::new()
+            }
             Err(error) if is_rejection(&error) => {
                 vec![self.rejection(error.server_code().unwrap_or_default(), error.message())]
             }

@@ -125,13 +125,14 @@ pub(crate) async fn plan_profile(
         }
     }
 
+    let key = context.digest_key().await?;
+    let mut effect = Effect::for_document(&document.name, &document, context.endpoints(), key);
+    problems.append(&mut effect.masks);
     let problems = problems
         .into_iter()
         .map(|problem| problem.with_position(&file.positions));
     let (blockers, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
 
-    let key = context.digest_key().await?;
-    let mut effect = Effect::for_document(&document.name, &document, context.endpoints(), key);
     // A plan to create the version also covers the draft that an interrupted run has left.
     effect.base.uid = published.map(|published| published.uid().to_owned());
     if published.is_none() || !diff.changes.is_empty() {

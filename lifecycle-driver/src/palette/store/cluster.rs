@@ -86,6 +86,7 @@ pub(crate) struct StoredCluster {
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,
     pub(crate) is_paused: bool,
+    pub(crate) is_in_tenant: bool,
     /// Whether a profile change was downloaded with "apply later" and is still unapplied.
     pub(crate) has_deferred_profile_change: bool,
 }

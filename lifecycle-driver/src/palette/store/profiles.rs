@@ -6,7 +6,7 @@ use lifecycle_core::spec::{ClusterDocument, ClusterProfile as ProfileReference, 
 use palette_client::{
     ClusterProfile, ClusterProfileTemplate, Metadata, Pack, PackOptions, ProfileType,
 };
-use sdk_transport::Secret;
+use sdk_transport::{Secret, Suggestion};
 
 use super::cluster::Variable;
 use super::packs::published_packs;
@@ -226,4 +226,13 @@ pub(crate) fn profile_key(profile: &ClusterProfile) -> String {
 
 pub(crate) fn variable_path(name: &str) -> String {
     format!("variables/{}", escape_pointer(name))
+}
+
+/// A project sees the objects that its tenant shares, but cannot change them.
+pub(crate) fn in_scope_of(owner: &Metadata, call: Suggestion) -> Suggestion {
+    if scope_of(owner) == ProfileScope::Tenant {
+        call.in_tenant()
+    } else {
+        call
+    }
 }

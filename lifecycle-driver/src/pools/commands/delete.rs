@@ -3,7 +3,7 @@
 use std::fmt;
 
 use call_definitions::data;
-use lifecycle_core::duration_text;
+use lifecycle_core::{Erase, duration_text};
 use sdk_transport::warning::warn;
 use sdk_transport::{Error, Suggestion::Retry, message, write_escaped};
 
@@ -35,7 +35,6 @@ use crate::pools::store::lease::DELETION_FINGERPRINT;
 use crate::pools::store::protection::erasure::{erase_conflict_error, region_erases_disks};
 use crate::reconcile::Reporter;
 use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
-use lifecycle_core::Erase;
 
 /// The first clause of errors that stop a deletion before it starts.
 const NOT_RELEASED: &str = "cannot delete the machine pools";
@@ -116,7 +115,7 @@ pub(crate) async fn preview_delete(
         let drains = assess_with_options(ctx, &file, &Purpose::Delete, Alternatives::Simulate, &[]);
         proposal.blockers.extend(drains.await?.preview.blockers);
     }
-    Ok(DeletionPreview::with_erasure(proposal, &ctx.maas).await)
+    Ok(DeletionPreview::with_erasure(proposal, Some(&ctx.maas)).await)
 }
 
 fn warn_about_undrained_workers(snapshot: &Snapshot) {
@@ -291,7 +290,7 @@ async fn admit_deletion(
 ) -> Result<Option<(Vec<String>, Admission)>, Error> {
     let settings = &desired.protection;
     let proposal = propose_deletion(ctx, snapshot, settings).await?;
-    let proposal = with_erasure_if_planned(proposal, &ctx.maas, &ctx.limits).await;
+    let proposal = with_erasure_if_planned(proposal, Some(&ctx.maas), &ctx.limits).await;
     let admission = match proposal.admit_to_finish(&ctx.limits) {
         Ok(admission) => admission,
         Err(error) => return Err(give_up_after_recovery(error, ctx, desired, &[], report).await),

@@ -7,7 +7,7 @@ use futures_util::future::BoxFuture;
 use lifecycle_core::ClusterSpec;
 use maas_client::Client;
 use maas_client::compatibility::Feature;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind};
 use tokio::sync::mpsc::UnboundedReceiver;
 
 use super::preflight::resolve_images_and_sizes;
@@ -20,6 +20,7 @@ use super::service::preflight::plan_restarts_or_tests;
 use super::service::run_restarts_or_tests;
 use crate::cluster_worker_access::ClusterManager;
 use crate::kubernetes::ApiServer;
+use crate::maas_access::MaasAccess;
 use crate::plan::safety_limits::OperationLimits;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -44,6 +45,25 @@ use crate::{Operation, SavedPlan, WatchOptions};
 /// ```
 #[derive(Clone, Debug)]
 pub struct ServiceTargets {
+    access: Access,
+}
+
+#[derive(Clone, Debug)]
+enum Access {
+    Connected(Box<Targets>),
+    WithoutMaas(Box<Unconnected>),
+}
+
+/// Every operation fails, so the hooks are never called.
+#[derive(Clone, Debug)]
+struct Unconnected {
+    maas: MaasAccess,
+    clock: Clock,
+    hooks: Hooks,
+}
+
+#[derive(Clone, Debug)]
+struct Targets {
     ctx: Context,
     kind: TargetKind,
 }
@@ -56,105 +76,7 @@ enum TargetKind {
     PoolsByName(String),
 }
 
-impl ServiceTargets {
-    pub(crate) fn for_pools(ctx: &Context, file: &PoolsFile) -> Self {
-        let ctx = ctx.clone();
-        let kind = TargetKind::Pools(Box::new(file.clone()));
-        Self { ctx, kind }
-    }
-
-    pub(crate) fn for_cluster(
-        cluster: &str,
-        manager: Arc<dyn ClusterManager>,
-        maas: &Client,
-        watch: &WatchOptions,
-        limits: &OperationLimits,
-    ) -> Self {
-        let mut ctx = Context::new(maas.clone());
-        ctx.watch = watch.clone();
-        ctx.limits = limits.clone();
-        let kind = TargetKind::Cluster(cluster.to_owned(), manager);
-        Self { ctx, kind }
-    }
-
-    pub(crate) fn forward_hooks(
-        mut self,
-        hooks: &[String],
-    ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
-        let (requests, replies) = self.ctx.hooks.forward_to_channel(hooks)?;
-        Ok((self, requests, replies))
-    }
-
-    /// Restricts [`ServiceTargets::service`] to the machines in an approved plan, from [`ServicePreview::agreement`].
-    #[must_use]
-    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
-        self.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
-        self
-    }
-
-    fn for_command(&self) -> Self {
-        Self {
-            ctx: self.ctx.for_command(),
-            kind: self.kind.clone(),
-        }
-    }
-
-    fn hooks_mut(&mut self) -> &mut Hooks {
-        &mut self.ctx.hooks
-    }
-    hook_setters! {
-        /// Sets the [`before_service`](crate::PoolDriver::before_service) hook, for a machine about to leave service.
-        before_service: BeforeService;
-
-        /// Sets the [`after_service`](crate::PoolDriver::after_service) hook, for a machine that is back in service.
-        after_service: AfterService;
-
-        /// Sets the [`shut_down`](crate::PoolDriver::shut_down) hook, for a machine that MAAS cannot shut down
-        /// gracefully.
-        shut_down: ShutDown;
-    }
-
-    /// Returns the plan of [`ServiceTargets::service`] without changing anything.
-    ///
-    /// # Errors
-    /// Returns [`NotFound`](ErrorKind::NotFound) if the cluster does not exist, or the error of a failed request.
-    /// Problems that would prevent the operation are listed in [`ServicePreview::blockers`].
-    pub fn preview_service<'a>(
-        &'a self,
-        options: &'a ServiceOptions,
-    ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
-        Box::pin(async move {
-            let targets = self.for_command();
-            let desired = targets.desired_state(Purpose::Service).await?;
-            let options = targets.resolve_machines(options).await?;
-            let (plan, _) = plan_restarts_or_tests(&targets.ctx, &desired, &options).await?;
-            Ok(plan.preview)
-        })
-    }
-
-    /// Runs a rolling restart, or rolling MAAS hardware tests if `options` lists tests.
-    ///
-    /// Each machine is drained if it is a Kubernetes worker, is restarted or tested, and must be ready before the next
-    /// machine starts. Cluster API remediation is suspended meanwhile. Palette replaces a machine that stays
-    /// unavailable for too long, which stops the operation. The first failure also stops it, and leaves that machine
-    /// out of service. Repeat the call to resume after an interruption, or after you have fixed the failed machine.
-    ///
-    /// # Errors
-    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, the pools are paused, a drain timed out, or the
-    ///   cluster replaced a machine.
-    /// - [`FailedState`](ErrorKind::FailedState): a machine failed its tests. The error includes their last output.
-    /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
-    /// - The error of a failed request.
-    pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
-        let targets = self.for_command();
-        let options = options.clone();
-        Operation::start("service", self.ctx.clock.clone(), |report| async move {
-            let desired = targets.desired_state(Purpose::Service).await?;
-            let options = targets.resolve_machines(&options).await?;
-            run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
-        })
-    }
-
+impl Targets {
     /// Saved plans and annotations identify the named machines by their sorted hostnames.
     async fn resolve_machines(&self, options: &ServiceOptions) -> Result<ServiceOptions, Error> {
         let mut hostnames = to_hostnames(&self.ctx, &options.machines).await?;
@@ -199,6 +121,149 @@ impl ServiceTargets {
         })
     }
 
+    /// Repairs identify the requested machines by hostname.
+    async fn with_hostnames(&self, options: &RepairOptions) -> Result<RepairOptions, Error> {
+        let hostnames = to_hostnames(&self.ctx, &options.machines).await?;
+        Ok(options.clone().machines(hostnames))
+    }
+}
+
+impl ServiceTargets {
+    fn new(ctx: Context, kind: TargetKind) -> Self {
+        Self {
+            access: Access::Connected(Box::new(Targets { ctx, kind })),
+        }
+    }
+
+    pub(crate) fn without_maas(maas: &MaasAccess, clock: &Clock) -> Self {
+        let unconnected = Unconnected {
+            maas: maas.clone(),
+            clock: clock.clone(),
+            hooks: Hooks::default(),
+        };
+        Self {
+            access: Access::WithoutMaas(Box::new(unconnected)),
+        }
+    }
+
+    pub(crate) fn for_pools(ctx: &Context, file: &PoolsFile) -> Self {
+        let ctx = ctx.clone();
+        let kind = TargetKind::Pools(Box::new(file.clone()));
+        Self::new(ctx, kind)
+    }
+
+    pub(crate) fn for_cluster(
+        cluster: &str,
+        manager: Arc<dyn ClusterManager>,
+        maas: &Client,
+        watch: &WatchOptions,
+        limits: &OperationLimits,
+    ) -> Self {
+        let mut ctx = Context::new(maas.clone());
+        ctx.watch = watch.clone();
+        ctx.limits = limits.clone();
+        let kind = TargetKind::Cluster(cluster.to_owned(), manager);
+        Self::new(ctx, kind)
+    }
+
+    pub(crate) fn forward_hooks(
+        mut self,
+        hooks: &[String],
+    ) -> Result<(Self, UnboundedReceiver<HookRequest>, HookReplies), Error> {
+        let (requests, replies) = self.hooks_mut().forward_to_channel(hooks)?;
+        Ok((self, requests, replies))
+    }
+
+    /// Restricts [`ServiceTargets::service`] to the machines in an approved plan, from [`ServicePreview::agreement`].
+    #[must_use]
+    pub fn plan(mut self, agreement: &SavedPlan) -> Self {
+        if let Access::Connected(targets) = &mut self.access {
+            targets.ctx.limits.agreement = Some(Arc::new(agreement.clone()));
+        }
+        self
+    }
+
+    fn for_command(&self) -> Result<Targets, Error> {
+        match &self.access {
+            Access::Connected(targets) => Ok(Targets {
+                ctx: targets.ctx.for_command(),
+                kind: targets.kind.clone(),
+            }),
+            Access::WithoutMaas(unconnected) => Err(unconnected.maas.refuse(
+                "service or repair nodes",
+                "only MAAS can restart and test their machines",
+            )),
+        }
+    }
+
+    fn clock(&self) -> Clock {
+        match &self.access {
+            Access::Connected(targets) => targets.ctx.clock.clone(),
+            Access::WithoutMaas(unconnected) => unconnected.clock.clone(),
+        }
+    }
+
+    fn hooks_mut(&mut self) -> &mut Hooks {
+        match &mut self.access {
+            Access::Connected(targets) => &mut targets.ctx.hooks,
+            Access::WithoutMaas(unconnected) => &mut unconnected.hooks,
+        }
+    }
+
+    hook_setters! {
+        /// Sets the [`before_service`](crate::PoolDriver::before_service) hook, for a machine about to leave service.
+        before_service: BeforeService;
+
+        /// Sets the [`after_service`](crate::PoolDriver::after_service) hook, for a machine that is back in service.
+        after_service: AfterService;
+
+        /// Sets the [`shut_down`](crate::PoolDriver::shut_down) hook, for a machine that MAAS cannot shut down
+        /// gracefully.
+        shut_down: ShutDown;
+    }
+
+    /// Returns the plan of [`ServiceTargets::service`] without changing anything.
+    ///
+    /// # Errors
+    /// Returns [`NotFound`](ErrorKind::NotFound) if the cluster does not exist, or the error of a failed request.
+    /// Problems that would prevent the operation are listed in [`ServicePreview::blockers`].
+    pub fn preview_service<'a>(
+        &'a self,
+        options: &'a ServiceOptions,
+    ) -> BoxFuture<'a, Result<ServicePreview, Error>> {
+        Box::pin(async move {
+            let targets = self.for_command()?;
+            let desired = targets.desired_state(Purpose::Service).await?;
+            let options = targets.resolve_machines(options).await?;
+            let (plan, _) = plan_restarts_or_tests(&targets.ctx, &desired, &options).await?;
+            Ok(plan.preview)
+        })
+    }
+
+    /// Runs a rolling restart, or rolling MAAS hardware tests if `options` lists tests.
+    ///
+    /// Each machine is drained if it is a Kubernetes worker, is restarted or tested, and must be ready before the next
+    /// machine starts. Cluster API remediation is suspended meanwhile. Palette replaces a machine that stays
+    /// unavailable for too long, which stops the operation. The first failure also stops it, and leaves that machine
+    /// out of service. Repeat the call to resume after an interruption, or after you have fixed the failed machine.
+    ///
+    /// # Errors
+    /// - [`Refused`](ErrorKind::Refused): the plan has blockers, the pools are paused, a drain timed out, or the
+    ///   cluster replaced a machine.
+    /// - [`FailedState`](ErrorKind::FailedState): a machine failed its tests. The error includes their last output.
+    /// - [`Timeout`](ErrorKind::Timeout): the driver's timeout expired. The error lists the machines out of service.
+    /// - The error of a failed request.
+    pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
+        let targets = self.for_command();
+        let options = options.clone();
+        Operation::start("service", self.clock(), |report| async move {
+            let targets = targets?;
+            let desired = targets.desired_state(Purpose::Service).await?;
+            let options = targets.resolve_machines(&options).await?;
+            run_restarts_or_tests(&targets.ctx, &desired, &options, &report).await
+        })
+    }
+
     /// Returns the planned steps of [`ServiceTargets::repair`] without changing anything.
     ///
     /// # Errors
@@ -209,21 +274,20 @@ impl ServiceTargets {
         options: &'a RepairOptions,
     ) -> BoxFuture<'a, Result<RepairPreview, Error>> {
         Box::pin(async move {
-            let targets = self.for_command();
+            let targets = self.for_command()?;
             let desired = targets.desired_state(options.to_purpose()).await?;
-            preview_repairs(&targets.ctx, &desired, &self.with_hostnames(options).await?).await
+            preview_repairs(
+                &targets.ctx,
+                &desired,
+                &targets.with_hostnames(options).await?,
+            )
+            .await
         })
-    }
-
-    /// Repairs identify the requested machines by hostname.
-    async fn with_hostnames(&self, options: &RepairOptions) -> Result<RepairOptions, Error> {
-        let hostnames = to_hostnames(&self.ctx, &options.machines).await?;
-        Ok(options.clone().machines(hostnames))
     }
 
     /// Runs [`Self::preview_repair`] as an operation, so that the bindings can answer its hook calls.
     pub(crate) fn start_repair_preview(self, options: RepairOptions) -> Operation<RepairPreview> {
-        Operation::start("preview_repair", self.ctx.clock.clone(), |_| async move {
+        Operation::start("preview_repair", self.clock(), |_| async move {
             self.preview_repair(&options).await
         })
     }
@@ -241,7 +305,8 @@ impl ServiceTargets {
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
         let targets = self.for_command();
         let options = options.clone();
-        Operation::start("repair", self.ctx.clock.clone(), |report| async move {
+        Operation::start("repair", self.clock(), |report| async move {
+            let targets = targets?;
             let desired = targets.desired_state(options.to_purpose()).await?;
             let file = match &targets.kind {
                 TargetKind::Pools(file) => Some(&**file),
@@ -277,7 +342,9 @@ pub fn restore_after_failed_plan(
         return Err(error);
     }
 
-    let targets = targets.for_command();
+    let Ok(targets) = targets.for_command() else {
+        return Err(error);
+    };
     let purpose = match &work {
         InterruptedWork::Repair(options) => options.to_purpose(),
         InterruptedWork::Service(_) => Purpose::Service,
@@ -318,5 +385,5 @@ pub(crate) async fn find_pools_or_cluster_of_machine(
     };
     let ctx = ctx.clone();
     let kind = TargetKind::PoolsByName(owner.cluster);
-    Ok(ServiceTargets { ctx, kind })
+    Ok(ServiceTargets::new(ctx, kind))
 }

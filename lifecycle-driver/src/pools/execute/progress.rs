@@ -99,7 +99,7 @@ impl RolloutProgress {
         };
         let failures = self
             .failures
-            .get_or_insert_with(|| MachineFailures::new(maas, ""));
+            .get_or_insert_with(|| MachineFailures::new(Some(maas), ""));
         let changes = failures
             .explain_failures(&self.last_status, status)
             .await

@@ -10,7 +10,6 @@ use sdk_transport::Error;
 use super::RunObserver;
 use super::erasure::after_erasure;
 use super::runner::{DocumentResult, Work, run_documents};
-use crate::WatchOptions;
 use crate::any::{AnyOutcome, AnyPreview};
 use crate::inventory::forecast::Forecast;
 use crate::set::documents::{label_documents, uses_profile};
@@ -20,7 +19,7 @@ use crate::set::planner::SetMember;
 use crate::set::schedule::{Footprint, RunEstimate, Schedule, ScheduleOptions};
 use crate::set::shortages::Scarcity;
 use crate::set::survey::Surveyor;
-use crate::{ApplyOptions, Operation, SavedPlan};
+use crate::{ApplyOptions, Operation, SavedPlan, WatchOptions};
 
 /// Shows the plans of a run, and decides whether it starts.
 #[async_trait]
@@ -131,7 +130,7 @@ impl ApplyRun {
                 return Vec::new();
             };
 
-            let clock = first.driver.maas_and_watch().0.clock();
+            let clock = first.driver.clock();
             let footprints: Vec<Footprint> = members
                 .iter()
                 .map(|admitted| admitted.footprint.clone())
@@ -263,7 +262,7 @@ impl Work for Applying<'_> {
     }
 
     fn watch(&self, index: usize) -> &WatchOptions {
-        self.members[index].member.driver.maas_and_watch().1
+        self.members[index].member.driver.watch_options()
     }
 
     fn file(&self, index: usize) -> Option<&str> {

@@ -6,15 +6,15 @@ use sdk_transport::Error;
 
 use super::RunObserver;
 use super::runner::{DocumentResult, Work, run_documents};
-use crate::WatchOptions;
 use crate::any::{AnyOutcome, DocumentKind};
+use crate::gate::Effect;
 use crate::set::deletion::{
     DeletionTarget, PlannedDeletions, is_gone, plan_deletions, refuse_blocked_deletions,
 };
 use crate::set::documents::label_resources;
 use crate::set::schedule::{Footprint, Lock, ScheduleOptions};
 use crate::set::shared_clusters::{Drainer, lock_drained_clusters};
-use crate::{DeletionPreview, Operation, SavedPlan};
+use crate::{DeletionPreview, Operation, SavedPlan, WatchOptions};
 
 /// Shows the plans of a deletion, and decides whether it starts.
 #[async_trait]
@@ -87,7 +87,8 @@ impl DeletionRun {
         let is_blocked = |preview: &Result<DeletionPreview, Error>| {
             !preview.as_ref().is_ok_and(DeletionPreview::feasible)
         };
-        if !is_single && self.force.is_none() && planned.previews.iter().any(is_blocked) {
+        let has_blocker = !is_single && planned.previews.iter().any(is_blocked);
+        if self.force.is_none() && (has_blocker || self.needs_maas(&planned)) {
             if let Err(refusals) = refuse_blocked_deletions(&self.targets, planned.previews) {
                 return Ok(self
                     .targets
@@ -101,6 +102,21 @@ impl DeletionRun {
         let approval = reviewer.approve(&self.targets).await?;
         let results = self.judge_and_run(planned, approval, reviewer).await;
         Ok(self.targets.into_iter().zip(results).collect())
+    }
+
+    /// Returns whether the gate will refuse a deletion for lack of MAAS, so that a prompt would be in vain.
+    fn needs_maas(&self, planned: &PlannedDeletions) -> bool {
+        self.targets
+            .iter()
+            .zip(&planned.previews)
+            .any(|(target, preview)| {
+                let is_accepted = target.driver.limits().accepts_unknown_maas;
+                saved_plan(preview).is_some_and(|plan| {
+                    Effect::new(plan.clone())
+                        .check_unknown_maas(is_accepted)
+                        .is_err()
+                })
+            })
     }
 
     fn plan(&self) -> BoxFuture<'_, PlannedDeletions> {
@@ -157,7 +173,7 @@ impl DeletionRun {
             let Some(first) = self.targets.first() else {
                 return Vec::new();
             };
-            let clock = first.driver.maas_and_watch().0.clock();
+            let clock = first.driver.clock();
             run_documents(&*self, footprints, self.schedule, None, clock, observer).await
         })
     }
@@ -234,7 +250,7 @@ impl Work for DeletionRun {
     }
 
     fn watch(&self, index: usize) -> &WatchOptions {
-        self.targets[index].driver.maas_and_watch().1
+        self.targets[index].driver.watch_options()
     }
 
     fn file(&self, index: usize) -> Option<&str> {

@@ -39,7 +39,7 @@ pub(super) fn after_erasure(
         planned: admitted.scarcity,
         awaited: Mutex::default(),
     };
-    let clock = wait.member.driver.maas_and_watch().0.clock().clone();
+    let clock = wait.member.driver.clock().clone();
     Operation::start("apply", clock, |report| async move {
         wait.run(&report).await?;
         report.run_nested(operation).await
@@ -58,20 +58,20 @@ struct ErasureWait {
 
 impl ErasureWait {
     async fn run(&self, report: &Reporter) -> Result<(), Error> {
-        let (maas, watch) = self.member.driver.maas_and_watch();
-        poll_until(maas.clock(), watch, report, || self.poll()).await
+        let driver = &self.member.driver;
+        let Some(maas) = driver.maas() else {
+            return Ok(());
+        };
+        poll_until(maas.clock(), driver.watch_options(), report, || {
+            self.poll(maas)
+        })
+        .await
     }
 
-    async fn poll(&self) -> Result<ControlFlow<(), Wait>, Error> {
+    async fn poll(&self, maas: &maas_client::Client) -> Result<ControlFlow<(), Wait>, Error> {
         let SetMember { document, driver } = &self.member;
         let filter = MachineFilter::new().status([NodeStatus::Releasing, NodeStatus::DiskErasing]);
-        let mut machines = driver
-            .maas_and_watch()
-            .0
-            .machines()
-            .list(&filter)
-            .await?
-            .into_items();
+        let mut machines = maas.machines().list(&filter).await?.into_items();
         machines.retain(|machine| is_released_by(machine, &self.owners));
         machines.retain(|machine| {
             let machine = to_engine_machine(machine);

@@ -1,15 +1,17 @@
 //! The upgrade of a gateway has a plan, passes the gate and can be resumed.
 
 use lifecycle_core::{MachineSet, Pct};
+use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::{
-    ApplyOptions, Driver, IN_MAINTENANCE, ObservedNode, PLAN_CHANGED, PoolDriver, TOO_MANY_LOST,
+    ApplyOptions, Driver, EventKind, IN_MAINTENANCE, MAAS_UNCHECKED, ObservedNode, PLAN_CHANGED,
+    PoolDriver, TOO_MANY_LOST,
 };
 use serde_json::json;
 
-use crate::support::event_collection::pause_at_event;
+use crate::support::event_collection::{pause_at_event, run_with_events};
 use crate::support::profiles_fixture::{ProfilesFixture, gateway_with};
 use crate::support::request_history::write_summaries;
-use crate::support::simulated_time::maas_client;
+use crate::support::simulated_time::{maas_client, watch_options};
 
 /// Installs the gateway `north` or changes its size, and returns its nodes.
 async fn install(lab: &ProfilesFixture, size: u32) -> Vec<ObservedNode> {
@@ -150,4 +152,73 @@ async fn upgrade_without_a_spare_machine_starts_only_on_request_and_says_why_it_
         .upgrade_gateway("north", &ApplyOptions::new().ignore_blockers(true));
     pause_at_event(&mut upgrade, "not enough machines").await;
     pause_at_event(&mut upgrade, "waiting for the upgrade").await;
+}
+
+#[tokio::test]
+async fn upgrade_with_palette_alone_needs_no_choice_and_reports_its_progress() {
+    let (lab, _) = start_with_offer(3).await;
+    let driver = Driver::from_palette(lab.palette.clone()).watch(watch_options());
+    let (upgraded, events) =
+        run_with_events(driver.upgrade_gateway("north", &ApplyOptions::new())).await;
+    assert!(
+        upgraded
+            .unwrap()
+            .warnings
+            .iter()
+            .any(|warning| warning.code == MAAS_UNCHECKED)
+    );
+
+    let mut replaced = Vec::from_iter(events.iter().filter_map(|event| match event {
+        EventKind::Progress { done, total: 3, .. } => Some(*done),
+        _ => None,
+    }));
+    replaced.dedup();
+    assert_eq!(replaced, [0, 1, 2, 3]);
+}
+
+#[tokio::test]
+async fn no_plan_of_a_gateway_recommends_contract_first() {
+    let (lab, _) = start_with_offer(3).await;
+    let region = lab.testbed.region();
+    for machine in region
+        .machines()
+        .iter()
+        .filter(|machine| machine.status == "Ready")
+    {
+        region.allocate(&machine.system_id, "user1", "").unwrap();
+    }
+    let mut edited = gateway_with(json!({"ntp_servers": ["ntp.lab.test"]}));
+    edited.size = 3;
+
+    for preview in [
+        lab.driver.preview_upgrade_gateway("north").await,
+        lab.driver.preview(&edited).await,
+    ] {
+        let text = json!(preview.unwrap()).to_string().to_lowercase();
+        assert!(text.contains("no spare machine"), "{text}");
+        assert!(
+            !text.contains("contract") && !text.contains("other_strategy"),
+            "{text}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn deletion_by_document_needs_the_installers_key_only_for_another_palette() {
+    let (lab, _) = start_with_offer(1).await;
+    let driver = AnyDriver::Clusters(Box::new(lab.driver.clone()));
+    let [own, other] = [&*lab.testbed.palette_url(), "http://127.0.0.1:1"].map(|url| {
+        let gateway = gateway_with(
+            json!({"palette": {"url": url, "api_key": {"env": "UNSET_INSTALLER_KEY"}}}),
+        );
+        AnyDocument::parse(&json!(gateway).to_string(), "gateway.yaml").unwrap()
+    });
+
+    let error = driver
+        .preview_delete("north", Some(&other))
+        .await
+        .unwrap_err();
+    assert!(error.to_string().contains("UNSET_INSTALLER_KEY"), "{error}");
+    driver.delete("north", Some(&own)).unwrap().await.unwrap();
+    assert!(lab.palette.gateways().find("north").await.is_err());
 }

@@ -34,3 +34,4 @@ mod rolling_restart;
 mod stalls;
 mod timeout;
 mod vendor_quirks;
+mod without_maas;

@@ -16,7 +16,7 @@ use serde_json::Value;
 use super::checker::run::{ReviewedPlan, Run};
 use super::documents::{Subject, parse_cluster, parse_gateway};
 use super::lab::Lab;
-use super::steps::{Apply, Command};
+use super::steps::{Access, Apply, Command};
 use crate::history::{flow_style, name_of};
 use crate::network::{Connection, maas_client, palette_client};
 use crate::other_region::OtherRegion;
@@ -28,6 +28,7 @@ const GATEWAY: &str = Subject::Gateway.name();
 pub(super) struct Users {
     lab: Arc<Lab>,
     pub(super) processes: Processes,
+    pub(super) access: Access,
 }
 
 impl Users {
@@ -35,6 +36,7 @@ impl Users {
         Self {
             processes: Processes::new(lab.trace.clone(), lab.network.clone(), lab.clone()),
             lab,
+            access: Access::Full,
         }
     }
 
@@ -44,8 +46,14 @@ impl Users {
         let [cluster, gateway] =
             [Subject::Cluster, Subject::Gateway].map(|it| self.lab.document(it));
         let documents = [cluster, gateway, self.lab.profile.lock().unwrap().clone()];
+        let access = if matches!(command, Command::Elsewhere(_)) {
+            Access::Full
+        } else {
+            self.access
+        };
         let run = |connection| {
-            Session::start(self.lab.clone(), connection, command, documents).map(Session::run)
+            Session::start(self.lab.clone(), connection, command, access, documents)
+                .map(Session::run)
         };
         self.processes.spawn(false, run).await;
     }
@@ -95,6 +103,7 @@ impl Session {
         lab: Arc<Lab>,
         connection: Arc<Connection>,
         step: Command,
+        access: Access,
         documents: [Value; 3],
     ) -> Option<Self> {
         let process = connection.process;
@@ -118,7 +127,12 @@ impl Session {
         };
         let maas = maas_client(&lab.testbed, url, connection.clone());
         let palette = palette_client(&lab.testbed, connection.clone());
-        let mut driver = Driver::new(maas, palette.clone())
+        let driver = match access {
+            Access::PaletteOnly => Driver::from_palette(palette.clone()),
+            _ => Driver::new(maas, palette.clone()),
+        };
+        let mut driver = driver
+            .without_maas(access == Access::WithoutMaas)
             .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
             .watch(
                 WatchOptions::new()
@@ -151,6 +165,7 @@ impl Session {
             plan.map(|it| it.agreement),
         );
         run.is_elsewhere = is_elsewhere;
+        run.access = access;
         lab.checker().start_run(process, run);
         Some(Self {
             cluster: parse_cluster(&documents[0]).unwrap(),

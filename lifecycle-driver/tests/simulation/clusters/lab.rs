@@ -283,6 +283,7 @@ impl Lab {
 impl Servers for Lab {
     fn serve(&self, call: Call) -> Response<Bytes> {
         let (process, url) = (call.process, call.request.uri().to_string());
+        self.checker().check_server(process, &url);
         if url.starts_with(Self::BOOTSTRAP_URL) {
             let (palette, path) = (self.testbed.palette(), call.request.uri().path());
             let body = self

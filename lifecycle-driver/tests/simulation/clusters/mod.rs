@@ -38,7 +38,7 @@ impl Scenario for PaletteClusters {
 
     const NAME: &str = "clusters";
     const SCOPE: Scope = Scope::Clusters;
-    const COUNTS: (u64, u64) = (84, 800);
+    const COUNTS: (u64, u64) = (90, 800);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -75,6 +75,7 @@ impl Scenario for PaletteClusters {
             *lab.aim.lock().unwrap() = None;
             users.processes.wait(step.then).await;
         }
+        users.access = steps::Access::Full;
         convergence::check(&lab, &mut users).await;
     }
 }
@@ -118,6 +119,7 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
         }
         Action::User(UserAction::Revert) => lab.revert(),
         Action::User(UserAction::Wait) => {}
+        Action::User(UserAction::Connect(access)) => users.access = *access,
         Action::User(UserAction::Interrupt) => users.processes.interrupt().await,
         Action::User(UserAction::EditToRemove(index)) => lab.edit_to_remove(*index),
         Action::Command(command @ Command::Elsewhere(_)) => users.run_elsewhere(*command).await,
@@ -241,7 +243,7 @@ fn every_operation_is_generated() {
         .split_whitespace(),
     );
     let is_generated = |name: &str| {
-        ["driver.", "workers.", ").", "=Driver::"]
+        ["driver.", "workers.", ").", "=Driver::", "=>Driver::"]
             .iter()
             .any(|it| source.contains(&format!("{it}{name}(")))
     };

@@ -77,8 +77,22 @@ pub(crate) enum UserAction {
     Interrupt,
     /// Undoes every edit of the document, including those of the start state.
     Revert,
+    /// Changes the access of all later commands.
+    Connect(Access),
     /// Only lets time pass.
     Wait,
+}
+
+/// The access of our users to MAAS.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Access {
+    #[default]
+    Full,
+    /// MAAS is not configured.
+    PaletteOnly,
+    /// MAAS is configured, and the user has chosen to skip it.
+    WithoutMaas,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -387,6 +401,9 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
                     UserAction::Recreate,
                     UserAction::ResubmitAndAbort,
                     UserAction::DeleteStuckCluster,
+                    UserAction::Connect(Access::Full),
+                    UserAction::Connect(Access::PaletteOnly),
+                    UserAction::Connect(Access::WithoutMaas),
                 ]
                 .map(Action::User),
             ),

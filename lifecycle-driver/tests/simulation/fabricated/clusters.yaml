@@ -7,6 +7,15 @@ other_region:
     steps:
       - {do: {forge: {command: service, later: true, sends: [&power_off "POST machines/<machine0>/?op=power_off"]}}}
       - {do: {elsewhere: service}}
+unknown_maas:
+  - start: {}
+    steps:
+      - {do: {connect: without_maas}}
+      - {do: {forge: {command: service, sends: [*power_off]}}}
+  - start: {}
+    steps:
+      - {do: {connect: palette_only}}
+      - {do: {forge: {command: delete, sends: ["DELETE /v1/spectroclusters/<cluster>"]}}}
 locked:
   - start: {}
     steps:

@@ -31,8 +31,7 @@ use self::profile::{
     read_current_os_image,
 };
 use self::role_bindings::compare_role_bindings;
-use self::schedules::compare_schedules;
-use self::schedules::schedules_to_document;
+use self::schedules::{compare_schedules, schedules_to_document};
 use super::diff::{
     ChangeSet, DiffSources, FieldComparison, PendingRepave, ReplacedNodes, UpdateRequest,
     rejected_change,
@@ -189,11 +188,20 @@ pub(crate) fn paused_cluster_problem(stored: &StoredCluster) -> Option<Problem> 
         "cannot update cluster \"{}\" while it is paused",
         stored.name
     );
+    let resume = |cluster| {
+        Suggestion::ClusterCall("set_paused")
+            .for_object(cluster)
+            .for_object("--paused=false")
+    };
+    // Palette does not list the cluster of a gateway, so its name would not be found.
+    let call = if stored.is_in_tenant {
+        resume(&stored.uid).in_tenant()
+    } else {
+        resume(&stored.name)
+    };
     let hint = message![
         "resume the cluster by setting `paused` to false with ",
-        Suggestion::ClusterCall("set_paused")
-            .for_object(&stored.name)
-            .for_object("--paused=false")
+        call
     ];
     stored
         .is_paused

@@ -17,7 +17,7 @@ use crate::palette::store::packs::{
     desired_pack_values, find_pack_by_layer, os_pack_provides_image, published_packs,
     same_pack_values,
 };
-use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile, profile_key};
+use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile, in_scope_of, profile_key};
 use crate::plan::settings::REMOVED;
 use crate::{Change, Problem};
 
@@ -58,7 +58,10 @@ pub(crate) fn validate_profile(
     if packs.is_empty() {
         let hint = message![
             "publish the profile in the Palette UI, or with ",
-            Suggestion::call("publish").for_object(resolved.uid())
+            in_scope_of(
+                &resolved.profile.metadata,
+                Suggestion::call("publish").for_object(resolved.uid())
+            )
         ];
         return reject("has no published packs", hint);
     }

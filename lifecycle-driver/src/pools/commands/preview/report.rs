@@ -15,6 +15,7 @@ use super::drain_warnings::{drain_permission_warnings, unmanaged_pods_warning};
 use super::local_volumes::local_volume_warnings;
 use super::protection::protection_problems;
 use super::view::PoolsPreview;
+use crate::gate::masks::find_masks;
 use crate::gate::{Assessment, Cause, Effect};
 use crate::inventory::usage::Usage;
 use crate::plan::format_count;
@@ -183,6 +184,10 @@ impl PreviewReport<'_> {
             .filter_map(|machine| machine.fingerprint.clone())
             .collect();
         effect.other_documents.remove(&self.desired.fingerprint);
+        effect.masks = file
+            .with_inline_user_data()
+            .map(|inlined| find_masks(&inlined))
+            .unwrap_or_default();
 
         add_allocations(&mut effect, plan);
         effect.settings.extend(deployed_images(file, &effect.base));

@@ -36,7 +36,7 @@ fn accepts(pool: &Value, machine: &MachineSummary) -> bool {
 
 impl Checker {
     /// Whether some pool may find too few free machines, after the other pools have taken what they may need.
-    fn may_lack_machines(&self, subject: Subject, document: &Value) -> bool {
+    pub(super) fn may_lack_machines(&self, subject: Subject, document: &Value) -> bool {
         let nodes = self.cluster(subject).map(|it| it.nodes).unwrap_or_default();
         let machines = self.region.machines();
         // A pool needs its missing nodes, one for each node that no longer matches, and a spare.

@@ -20,7 +20,7 @@ fn pool_size(cluster: &ClusterSummary, pool: &str) -> Option<u64> {
 
 impl<'a> Transition<'a> {
     /// Returns the nodes in use that Palette would have kept without the request, and now replaces or removes.
-    fn condemned(&self) -> Vec<&'a NodeSummary> {
+    pub(super) fn condemned(&self) -> Vec<&'a NodeSummary> {
         let stays = |node: &NodeSummary| {
             self.after
                 .nodes
@@ -267,6 +267,10 @@ impl Checker {
                     machine.hostname
                 ))
                 .unless(only_warns, Exemption::UpdateOnlyWarns)
+                .unless(
+                    self.runs[&write.process].skips_maas(),
+                    Exemption::WithoutMaas,
+                )
                 .unless(is_client_call, Exemption::ClientCall)
                 .unless(
                     is_surprised || self.sightings.any_is_recent(write, |it| it == key),

@@ -12,6 +12,7 @@ mod profiles;
 pub(super) mod results;
 pub(super) mod run;
 mod settings;
+mod unknown_maas;
 mod wanted;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -374,7 +375,10 @@ impl Checker {
         for cluster in &after.clusters {
             match before.clusters.iter().find(|it| it.uid == cluster.uid) {
                 Some(before) => self.check_transition(write, before, cluster),
-                None => self.check_creation(write, cluster),
+                None => {
+                    self.check_choice(write, None);
+                    self.check_creation(write, cluster);
+                }
             }
         }
 
@@ -411,6 +415,7 @@ impl Checker {
         self.trace.record_all(self.check_overrides(&transition));
         self.trace
             .record_all(self.check_add_on_keeps_its_settings(&transition));
+        self.check_choice(write, Some(&transition));
         self.check_losses(&transition);
         self.record_approval(&transition);
     }

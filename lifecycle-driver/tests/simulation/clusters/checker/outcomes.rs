@@ -1,6 +1,8 @@
 //! Promise 5: a run does what its plan said.
 
-use lifecycle_driver::{APPROVAL_NEEDED, Change, ClusterPreview, PLAN_CHANGED, TOO_MANY_LOST};
+use lifecycle_driver::{
+    APPROVAL_NEEDED, Change, ClusterPreview, MAAS_NEEDED, PLAN_CHANGED, TOO_MANY_LOST,
+};
 use sdk_transport::Error;
 use testbed::palette::{ClusterSummary, NodeSummary};
 
@@ -70,6 +72,7 @@ impl Checker {
         let is_refused = !plan.feasible
             || is_unapproved
             || has_warned(TOO_MANY_LOST)
+            || has_warned(MAAS_NEEDED)
             || code == Some(APPROVAL_NEEDED) && plan.needs_approval && !run.has_own_approval()
             || code == Some(PLAN_CHANGED) && run.saved_plan.is_some();
         if is_refused {
@@ -93,7 +96,14 @@ impl Checker {
                     .and_then(rule_of)
                     .is_some_and(has_warned)
                 || has_warned_of_tag;
-            return vec![Check::FeasiblePlan.requires(is_expected, || outcome)];
+            let waits_for_machines = run.skips_maas()
+                && code == "TIMEOUT"
+                && self.may_lack_machines(run.subject(), run.subject_document());
+            return vec![
+                Check::FeasiblePlan
+                    .requires(is_expected, || outcome)
+                    .unless(waits_for_machines, Exemption::UnknownCapacity),
+            ];
         }
 
         let mut verdicts = vec![Check::FeasiblePlan.holds()];

@@ -7,7 +7,7 @@ use serde_json::Value;
 use testbed::palette::NodeSummary;
 
 use crate::clusters::documents::Subject;
-use crate::clusters::steps::Command;
+use crate::clusters::steps::{Access, Command};
 use crate::edits::share_of;
 
 #[derive(Clone)]
@@ -45,6 +45,7 @@ pub(crate) struct Run {
     pub(crate) profile: Value,
     /// Whether it is connected to another MAAS region.
     pub(crate) is_elsewhere: bool,
+    pub(crate) access: Access,
     /// Whether its cluster or gateway did not exist when it started.
     pub(crate) is_creation: bool,
     pub(crate) saved_plan: Option<SavedPlan>,
@@ -80,6 +81,7 @@ impl Run {
             gateway_document,
             profile,
             is_elsewhere: false,
+            access: Access::Full,
             is_creation: false,
             saved_plan,
             plan: None,
@@ -112,6 +114,12 @@ impl Run {
             self.command,
             Command::SavePlan(_) | Command::SaveDeletionPlan | Command::Describe | Command::Inspect
         ) || self.is_elsewhere
+    }
+
+    /// Whether it may add and remove nodes without reading MAAS.
+    pub(crate) fn skips_maas(&self) -> bool {
+        self.access == Access::WithoutMaas
+            || self.access == Access::PaletteOnly && self.command == Command::UpgradeGateway
     }
 
     pub(crate) const fn restarts_machines(&self) -> bool {

@@ -1,0 +1,46 @@
+// The driver with only a Palette key.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { palette, testbed } from 'palette-maas';
+import { Driver } from 'palette-maas/driver';
+
+const machines = { resource_pool: 'default', min_cpu: 2, min_memory_mib: 4096 };
+const cluster = (name, size = 1, version = '1.0.0') => ({
+  name,
+  domain: 'lab.test',
+  cloud_account: { name: 'maas-lab', gateway: 'maas-gateway' },
+  cluster_profile: { name: 'maas-infra', version },
+  control_plane: { size: 1, machines },
+  workers: [{ name: 'workers', size, machines }],
+});
+
+test('the main job sends MAAS no request', async (t) => {
+  const simulator = await testbed.start({ virtualTime: true, healthy: true, environment: true });
+  t.after(() => simulator.stop());
+  await Driver.fromEnv({ maasApiKey: simulator.maasApiKey, intervalMs: 300_000 }).apply(cluster('old'));
+  delete process.env.MAAS_API_KEY;
+  assert.throws(() => Driver.fromEnv(), /MAAS_API_KEY/);
+  delete process.env.MAAS_URL;
+  const undecided = Driver.fromEnv();
+  const driver = new Driver(null, new palette.Client(), { withoutMaas: true, intervalMs: 300_000 });
+  await fetch(new URL('/_testbed/history', simulator.paletteUrl), { method: 'DELETE' });
+
+  await undecided.apply({ name: 'web', version: '1.0.0', type: 'add-on', packs: [{ name: 'nginx', version: '1.12.3' }] });
+  assert.equal((await undecided.status('old')).nodes.length, 2);
+  await assert.rejects(undecided.apply(cluster('lab')), { code: 'MAAS_NEEDED', hint: /`withoutMaas`/ });
+
+  await assert.rejects(driver.apply(cluster('lab'), { timeoutMs: 60_000 }), { code: 'TIMEOUT' });
+  await driver.abort('lab');
+  assert.equal((await driver.apply(cluster('lab'))).look.nodes.length, 2);
+  assert.equal((await driver.apply(cluster('lab', 2))).look.nodes.length, 3);
+  const upgraded = await driver.apply(cluster('lab', 2, '1.1.0'), { approveRepave: true });
+  assert.equal(upgraded.look.kubernetes_version, '1.33.4');
+  assert.deepEqual((await driver.delete('lab')).leftovers, []);
+
+  await simulator.injectFault({ method: 'DELETE', path: '/v1/spectroclusters/*', kind: 'trouble', trouble: 'stuck_deletion' });
+  await assert.rejects(driver.delete('old', { timeoutMs: 1_200_000 }), { code: 'TIMEOUT' });
+  assert.equal((await driver.forceDelete('old', { reason: 'stuck' })).leftovers.length, 2);
+  const apis = (await simulator.history()).map((request) => request.path.split('/')[1]);
+  assert.deepEqual([...new Set(apis)], ['v1']);
+});
