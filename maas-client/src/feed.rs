@@ -7,8 +7,7 @@ use std::{collections::HashMap, time::Duration};
 
 use jiff::Timestamp;
 use sdk_transport::Error;
-use sdk_transport::unstable::PerProcess;
-use tokio::sync::Mutex;
+use sdk_transport::slots::SharedCache;
 
 use crate::{Client, EventFilter};
 
@@ -20,7 +19,7 @@ pub(crate) const FULL_POLL_INTERVAL: Duration = Duration::from_secs(120);
 const MAX_EVENTS_PER_PAGE: u32 = 1000;
 
 #[derive(Debug, Default)]
-pub(crate) struct StatusChangeFeed(PerProcess<Mutex<Option<FeedState>>>);
+pub(crate) struct StatusChangeFeed(SharedCache<Option<FeedState>>);
 
 #[derive(Debug)]
 struct FeedState {
@@ -37,49 +36,59 @@ impl StatusChangeFeed {
         client: &Client,
         choose: impl FnOnce(i64, &HashMap<String, i64>) -> T,
     ) -> Result<T, Error> {
-        let mut state = self.0.get().lock().await;
+        self.0.in_turn(Box::pin(self.refresh(client))).await?;
+        Ok(match &*self.0.value() {
+            Some(state) => choose(state.newest, &state.changes),
+            None => choose(0, &HashMap::new()),
+        })
+    }
+
+    async fn refresh(&self, client: &Client) -> Result<(), Error> {
         let now = client.clock().now();
         let filter = EventFilter::new().level("DEBUG");
-        let state = match &mut *state {
-            Some(state) => {
-                let mut is_fresh = client.clock().since(state.at) < CACHE_TTL;
-                while !is_fresh {
-                    let before = state.newest;
-                    let page = client
-                        .events()
-                        .query(
-                            &filter
-                                .clone()
-                                .after(state.newest)
-                                .limit(MAX_EVENTS_PER_PAGE),
-                        )
-                        .await?;
-
-                    for event in page.events.iter().rev() {
-                        state.newest = state.newest.max(event.id);
-                        if event.kind == "Node changed status" {
-                            state.changes.insert(event.node.clone(), event.id);
-                        }
-                    }
-                    // A full page means that more events may be pending.
-                    is_fresh =
-                        page.events.len() < MAX_EVENTS_PER_PAGE as usize || state.newest == before;
-                    state.at = now;
-                }
-                state
-            }
-            none => {
-                let page = client.events().query(&filter.limit(1)).await?;
-                let newest = page.events.first().map_or(0, |event| event.id);
-                none.insert(FeedState {
-                    newest,
-                    at: now,
-                    changes: HashMap::new(),
-                })
-            }
+        let known = self
+            .0
+            .value()
+            .as_ref()
+            .map(|state| (state.newest, state.at));
+        let Some((mut newest, at)) = known else {
+            let page = client.events().query(&filter.limit(1)).await?;
+            let newest = page.events.first().map_or(0, |event| event.id);
+            self.0.value().get_or_insert(FeedState {
+                newest,
+                at: now,
+                changes: HashMap::new(),
+            });
+            return Ok(());
         };
 
-        Ok(choose(state.newest, &state.changes))
+        let mut is_fresh = client.clock().since(at) < CACHE_TTL;
+        while !is_fresh {
+            let next = filter.clone().after(newest).limit(MAX_EVENTS_PER_PAGE);
+            let page = client.events().query(&next).await?;
+            let before = newest;
+            if let Some(state) = &mut *self.0.value() {
+                state.add(&page.events, now);
+                newest = state.newest;
+            }
+            // A full page means that more events may be pending.
+            is_fresh = page.events.len() < MAX_EVENTS_PER_PAGE as usize || newest == before;
+        }
+        Ok(())
+    }
+}
+
+impl FeedState {
+    /// A caller that was suspended can bring a page that is older than the state.
+    fn add(&mut self, events: &[crate::Event], read_at: Timestamp) {
+        for event in events {
+            self.newest = self.newest.max(event.id);
+            if event.kind == "Node changed status" {
+                let latest = self.changes.entry(event.node.clone()).or_default();
+                *latest = event.id.max(*latest);
+            }
+        }
+        self.at = read_at;
     }
 }
 

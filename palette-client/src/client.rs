@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
 use jiff::Timestamp;
-use sdk_transport::unstable::PerProcess;
+use sdk_transport::slots::SharedCache;
 use sdk_transport::{
     Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
     Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
@@ -18,7 +18,7 @@ use sdk_transport::{
     url::parse_base,
 };
 use serde_json::Value;
-use tokio::sync::OnceCell;
+
 use url::Url;
 
 use crate::local_fields::LocalFields;
@@ -77,7 +77,7 @@ enum Scope {
 
 struct ProjectScope {
     name_or_uid: String,
-    uid: PerProcess<OnceCell<String>>,
+    uid: SharedCache<Option<String>>,
 }
 
 /// Palette UIDs are 24 hexadecimal digits.
@@ -89,15 +89,19 @@ impl ProjectScope {
     fn new(name_or_uid: String) -> Self {
         Self {
             name_or_uid,
-            uid: PerProcess::default(),
+            uid: SharedCache::default(),
         }
     }
 
     /// A value that is not a UID is a project name, which is resolved on first use.
-    fn uid(&self) -> &OnceCell<String> {
-        self.uid.get_or_init(|| {
-            OnceCell::new_with(is_uid(&self.name_or_uid).then(|| self.name_or_uid.clone()))
-        })
+    async fn uid(
+        &self,
+        lookup: impl Future<Output = Result<String, Error>>,
+    ) -> Result<String, Error> {
+        if is_uid(&self.name_or_uid) {
+            return Ok(self.name_or_uid.clone());
+        }
+        self.uid.get_or_read(lookup).await
     }
 }
 
@@ -424,8 +428,7 @@ impl Client {
             })?;
             Ok(found.metadata.uid)
         };
-        let uid = project.uid().get_or_try_init(|| lookup).await?;
-        Ok(Some(uid.clone()))
+        project.uid(Box::pin(lookup)).await.map(Some)
     }
 
     /// Decodes the relevant part of a response. `None` is decoded as an empty list.

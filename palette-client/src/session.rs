@@ -5,14 +5,13 @@ use std::sync::{PoisonError, RwLock};
 use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
 use http::{HeaderName, HeaderValue, header};
 use jiff::{SignedDuration, Timestamp};
-use sdk_transport::unstable::PerProcess;
+use sdk_transport::slots::SharedCache;
 use sdk_transport::{
     Error, ErrorKind, Secret, Suggestion,
     definition::{calls, model},
     message,
 };
 use serde_json::Value;
-use tokio::sync::Mutex;
 
 use crate::{Client, client::API_KEY_HEADER};
 
@@ -37,7 +36,7 @@ pub(crate) struct Credentials {
     /// Kept to begin a new session if the token cannot be refreshed.
     log_in: RwLock<Option<LoginCredentials>>,
     /// Held during a login or a renewal, so that concurrent calls share one.
-    renewal: PerProcess<Mutex<()>>,
+    renewal: SharedCache<()>,
 }
 
 #[derive(Clone)]
@@ -131,15 +130,17 @@ impl Client {
             password: password.clone(),
             organization: organization.map(str::to_owned),
         };
-        let _renewal = self.credentials.renewal.get().lock().await;
-        self.credentials
-            .set_token(self.begin_session(&log_in).await?);
-        *self
-            .credentials
-            .log_in
-            .write()
-            .unwrap_or_else(PoisonError::into_inner) = Some(log_in);
-        Ok(())
+        let renewal = Box::pin(async {
+            self.credentials
+                .set_token(self.begin_session(&log_in).await?);
+            *self
+                .credentials
+                .log_in
+                .write()
+                .unwrap_or_else(PoisonError::into_inner) = Some(log_in);
+            Ok(())
+        });
+        self.credentials.renewal.in_turn(renewal).await
     }
 
     #[post("/v1/auth/authenticate?setCookie=false", anonymous, tenant, reading)]
@@ -197,35 +198,37 @@ impl Client {
             return Ok(Some(token));
         }
 
-        let _renewal = self.credentials.renewal.get().lock().await;
-        // Another call may have renewed it meanwhile.
-        if let Some(token) = fresh() {
-            return Ok(Some(token));
-        }
+        let renewal = Box::pin(async {
+            // Another call may have renewed it meanwhile.
+            if let Some(token) = fresh() {
+                return Ok(Some(token));
+            }
 
-        let refreshed = match rejected_token {
-            None => self
-                .refresh(old.secret.expose())
-                .await
-                .and_then(|response| self.token_from_response(response))
-                .ok(),
-            Some(_) => None,
-        };
-        let log_in = self
-            .credentials
-            .log_in
-            .read()
-            .unwrap_or_else(PoisonError::into_inner)
-            .clone();
-        let token = match (refreshed, log_in.as_ref()) {
-            (Some(token), _) => token,
-            (None, Some(log_in)) => self.begin_session(log_in).await?,
-            (None, None) => old,
-        };
+            let refreshed = match rejected_token {
+                None => self
+                    .refresh(old.secret.expose())
+                    .await
+                    .and_then(|response| self.token_from_response(response))
+                    .ok(),
+                Some(_) => None,
+            };
+            let log_in = self
+                .credentials
+                .log_in
+                .read()
+                .unwrap_or_else(PoisonError::into_inner)
+                .clone();
+            let token = match (refreshed, log_in.as_ref()) {
+                (Some(token), _) => token,
+                (None, Some(log_in)) => self.begin_session(log_in).await?,
+                (None, None) => old,
+            };
 
-        let header = token.header.clone();
-        self.credentials.set_token(token);
-        Ok(Some(header))
+            let header = token.header.clone();
+            self.credentials.set_token(token);
+            Ok(Some(header))
+        });
+        self.credentials.renewal.in_turn(renewal).await
     }
 }
 

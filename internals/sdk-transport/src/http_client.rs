@@ -57,7 +57,7 @@ struct SharedState {
     proxy: Option<ProxyServer>,
     /// Whether the user has named CA certificates, in the options or in the environment.
     has_own_ca: bool,
-    permits: PerProcess<Semaphore>,
+    permits: PerProcess<Arc<Semaphore>>,
     /// The number of permits granted so far, which shows whether the queue is moving.
     permits_granted: AtomicU64,
     server_time: ServerTime,

@@ -29,6 +29,9 @@ pub mod call;
 mod client_certificate;
 pub mod clock;
 #[cfg(feature = "client")]
+#[doc(hidden)]
+pub mod deadline;
+#[cfg(feature = "client")]
 pub mod definition;
 #[cfg(feature = "client")]
 pub mod elements;
@@ -76,9 +79,15 @@ pub mod retry;
 #[doc(hidden)]
 pub mod route;
 #[cfg(feature = "client")]
+#[doc(hidden)]
+pub mod sent_writes;
+#[cfg(feature = "client")]
 mod settings;
 #[cfg(feature = "client")]
 mod simulated_clock;
+#[cfg(feature = "client")]
+#[doc(hidden)]
+pub mod slots;
 pub mod suggestion;
 #[cfg(feature = "client")]
 pub mod tls;

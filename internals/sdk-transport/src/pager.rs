@@ -24,14 +24,14 @@ type PageFuture<T> = Pin<Box<dyn Future<Output = Result<Page<T>, Error>> + Send>
 
 /// A stream of all elements of a paginated list. `.await` it to collect them all.
 ///
-/// The next page is prefetched while you consume the current page. If a page cannot be fetched, or the server repeats a
+/// No request is in flight while your code handles an element. If a page cannot be fetched, or the server repeats a
 /// page token, the stream yields an error and ends. If one element cannot be decoded, the stream yields an error in its
 /// place and continues.
 pub struct Pager<T> {
     fetch: Box<dyn FnMut(Option<String>) -> PageFuture<T> + Send>,
     ready: VecDeque<Result<T, Error>>,
     pending: Option<PageFuture<T>>,
-    arrived: Option<Result<Page<T>, Error>>,
+
     seen_tokens: Vec<String>,
     is_endless: bool,
 }
@@ -48,7 +48,7 @@ impl<T: Send + 'static> Pager<T> {
             fetch: Box::new(move |token| Box::pin(fetch(token))),
             ready: VecDeque::new(),
             pending: Some(first),
-            arrived: None,
+
             seen_tokens: Vec::new(),
             is_endless: false,
         }
@@ -102,25 +102,9 @@ impl<T: Send + 'static> Stream for Pager<T> {
 
     fn poll_next(mut self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let this = &mut *self;
-        if let Some(fetch) = &mut this.pending
-            && let Poll::Ready(page) = fetch.as_mut().poll(cx)
-        {
-            this.pending = None;
-            this.arrived = Some(page);
-        }
-
         loop {
             if let Some(item) = this.ready.pop_front() {
                 return Poll::Ready(Some(item));
-            }
-
-            match this.arrived.take() {
-                Some(Ok(page)) => this.enqueue_page(page),
-                Some(Err(error)) => return Poll::Ready(Some(Err(error))),
-                None => {}
-            }
-            if !this.ready.is_empty() {
-                continue;
             }
 
             let Some(fetch) = &mut this.pending else {
@@ -129,7 +113,7 @@ impl<T: Send + 'static> Stream for Pager<T> {
             match fetch.as_mut().poll(cx) {
                 Poll::Ready(page) => {
                     this.pending = None;
-                    this.arrived = Some(page);
+                    this.enqueue_page(page?);
                 }
                 Poll::Pending => return Poll::Pending,
             }
@@ -190,15 +174,12 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn next_page_is_prefetched() {
-        let requests = std::sync::Arc::new(std::sync::atomic::AtomicU32::new(0));
-        let count = requests.clone();
-        let mut pager = Pager::new(move |token| {
-            count.fetch_add(1, std::sync::atomic::Ordering::SeqCst);
-            fetch_test_page(token)
+    async fn next_page_is_requested_only_when_it_is_needed() {
+        let pager = Pager::new(|token| async {
+            assert_eq!(token, None);
+            fetch_test_page(token).await
         });
-        pager.next().await.unwrap().unwrap();
-        assert_eq!(requests.load(std::sync::atomic::Ordering::SeqCst), 2);
+        assert_eq!(pager.take(10).count().await, 10);
     }
 
     #[tokio::test]

@@ -16,6 +16,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
 use url::{Host, Url};
 
+use crate::per_process::PerProcess;
 use crate::{Clock, Error};
 use connection::Connection;
 
@@ -83,9 +84,10 @@ pub fn simulated_clock(
 /// The clock of a simulator in another process.
 struct SharedClock {
     file: PathBuf,
-    last: Mutex<Reading>,
+    last: PerProcess<Mutex<Reading>>,
+    first: Reading,
     /// `None` unless the simulator was started in virtual time.
-    connection: Option<Mutex<Arc<Connection>>>,
+    connection: Option<PerProcess<Option<Arc<Connection>>>>,
 }
 
 impl SharedClock {
@@ -94,8 +96,9 @@ impl SharedClock {
         let connection = first.port.map(|port| Connection::open(file, port));
         Ok(Self {
             file: file.to_owned(),
-            last: Mutex::new(first),
-            connection: connection.transpose()?.map(Mutex::new),
+            last: PerProcess::default(),
+            first,
+            connection: connection.transpose()?.map(Some).map(PerProcess::new),
         })
     }
 
@@ -121,7 +124,7 @@ impl SharedClock {
         let has_stopped = self
             .connection()
             .is_some_and(|connection| connection.is_closed());
-        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.lock_last();
         if !has_stopped && let Ok(reading) = Reading::read(&self.file) {
             *last = reading;
         }
@@ -130,13 +133,14 @@ impl SharedClock {
 
     /// Returns the connection, which a forked process opens again.
     fn connection(&self) -> Option<Arc<Connection>> {
-        let connection = self.connection.as_ref()?;
-        let mut connection = connection.lock().unwrap_or_else(PoisonError::into_inner);
-        if connection.is_inherited() {
-            let port = Reading::read(&self.file).ok()?.port?;
-            *connection = Connection::open(&self.file, port).ok()?;
-        }
-        Some(Arc::clone(&connection))
+        let reopen = || Connection::open(&self.file, self.first.port?).ok();
+        self.connection.as_ref()?.get_or_init(reopen).clone()
+    }
+
+    /// A forked process has its own lock, because another thread may have held this one at the fork.
+    fn lock_last(&self) -> std::sync::MutexGuard<'_, Reading> {
+        let last = self.last.get_or_init(|| Mutex::new(self.first));
+        last.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     async fn sleep_until(self: Arc<Self>, end: Timestamp) {
@@ -174,7 +178,7 @@ impl SharedClock {
     /// Advances virtual time without the simulator, which has stopped, so that timeouts still expire.
     async fn skip_to(&self, end_us: i64) {
         tokio::task::yield_now().await;
-        let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut last = self.lock_last();
         last.simulated_us = last.simulated_us.max(end_us);
     }
 }

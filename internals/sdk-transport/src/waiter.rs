@@ -5,6 +5,7 @@ use std::{fmt, future::Future, sync::Arc, time::Duration};
 use serde::Serialize;
 use tokio_util::sync::CancellationToken;
 
+use crate::deadline::Deadline;
 use crate::{Clock, Error, ErrorKind, Redactor, clock::format_duration};
 
 /// The result of polling an object once while waiting for it to reach a state.
@@ -222,13 +223,16 @@ impl<'a> Waiter<'a> {
     {
         let timeout = self.options.timeout.unwrap_or(self.usual);
         let start = self.clock.passed();
+        let deadline = Deadline::after(timeout, self.clock);
         let mut last: Option<String> = None;
         let mut delay = self.options.min_delay;
         let mut looks = 0_u32;
 
         loop {
             let poll_started = self.clock.passed().saturating_sub(start);
-            let seen = self.run_unless_cancelled(poll()).await?;
+            let seen = self
+                .run_unless_cancelled(deadline.scope(Box::pin(poll())))
+                .await?;
             looks = looks.saturating_add(1);
             let state = match seen {
                 Ok(Observation::Reached(value)) => return Ok(value),
@@ -248,6 +252,18 @@ impl<'a> Waiter<'a> {
                     ));
                 }
                 Ok(Observation::Pending { state }) => self.redactor.clean(&state).into_owned(),
+                Err(error) if deadline.has_cut() && error.kind() == ErrorKind::Timeout => {
+                    let timed_out =
+                        self.timeout_error(timeout, last.as_deref().unwrap_or("unknown"));
+                    let unanswered = timed_out
+                        .with_evidence("unfinished request", error.operation().unwrap_or_default());
+                    return Err(error
+                        .evidence()
+                        .iter()
+                        .fold(unanswered, |all, (label, value)| {
+                            all.with_evidence(label, value.clone())
+                        }));
+                }
                 Err(error) if error.is_retryable() => error.to_string(),
                 Err(error) => return Err(error),
             };
@@ -268,15 +284,8 @@ impl<'a> Waiter<'a> {
             // on.
             let is_fresh = poll_started >= timeout
                 || elapsed.saturating_sub(poll_started) < MAX_OBSERVATION_AGE;
-            if elapsed >= timeout && is_fresh {
-                return Err(Error::new(
-                    ErrorKind::Timeout,
-                    format!(
-                        "timed out after {} waiting for {}; last state: {state}",
-                        format_duration(timeout),
-                        self.goal
-                    ),
-                ));
+            if deadline.has_cut() || (elapsed >= timeout && is_fresh) {
+                return Err(self.timeout_error(timeout, &state));
             }
 
             delay = if changed {
@@ -291,6 +300,17 @@ impl<'a> Waiter<'a> {
             self.run_unless_cancelled(self.clock.sleep(jittered.min(left)))
                 .await?;
         }
+    }
+
+    fn timeout_error(&self, timeout: Duration, state: &str) -> Error {
+        let timeout = format_duration(timeout);
+        Error::new(
+            ErrorKind::Timeout,
+            format!(
+                "timed out after {timeout} waiting for {}; last state: {state}",
+                self.goal
+            ),
+        )
     }
 
     async fn run_unless_cancelled<T>(&self, future: impl Future<Output = T>) -> Result<T, Error> {

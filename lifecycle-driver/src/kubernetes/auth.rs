@@ -12,13 +12,13 @@ use http::{HeaderMap, HeaderName, HeaderValue};
 use jiff::Timestamp;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use sdk_transport::input::Quoting;
-use sdk_transport::unstable::PerProcess;
+use sdk_transport::slots::SharedCache;
 use sdk_transport::{ClientIdentity, Error, ErrorKind, Redactor, Secret, environment, file, input};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use tokio::io::{AsyncRead, AsyncReadExt};
 use tokio::process::{Child, Command};
-use tokio::sync::Mutex;
+
 use tokio::time::timeout;
 
 use super::kubeconfig_files::Entry;
@@ -42,7 +42,7 @@ pub(super) struct User {
 pub(super) struct Authenticator {
     pub(super) user: User,
     redactor: Redactor,
-    latest: PerProcess<Mutex<Option<IssuedCredentials>>>,
+    latest: SharedCache<Option<IssuedCredentials>>,
     is_rejected: AtomicBool,
 }
 
@@ -51,7 +51,7 @@ impl Authenticator {
         Self {
             user,
             redactor,
-            latest: PerProcess::default(),
+            latest: SharedCache::default(),
             is_rejected: AtomicBool::default(),
         }
     }
@@ -59,7 +59,11 @@ impl Authenticator {
     /// Returns the credentials for the next request, or `None` if the TLS options suffice.
     pub(super) async fn current_credentials(&self) -> Result<Option<IssuedCredentials>, Error> {
         // Concurrent requests wait here, so that the plugin runs once for all of them.
-        let mut latest = self.latest.get().lock().await;
+        self.latest.in_turn(Box::pin(self.renew_if_due())).await
+    }
+
+    async fn renew_if_due(&self) -> Result<Option<IssuedCredentials>, Error> {
+        let latest = self.latest.value().clone();
         let issued = match &self.user.credentials {
             Credentials::Certificate => return Ok(None),
             Credentials::Token(token) => IssuedCredentials::from(token.clone()),
@@ -105,13 +109,13 @@ impl Authenticator {
 
         let token = &issued.token;
         if latest.as_ref().is_none_or(|known| known.token != *token) {
-            if let Some(old) = &*latest {
+            if let Some(old) = &latest {
                 self.redactor.forget(old.token.expose());
             }
             self.redactor.learn(token.expose());
         }
 
-        *latest = Some(issued.clone());
+        *self.latest.value() = Some(issued.clone());
         Ok(Some(issued))
     }
 

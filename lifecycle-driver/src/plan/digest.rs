@@ -10,10 +10,9 @@ use std::sync::Arc;
 use lifecycle_core::spec::fingerprint;
 use lifecycle_core::{Plan, Verb, arg};
 use sdk_transport::Error;
-use sdk_transport::unstable::PerProcess;
+use sdk_transport::slots::SharedCache;
 use serde::Serialize;
 use serde_json::Value;
-use tokio::sync::OnceCell;
 
 /// Precedes the digest of a document in a plan that has a key.
 pub(super) const KEYED_PREFIX: &str = "keyed:";
@@ -59,14 +58,14 @@ impl DigestKey {
 
 /// The key of a driver and its clones, which is read once.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct CachedKey(Arc<PerProcess<OnceCell<Option<DigestKey>>>>);
+pub(crate) struct CachedKey(Arc<SharedCache<Option<Option<DigestKey>>>>);
 
 impl CachedKey {
     pub(crate) async fn get_or_read(
         &self,
         read: impl Future<Output = Result<Option<DigestKey>, Error>>,
     ) -> Result<Option<DigestKey>, Error> {
-        self.0.get().get_or_try_init(|| read).await.cloned()
+        self.0.get_or_read(read).await
     }
 }
 

@@ -7,11 +7,10 @@ use std::{
 
 use futures_util::future::try_join_all;
 use jiff::Timestamp;
-use sdk_transport::unstable::PerProcess;
+use sdk_transport::slots::SharedCache;
 use sdk_transport::{Error, Suggestion, definition::Options};
 use serde::Deserialize;
 use serde_json::Value;
-use tokio::sync::Mutex;
 
 use super::{MachineFilter, Machines, NodeStatus, reserved_by};
 
@@ -24,7 +23,7 @@ const MAX_LISTED_NAMES: usize = 3;
 
 /// The latest explanation, with its constraints.
 #[derive(Debug, Default)]
-pub(crate) struct NoMatchCache(PerProcess<Mutex<Option<CachedExplanation>>>);
+pub(crate) struct NoMatchCache(SharedCache<Option<CachedExplanation>>);
 
 type CachedExplanation = (Value, Timestamp, Option<String>);
 
@@ -139,19 +138,22 @@ impl Machines {
     pub(super) async fn explain_no_match(&self, constraints: Option<Value>) -> Option<String> {
         let constraints = constraints?;
         let now = self.client.clock().now();
-        let mut no_match_cache = self.client.no_match_cache().0.get().lock().await;
-        if let Some((about, at, reason)) = &*no_match_cache
-            && *about == constraints
-            && self.client.clock().since(*at) < CACHE_TTL
-        {
-            return reason.clone();
-        }
-        let reason = self
-            .build_explanation(&constraints)
-            .await
-            .unwrap_or_default();
-        *no_match_cache = Some((constraints, now, reason.clone()));
-        reason
+        let cache = &self.client.no_match_cache().0;
+        let explain = Box::pin(async {
+            if let Some((about, at, reason)) = &*cache.value()
+                && *about == constraints
+                && self.client.clock().since(*at) < CACHE_TTL
+            {
+                return Ok(reason.clone());
+            }
+            let reason = self
+                .build_explanation(&constraints)
+                .await
+                .unwrap_or_default();
+            *cache.value() = Some((constraints, now, reason.clone()));
+            Ok(reason)
+        });
+        cache.in_turn(explain).await.ok()?
     }
 
     /// Describes the machines, other than `own`, that already have this agent name. A restarted process may be

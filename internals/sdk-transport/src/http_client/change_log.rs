@@ -9,6 +9,7 @@ use serde_json::json;
 
 use super::{Call, HttpClient};
 use crate::{Error, ErrorKind};
+use crate::{deadline, sent_writes};
 
 /// A log of the mutating requests sent through [`HttpClient::with_change_log`]. It holds operation names, but no
 /// values.
@@ -190,7 +191,11 @@ impl<'a> PendingChange<'a> {
 
     /// Records that an attempt is about to be sent. Fails if the caller has interrupted the call.
     pub(super) fn record_send(&mut self) -> Result<(), Error> {
-        if self.call.reads || self.log_indices.is_some() {
+        if self.call.reads {
+            return Ok(());
+        }
+        deadline::check_may_write()?;
+        if self.is_sent() {
             return Ok(());
         }
         let mut log_indices = Vec::new();
@@ -206,8 +211,13 @@ impl<'a> PendingChange<'a> {
                 state: RequestState::Unanswered,
             });
         }
+        sent_writes::record_write();
         self.log_indices = Some(log_indices);
         Ok(())
+    }
+
+    pub(super) const fn is_sent(&self) -> bool {
+        self.log_indices.is_some()
     }
 
     /// Records the final outcome of the call in the change logs.
@@ -220,6 +230,9 @@ impl<'a> PendingChange<'a> {
             }
             Err(_) => RequestState::Refused,
         };
+        if self.is_sent() && state == RequestState::Refused {
+            sent_writes::record_refusal();
+        }
         let log_indices = self.log_indices.take().unwrap_or_default();
         for (log, index) in self.client.changes.iter().zip(log_indices) {
             if let Some(sent) = log.lock().sent.get_mut(index) {

@@ -1,13 +1,14 @@
 //! The request loop: sign, send, classify and retry. It is not generic over the response type, so it is compiled only
 //! once.
 
+use std::sync::Arc;
 use std::{future::Future, pin::Pin, sync::atomic::Ordering, time::Duration};
 
 use bytes::{Bytes, BytesMut};
 use futures_util::StreamExt;
 use http::{Method, Request, Response, StatusCode, header};
 use tokio::{
-    sync::{Semaphore, SemaphorePermit},
+    sync::Semaphore,
     time::{Instant, timeout},
 };
 use tracing::{Instrument, field::Empty};
@@ -19,8 +20,10 @@ use crate::error::MAX_ERROR_BODY;
 use crate::file::size_text;
 use crate::list_size::{ListSize, check_response, limit_exceeded_error};
 use crate::redact::TEXT_MASK;
+use crate::slots::{Tenure, yield_to_reader};
 use crate::{
     BodyStream, Decision, ElementSplitter, Error, ErrorKind, Outcome, clock::format_duration,
+    deadline,
 };
 
 /// The timeout for reading an error body. The status code already carries most of the information.
@@ -182,6 +185,7 @@ impl HttpClient {
     ) -> Pin<Box<dyn Future<Output = Result<Response<()>, Error>> + Send + 'a>> {
         Box::pin(async move {
             crate::read_only::check_may_send(call)?;
+            yield_to_reader().await;
             if timeouts.idle.is_zero() {
                 return Err(Error::invalid_input("the timeout must be greater than 0")
                     .with_operation(call.operation.clone()));
@@ -231,11 +235,18 @@ impl HttpClient {
         reject_masked_body(call)?;
 
         for attempt in 1.. {
-            let attempted = self.send_once(call, attempt, timeouts, receiver, change);
-            let failed = match attempted.await {
-                Ok(head) => return Ok(head),
-                Err(failed) => failed,
-            };
+            let tenure = Arc::<Tenure>::default();
+            let attempted =
+                Box::pin(self.send_once(call, attempt, timeouts, receiver, change, &tenure));
+            let failed =
+                match deadline::limit_request(call.reads, tenure.supervise(attempted)).await {
+                    Ok(Ok(head)) => return Ok(head),
+                    Ok(Err(failed)) => failed,
+                    Err(timeout) => {
+                        change.in_doubt |= change.is_sent();
+                        FailedAttempt::non_retryable(timeout)
+                    }
+                };
 
             let is_deleted_by_earlier_attempt = change.in_doubt
                 && call.request.method() == Method::DELETE
@@ -272,9 +283,14 @@ impl HttpClient {
                 Decision::Retry { at_least, at_most } => {
                     let delay = at_least + (at_most - at_least).mul_f64(fastrand::f64());
                     tracing::debug!(attempt, ?delay, code = error.code(), "retrying");
-                    clock.sleep(delay).await;
+                    if let Err(timeout) = deadline::limit_read(clock.sleep(delay)).await {
+                        let error = timeout
+                            .with_operation(call.operation.clone())
+                            .with_evidence("last error", error.message());
+                        return Err(give_up(error, change, attempt));
+                    }
                 }
-                Decision::Stop => return Err(error),
+                Decision::Stop => return Err(give_up(error, change, attempt)),
                 Decision::OutcomeUnknown => return Err(outcome_unknown_error(error, attempt)),
             }
         }
@@ -289,6 +305,7 @@ impl HttpClient {
         timeouts: Timeouts,
         receiver: &mut dyn BodyReceiver,
         change: &mut PendingChange<'_>,
+        tenure: &Tenure,
     ) -> Result<Response<()>, FailedAttempt> {
         let shared = &*self.shared;
         let mut request = call.request.clone();
@@ -299,11 +316,13 @@ impl HttpClient {
             headers.insert(name, value.clone());
         }
 
-        let _permit = self.acquire_permit(timeouts.idle).await?;
+        deadline::limit_read(self.acquire_permit(timeouts.idle, tenure))
+            .await
+            .map_err(FailedAttempt::non_retryable)??;
         let started = Instant::now();
         let clock = &shared.options.clock;
         let sent = clock.now();
-        let mut hold = None;
+
         let answer = async {
             shared
                 .service
@@ -311,7 +330,7 @@ impl HttpClient {
                 .await
                 .map_err(FailedAttempt::non_retryable)?;
             // Not earlier, because `authorize` may wait for a rate limit.
-            hold = Some(clock.hold());
+            tenure.keep(clock.hold());
             change.record_send().map_err(FailedAttempt::non_retryable)?;
             let sent = shared.transport.send(request);
             sent.await
@@ -362,21 +381,24 @@ impl HttpClient {
     async fn acquire_permit(
         &self,
         idle_timeout: Duration,
-    ) -> Result<SemaphorePermit<'_>, FailedAttempt> {
+        tenure: &Tenure,
+    ) -> Result<(), FailedAttempt> {
         let shared = &*self.shared;
         let permits = shared.permits.get_or_init(|| {
-            Semaphore::new(shared.options.max_in_flight.min(Semaphore::MAX_PERMITS))
+            Arc::new(Semaphore::new(
+                shared.options.max_in_flight.min(Semaphore::MAX_PERMITS),
+            ))
         });
-        let mut permit = std::pin::pin!(permits.acquire());
+        let mut permit = std::pin::pin!(tenure.acquire(permits));
         loop {
             let permits_granted = shared.permits_granted.load(Ordering::Relaxed);
             match timeout(idle_timeout, &mut permit).await {
-                Ok(Ok(permit)) => {
+                Ok(()) => {
                     shared.permits_granted.fetch_add(1, Ordering::Relaxed);
-                    return Ok(permit);
+                    return Ok(());
                 }
                 Err(_) if permits_granted != shared.permits_granted.load(Ordering::Relaxed) => {}
-                Ok(Err(_)) | Err(_) => {
+                Err(_) => {
                     let calls = shared.options.max_in_flight;
                     let error = Error::new(
                         ErrorKind::Timeout,
@@ -456,6 +478,16 @@ impl Timeouts {
             "timed out after {} waiting for a complete response",
             format_duration(self.total)
         ))
+    }
+}
+
+/// A deadline ends the retries that would have resolved a write's unknown outcome.
+fn give_up(error: Error, change: &PendingChange<'_>, attempt: u32) -> Error {
+    if change.is_sent() && change.in_doubt && deadline::has_passed() {
+        deadline::record_lost_write(error.operation().unwrap_or("a write"));
+        outcome_unknown_error(error, attempt)
+    } else {
+        error
     }
 }
 

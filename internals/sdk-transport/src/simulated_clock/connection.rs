@@ -2,6 +2,7 @@
 //!
 //! `remote_waits.rs` in the `testbed` crate describes the messages.
 
+use std::sync::LazyLock;
 use std::{
     io::{self, Read, Write},
     net::{Ipv4Addr, TcpStream},
@@ -14,13 +15,16 @@ use std::{
 
 use tokio::sync::{Notify, futures::Notified};
 
+use crate::per_process::PerProcess;
+
 /// The deadline of a client that is working.
 const WORKING: i64 = i64::MIN;
 /// Stands in the place of the deadline when a wait ends.
 const END: i64 = i64::MAX;
 
 /// The clients of a process share a connection, so that the simulator receives their messages in order.
-static CONNECTIONS: Mutex<Vec<Weak<Connection>>> = Mutex::new(Vec::new());
+static CONNECTIONS: LazyLock<PerProcess<Mutex<Vec<Weak<Connection>>>>> =
+    LazyLock::new(PerProcess::default);
 
 pub(super) struct Connection {
     /// The clock file, which identifies the simulator.
@@ -49,10 +53,10 @@ impl Drop for Registration {
 impl Connection {
     /// Returns this process's connection to the simulator that maintains `file`.
     pub(super) fn open(file: &Path, port: u16) -> io::Result<Arc<Self>> {
-        let mut connections = lock(&CONNECTIONS);
+        let mut connections = lock(CONNECTIONS.get());
         connections.retain(|connection| connection.strong_count() > 0);
         let mut known = connections.iter().filter_map(Weak::upgrade);
-        if let Some(open) = known.find(|known| known.file == file && !known.is_inherited()) {
+        if let Some(open) = known.find(|known| known.file == file) {
             return Ok(open);
         }
 
@@ -79,7 +83,7 @@ impl Connection {
     }
 
     /// Returns whether the connection belongs to the process from which this one was forked.
-    pub(super) fn is_inherited(&self) -> bool {
+    fn is_inherited(&self) -> bool {
         self.process_id != std::process::id()
     }
 
