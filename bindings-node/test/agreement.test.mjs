@@ -76,8 +76,8 @@ test('a cluster is held to its previews', async () => {
 
 test('what is no agreement is no limit, and refused', async () => {
   const impossible = await driver.preview(pools(500));
+  await assert.rejects(driver.apply(pools(1), { agreed: impossible }), { code: 'E_CAPACITY' });
   for (const [agreed, message] of [
-    [impossible, /`agreed` does not contain a saved plan/],
     [impossible.agreement, /`agreed` does not contain a saved plan/],
     ['plan.json', /`agreed.*\n  hint: pass a preview or its `agreement`/],
     [[await driver.preview(pools(1))], /`agreed.*\n  hint: pass a preview or its `agreement`/],

@@ -18,7 +18,7 @@ import type { AppliedProfile, DeletedProfile, ProfileDocument as ProfileFields, 
 import { Client as MaasClient } from './maas.js';
 import { environment, lifecycle, NativeDriver } from './native.js';
 import {
-  APPLY_LIMITS, type ApplyOptions, APPROVALS, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions,
+  APPLY_LIMITS, type ApplyOptions, APPROVALS, CLUSTER_LIMITS, type GatewayApplyOptions, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions,
 } from './operation-options.js';
 import { Operation, type Wanted } from './operation.js';
 import { type Cluster, type ClusterSummary, type Gateway, Client as PaletteClient } from './palette.js';
@@ -61,8 +61,8 @@ export type GatewayUpgradeOptions = Pick<UpdateOptions, 'ignoreBlockers' | 'maxL
 function withLimits(document: object, own: object, options?: OperationOptions, extra: unknown[] = []): Wanted {
   const limits: Record<string, unknown> = {};
   const others: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (APPLY_LIMITS.includes(name) ? limits : others)[name] = value;
-  return { given: [written(document), withSnakeCase(others, APPROVALS), ...extra], options: limits, known: APPLY_LIMITS };
+  for (const [name, value] of Object.entries({ ...optionsOf(own), ...optionsOf(options) })) (CLUSTER_LIMITS.includes(name) ? limits : others)[name] = value;
+  return { given: [written(document), withSnakeCase(others, APPROVALS), ...extra], options: limits, known: CLUSTER_LIMITS };
 }
 
 /** Options for creating a {@link Driver}. */
@@ -378,7 +378,7 @@ export class Driver {
       const call = withLimits(document, others, options, [manifest ?? null]);
       if (bootstrapKubeconfig === undefined) return call;
       const limits = { ...call.options, bootstrapKubeconfig };
-      return { ...call, options: limits, known: [...APPLY_LIMITS, 'bootstrapKubeconfig'] };
+      return { ...call, options: limits, known: [...CLUSTER_LIMITS, 'bootstrapKubeconfig'] };
     });
   }
 

@@ -1018,7 +1018,7 @@ export interface DocumentPreview {
   deletion?: DeletionPreview | null;
   /** The file that the document was read from. */
   file: string;
-  /** Whether the run has anything to do for this document. */
+  /** Whether the run has anything to do for this document, or the document is blocked. */
   has_changes: boolean;
   /** The kind of the document. */
   kind: DocumentKind;
@@ -3438,7 +3438,7 @@ export interface SetPreview {
   fail_fast: boolean;
   /** Whether the run can start, which means that no document has a blocker. */
   feasible: boolean;
-  /** Whether the run has anything to do. */
+  /** Whether the run has anything to do, or is blocked. */
   has_changes: boolean;
   /** The largest number of documents that are expected to run at once. Present for a `concurrency` above 1. */
   most_at_once?: number | null;
@@ -3669,7 +3669,7 @@ export interface UpdatedCluster {
   plan: Plan;
   /** The cluster's UID in Palette. */
   uid: string;
-  /** The warnings from before the update. See `warnings`. */
+  /** The [warnings from before the update](UpdatePreview::warnings), and one for what others have changed during it. */
   warnings?: Problem[];
   /** Formats the value as text. */
   toString(): string;

@@ -80,6 +80,8 @@ export interface GatewayApplyOptions extends ApplyOptions {
 
 /** Options for {@link Driver.update}. */
 export interface UpdateOptions extends ApplyLimits {
+  /** Fail after three successive failed attempts to add a node. */
+  failFast?: boolean | undefined;
   /**
    * Approve replacing nodes if Palette asks for approval. Without it, the update waits until a user approves the
    * repave.
@@ -105,6 +107,8 @@ export const LIMITS = ['signal', 'timeoutMs', 'plan', 'agreed'];
 export const APPROVALS = ['approveRepave', 'waitForApproval', 'ignoreBlockers'];
 /** @internal The options of operations that take {@link ApplyLimits}. */
 export const APPLY_LIMITS = [...LIMITS, 'maxLost'];
+/** @internal The limits of `apply` and `update` for a cluster. */
+export const CLUSTER_LIMITS = [...APPLY_LIMITS, 'failFast'];
 
 /** @internal Converts a `file:` URL to the path that the native module reads. */
 export function pathIfUrl(value: unknown): unknown {
@@ -115,10 +119,10 @@ export function pathIfUrl(value: unknown): unknown {
  * @internal Converts the limits for the native module. An `undefined` limit is sent as `null` and rejected, so that it
  * cannot disable the limit.
  */
-export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string }): object {
-  const { timeoutMs, ignoreWindows, bootstrapKubeconfig, agreed = null, maxLost = null } = limits;
+export function limitsOf(limits: ApplyLimits & { ignoreWindows?: boolean | undefined; bootstrapKubeconfig?: string; failFast?: boolean | undefined }): object {
+  const { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, agreed = null, maxLost = null } = limits;
   const plan = pathIfUrl(limits.plan ?? null);
-  return { timeoutMs, ignoreWindows, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
+  return { timeoutMs, ignoreWindows, failFast, bootstrapKubeconfig, ...('plan' in limits && { plan }), ...('agreed' in limits && { agreed }), ...('maxLost' in limits && { maxLost }) };
 }
 
 /** @internal */

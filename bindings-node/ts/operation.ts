@@ -65,7 +65,8 @@ process.on('exit', () => {
  * Iterate over it with `for await` to receive progress events, `await` it to get the result, or do both. Like a
  * promise, it starts immediately.
  *
- * Leaving the loop, aborting the signal or calling {@link Operation.stop} stops the operation. Nothing is rolled back,
+ * Aborting the signal or calling {@link Operation.stop} stops the operation. So does leaving the loop while no other
+ * code awaits or reads it. Nothing is rolled back,
  * and the error or a warning lists the resources left behind. After a failure, they are in the error's
  * `details.created`. To resume, repeat the call; to resume `create()`, call `update()`.
  *
@@ -91,7 +92,12 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   /** The position of the first reader, which is the operation itself. */
   readonly #cursor = { position: 0 };
   #hasReader = false;
+  /** The cursors of the further readers that have not left. */
+  readonly #viewers = new Set<object>();
+  #hasFirstReaderLeft = false;
   #isHandled = false;
+  /** Whether code waits for the result, apart from the readers of events. */
+  #isAwaited = false;
   #write: ((line: string) => unknown) | undefined;
 
   /** @internal */
@@ -130,20 +136,25 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
    * Returns the progress events as a plain async iterator.
    *
    * Use it with RxJS, NestJS or React, which would otherwise treat the operation as a promise. Every iterator gets all
-   * events. Ending the first one early stops the operation.
+   * events. Ending the first one early stops the operation, unless other code awaits or reads it.
    *
    * ```ts
    * from(driver.apply(document).events()).subscribe(console.log);
    * ```
    */
   events(): AsyncIterableIterator<Event> {
-    // Only the first reader stops the operation when it leaves. Each further reader gets all events too.
     const isFirst = !this.#hasReader;
     this.#hasReader = true;
     const cursor = isFirst ? this.#cursor : { position: 0 };
     const events: AsyncIterableIterator<Event> = {
-      next: () => this.#read(cursor),
-      return: () => (isFirst ? this.return() : Promise.resolve({ done: true, value: undefined })),
+      next: () => {
+        if (!isFirst) this.#viewers.add(cursor);
+        return this.#read(cursor);
+      },
+      return: () => {
+        this.#viewers.delete(cursor);
+        return isFirst || this.#hasFirstReaderLeft ? this.return() : Promise.resolve({ done: true, value: undefined });
+      },
       [Symbol.asyncIterator]: () => events,
     };
     return events;
@@ -184,9 +195,10 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
     return { done: false, value: this.#events[cursor.position++ - this.#dropped] as Event };
   }
 
-  /** Stops the operation. JavaScript calls this when you leave a `for await` loop early. */
+  /** Stops the operation, unless other code awaits or reads it. JavaScript calls this when you leave a `for await` loop early. */
   async return(): Promise<IteratorResult<Event, undefined>> {
-    if (!this.#ended) {
+    this.#hasFirstReaderLeft = true;
+    if (!this.#ended && !this.#isAwaited && this.#viewers.size === 0) {
       this.stop();
       const { words } = this.#left();
       if (words !== '') process.emitWarning(this.#stoppedMessage(words), 'PaletteMaasWarning');
@@ -207,6 +219,7 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
 
   /** @internal */
   _begin(): Promise<T> {
+    this.#isAwaited = true;
     return this.#markHandled();
   }
 

@@ -10,9 +10,9 @@ export interface ServiceOptions {
   tests?: string[] | undefined;
   /** Parameters for each script, such as `{ 'firmware-r740': { version: '2.19' } }`. */
   parameters?: Record<string, Record<string, string>> | undefined;
-  /** Names of the pools to service. Default: all pools. */
+  /** Names of the pools to service. Default: all pools. An empty list selects none. */
   pools?: string[] | undefined;
-  /** Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. */
+  /** Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. An empty list selects none. */
   machines?: string[] | undefined;
   /**
    * Maximum number of unavailable machines, including machines that are locked, in maintenance, or being serviced by
@@ -39,7 +39,7 @@ export function serviceOf(what: ServiceOptions): object {
 
 /** Options for repairing machines. */
 export interface RepairOptions {
-  /** Hostnames of machines to repair immediately, even if they are healthy. */
+  /** Hostnames of machines to repair immediately, even if they are healthy. The policy covers the others, also if the list is empty. */
   machines?: string[] | undefined;
   /** Keep monitoring and repairing until the operation is stopped. */
   watch?: boolean | undefined;

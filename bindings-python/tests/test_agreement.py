@@ -93,8 +93,9 @@ def test_what_is_no_agreement_is_no_limit_and_refused(client: maas.Client) -> No
     driver = PoolDriver(client)
     impossible = driver.preview(pools(500))
     assert impossible.blockers and impossible.agreement is None
+    with pytest.raises(palette_maas.RefusedError, match="E_CAPACITY"):
+        driver.apply(pools(1), agreed=impossible)
     for agreed, message in [
-        (impossible, "`agreed` does not contain a saved plan"),
         (impossible.agreement, "`agreed` does not contain a saved plan"),
         ("plan.json", "`agreed.*\n  hint: pass a preview or its `agreement`"),
         ([driver.preview(pools(1))], "`agreed.*\n  hint: pass a preview or its `agreement`"),

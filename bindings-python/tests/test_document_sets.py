@@ -59,7 +59,7 @@ def test_an_edited_document_is_planned_as_edited_with_the_lines_of_its_file(clie
     assert not preview.feasible and not driver.check(documents).ok
     assert [[it.code for it in document.blockers] for document in preview.documents] == [[], ["E_CAPACITY"]]
     assert "both.yaml:11" in str(preview)
-    with pytest.raises(InvalidInputError, match="blocked"):
+    with pytest.raises(RefusedError, match="E_CAPACITY"):
         driver.apply(documents, plan=preview)
 
 

@@ -7,13 +7,14 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use lifecycle_driver::{MAAS_UNCHECKED, Problem};
+use sdk_transport::sent_writes::SentWrites;
 use sdk_transport::{Error, Report};
 use tokio::sync::watch;
 
 use crate::args::GlobalArgs;
 use crate::context::api_clients::{ApiConfig, SelectedProject};
 use crate::metrics::{self, Metrics};
-use crate::output::Output;
+use crate::output::{Output, describe_writes};
 
 /// The reason why a command returns early.
 #[derive(Debug)]
@@ -169,13 +170,14 @@ impl Invocation {
             |warning| log_lines!("{}", Report::warning("", warning)),
             work,
         );
+        let writes = SentWrites::default();
         let result = tokio::select! {
-            result = warned => result,
+            result = writes.scope(Box::pin(warned)) => result,
             () = interrupt.wait() => {
                 let interrupt_report = self.interrupt_report.lock().unwrap_or_else(PoisonError::into_inner);
                 match interrupt_report.as_ref().and_then(|interrupt_report| interrupt_report()) {
                     Some(interrupt_report) => log_lines!("\nInterrupted. Current state:\n{interrupt_report}"),
-                    None => log_lines!("\nInterrupted. Nothing was changed."),
+                    None => log_lines!("\nInterrupted. {}", describe_writes(writes.count() > 0)),
                 }
                 return 130;
             }

@@ -93,8 +93,9 @@ pub use problem::{Evidence, Problem, refusal_to_error};
 #[doc(hidden)]
 pub use reconcile::event::NodeEventState;
 pub use reconcile::event::{Difference, Event, EventKind, Figure};
-pub use reconcile::operation::{Operation, Remainder};
+pub use reconcile::operation::Operation;
 pub use reconcile::options::WatchOptions;
+pub use reconcile::remainder::Remainder;
 pub use reconcile::updates::OperationUpdate;
 pub use region::OTHER_REGION;
 #[doc(hidden)]

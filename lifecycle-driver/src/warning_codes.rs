@@ -2,17 +2,21 @@
 
 pub(crate) const ANNOTATION_AT_RISK: &str = "W_ANNOTATION_AT_RISK";
 pub(crate) const AWAITS_RELEASE: &str = "W_AWAITS_RELEASE";
+pub(crate) const CONCURRENT_CHANGE: &str = "W_CONCURRENT_CHANGE";
 #[doc(hidden)]
 pub const MAAS_UNCHECKED: &str = "W_MAAS_UNCHECKED";
 pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
 pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
+pub(crate) const UNFINISHED_UPGRADE: &str = "W_UNFINISHED_UPGRADE";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 5] = [
+pub const WARNING_CODES: [&str; 7] = [
     ANNOTATION_AT_RISK,
     AWAITS_RELEASE,
+    CONCURRENT_CHANGE,
     MAAS_UNCHECKED,
     NODE_NOT_READY,
     SINGLE_ROUTE,
+    UNFINISHED_UPGRADE,
 ];

@@ -57,6 +57,13 @@ def _limits(
     }
 
 
+class _All(tuple[str, ...]):
+    """The default of a selection. Any other empty sequence selects nothing."""
+
+
+_ALL = _All()
+
+
 def _service(
     tests: Sequence[str],
     parameters: Mapping[str, Mapping[str, str]] | None,
@@ -72,7 +79,7 @@ def _service(
         if isinstance(value, str):
             raise errors.InvalidInputError(f"`{name}`: expected a list of names, such as [{value!r}]")
     return {
-        **{name: list(value) for name, value in names.items()},
+        **{name: list(value) for name, value in names.items() if value is not _ALL},
         "parameters": {script: dict(values) for script, values in (parameters or {}).items()},
         "max_parallel": max_parallel,
         "between_s": _milliseconds("between", between) // 1000 if between else 0,

@@ -71,8 +71,8 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         # The first event that no loop has read.
         self._position = 0
         self._readers: weakref.WeakSet[EventReader] = weakref.WeakSet()
-        # The number of tasks that wait for the result.
-        self._waiters = 0
+        # One entry for each task or thread that waits for the result. Unlike `+=`, appending is atomic.
+        self._waiters: list[None] = []
         self._process_id = os.getpid()
 
     @property
@@ -126,8 +126,9 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         """
         if self._is_awaited and _within_event_loop():
             raise errors.InvalidInputError(f"`result()` would block the event loop; use `await driver.{self._name}(…)`")
-        while self._advance(None) is not None:
-            pass
+        with self._waiting():
+            while self._advance(None) is not None:
+                pass
         return self._result_or_raise()
 
     def __await__(self) -> Generator[Any, None, T]:
@@ -157,13 +158,18 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         return awaited
 
     async def _awaited(self) -> T:
-        self._waiters += 1
-        try:
+        with self._waiting():
             while await self._advance_async(None) is not None:
                 pass
-        finally:
-            self._waiters -= 1
         return self._result_or_raise()
+
+    @contextmanager
+    def _waiting(self) -> Generator[None, None, None]:
+        self._waiters.append(None)
+        try:
+            yield
+        finally:
+            self._waiters.pop()
 
     def _result_or_raise(self) -> T:
         outcome = self._outcomes[0]
@@ -214,7 +220,7 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
     def _advance(self, position: int | None) -> dict[str, Any] | None:
         """Returns the event at `position`, or without one the next event. Returns `None` once there is an outcome."""
         if self._outcome is None:
-            with self._running():
+            with self._running(position is not None):
                 while (event := self._native.next(False, position)) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return self._receive(event)
@@ -228,7 +234,7 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
         if self._outcome is None:
             is_reader = position is not None
             with self._running(is_reader):
-                while (event := await self._native.next(True, position, is_reader and self._waiters > 0)) is not None:
+                while (event := await self._native.next(True, position, is_reader and bool(self._waiters))) is not None:
                     if self._hooks is None or (question := event.get("question")) is None:
                         return self._receive(event)
                     self._hooks.begin(self._native, question)
@@ -285,6 +291,8 @@ class Operation(Coroutine[Any, Any, T], Generic[T]):
             warnings.warn(message, RuntimeWarning, stacklevel=3, source=self)
 
     def __repr__(self) -> str:
+        if self._outcome is None and not self._started:
+            return f"<Operation {self._name} (not started; call `result()`, await it, or iterate over its events)>"
         return f"<Operation {self._name}{'' if self._outcome is None else ' (finished)'}>"
 
     def __del__(self) -> None:

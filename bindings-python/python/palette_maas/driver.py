@@ -26,7 +26,7 @@ from datetime import timedelta
 from typing import Any, cast, overload
 
 from . import _native, errors, maas, palette
-from ._arguments import Agreed as Agreed
+from ._arguments import _ALL, Agreed as Agreed
 from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _service, _watch_options
 from ._calls import checked, decisive
 from ._data import given
@@ -408,6 +408,7 @@ class _Driver(Patchable):
         timeout: float | timedelta | None = None,
         manifest: str | os.PathLike[str] | None = None,
         bootstrap_kubeconfig: str | os.PathLike[str] | None = None,
+        fail_fast: bool = False,
     ) -> Operation[AppliedCluster]: ...
 
     @checked
@@ -467,7 +468,8 @@ class _Driver(Patchable):
                 to a file. Overrides the driver's `bootstrap_kubeconfig`.
             concurrency: For a set, the maximum number of documents that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents.
-            fail_fast: For a set, start no document after a failure. The first cluster that moves to a profile version
+            fail_fast: Fail after three successive failed attempts to add a node.
+                For a set, also start no document after a failure. The first cluster that moves to a profile version
                 must then succeed before the others with that move start.
         """
         options = {
@@ -485,7 +487,7 @@ class _Driver(Patchable):
 
         arguments = [_written(document), options, path]
         result: type[Any] = {"gateway": InstalledGateway, "profile": AppliedProfile}.get(_kind(document), AppliedCluster)
-        return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost) | bootstrap)
+        return self._begin("apply", arguments, result, _limits(timeout, plan, agreed, max_lost) | bootstrap | {"fail_fast": bool(fail_fast)})
 
     @deprecated("Use `apply()`.")
     @checked
@@ -592,8 +594,8 @@ class _Driver(Patchable):
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
-        pools: Sequence[str] = (),
-        machines: Sequence[str] = (),
+        pools: Sequence[str] = _ALL,
+        machines: Sequence[str] = _ALL,
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -616,8 +618,8 @@ class _Driver(Patchable):
             cluster: The cluster's name or document.
             tests: Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead.
             parameters: Parameters for each script, such as `{"firmware-r740": {"version": "2.19"}}`.
-            pools: Names of the worker pools to service. Default: all worker pools.
-            machines: Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools.
+            pools: Names of the worker pools to service. Default: all worker pools. An empty list selects none.
+            machines: Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. An empty list selects none.
             max_parallel: Maximum number of unavailable machines, including machines that are locked, in maintenance, or
                 being serviced by another call.
             between: Delay after each machine, in seconds or as a timedelta.
@@ -852,8 +854,8 @@ class Driver(_Driver):
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
-        pools: Sequence[str] = (),
-        machines: Sequence[str] = (),
+        pools: Sequence[str] = _ALL,
+        machines: Sequence[str] = _ALL,
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -1067,8 +1069,8 @@ class AsyncDriver(_Driver):
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
-        pools: Sequence[str] = (),
-        machines: Sequence[str] = (),
+        pools: Sequence[str] = _ALL,
+        machines: Sequence[str] = _ALL,
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,

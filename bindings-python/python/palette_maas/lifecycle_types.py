@@ -1214,7 +1214,7 @@ class DocumentPreview(Data):
     file: str
     """The file that the document was read from."""
     has_changes: bool
-    """Whether the run has anything to do for this document."""
+    """Whether the run has anything to do for this document, or the document is blocked."""
     kind: DocumentKind
     """The kind of the document."""
     name: str
@@ -3862,7 +3862,7 @@ class SetPreview(Data):
     feasible: bool
     """Whether the run can start, which means that no document has a blocker."""
     has_changes: bool
-    """Whether the run has anything to do."""
+    """Whether the run has anything to do, or is blocked."""
     most_at_once: int | None = None
     """The largest number of documents that are expected to run at once. Present for a `concurrency` above 1."""
     needs_approval: bool
@@ -4084,7 +4084,7 @@ class UpdatedCluster(Data):
     uid: str
     """The cluster's UID in Palette."""
     warnings: list[Problem] = default([])
-    """The warnings from before the update. See `warnings`."""
+    """The [warnings from before the update](UpdatePreview::warnings), and one for what others have changed during it."""
 
 
 class VariableDefinition(Data):

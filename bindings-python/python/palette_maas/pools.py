@@ -21,7 +21,7 @@ from datetime import timedelta
 from typing import Any, Callable, Union, cast, overload
 
 from . import _native, errors, maas
-from ._arguments import Agreed, _limits, _machines, _milliseconds, _repair, _service
+from ._arguments import _ALL, Agreed, _limits, _machines, _milliseconds, _repair, _service
 from ._calls import checked
 from ._data import given
 from ._deprecated import deprecated
@@ -146,6 +146,8 @@ def _adoption(
     ignore_agent_name: bool,
 ) -> dict[str, object]:
     selection = {"machines": _names(machines), "tags": _names(tags), "zone": zone, "resource_pool": resource_pool}
+    if machines is _ALL:
+        del selection["machines"]
     return {"pool": pool, **selection, "allow_replacement": allow_replacement, "ignore_agent_name": ignore_agent_name}
 
 
@@ -367,8 +369,8 @@ class _PoolDriver(Patchable):
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
-        pools: Sequence[str] = (),
-        machines: Sequence[str] = (),
+        pools: Sequence[str] = _ALL,
+        machines: Sequence[str] = _ALL,
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -387,8 +389,8 @@ class _PoolDriver(Patchable):
             document: The document that describes the machine pools.
             tests: Names or tags of the MAAS testing scripts to run. If empty, the machines are restarted instead.
             parameters: Parameters for each script, such as `{"firmware-r740": {"version": "2.19"}}`.
-            pools: Names of the machine pools to service. Default: all pools.
-            machines: Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools.
+            pools: Names of the machine pools to service. Default: all pools. An empty list selects none.
+            machines: Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. An empty list selects none.
             max_parallel: Maximum number of unavailable machines, including machines that are locked, in maintenance, or
                 being serviced by another call.
             between: Delay after each machine, in seconds or as a timedelta.
@@ -421,6 +423,7 @@ class _PoolDriver(Patchable):
         Args:
             document: The document that describes the machine pools.
             machines: Hostnames of machines to repair immediately, regardless of their health and the repair policy.
+                The policy covers the other machines, also if the list is empty.
             watch: Keep monitoring and repairing until the operation is stopped.
             ignore_windows: Obey restart labels even outside the document's `maintenance_windows`.
             timeout: Maximum duration of this operation, in seconds. Overrides the driver's timeout.
@@ -520,8 +523,8 @@ class PoolDriver(_PoolDriver):
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
-        pools: Sequence[str] = (),
-        machines: Sequence[str] = (),
+        pools: Sequence[str] = _ALL,
+        machines: Sequence[str] = _ALL,
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -564,7 +567,7 @@ class PoolDriver(_PoolDriver):
         self,
         document: Pools,
         pool: str | None = None,
-        machines: str | Sequence[str] = (),
+        machines: str | Sequence[str] = _ALL,
         *,
         tags: str | Sequence[str] = (),
         zone: str | None = None,
@@ -582,7 +585,7 @@ class PoolDriver(_PoolDriver):
         self,
         document: Pools,
         pool: str | None = None,
-        machines: str | Sequence[str] = (),
+        machines: str | Sequence[str] = _ALL,
         *,
         tags: str | Sequence[str] = (),
         zone: str | None = None,
@@ -738,8 +741,8 @@ class AsyncPoolDriver(_PoolDriver):
         *,
         tests: Sequence[str] = (),
         parameters: Mapping[str, Mapping[str, str]] | None = None,
-        pools: Sequence[str] = (),
-        machines: Sequence[str] = (),
+        pools: Sequence[str] = _ALL,
+        machines: Sequence[str] = _ALL,
         max_parallel: int = 1,
         between: float | timedelta = 0,
         older_than: float | timedelta | None = None,
@@ -782,7 +785,7 @@ class AsyncPoolDriver(_PoolDriver):
         self,
         document: Pools,
         pool: str | None = None,
-        machines: str | Sequence[str] = (),
+        machines: str | Sequence[str] = _ALL,
         *,
         tags: str | Sequence[str] = (),
         zone: str | None = None,
@@ -800,7 +803,7 @@ class AsyncPoolDriver(_PoolDriver):
         self,
         document: Pools,
         pool: str | None = None,
-        machines: str | Sequence[str] = (),
+        machines: str | Sequence[str] = _ALL,
         *,
         tags: str | Sequence[str] = (),
         zone: str | None = None,

@@ -101,9 +101,9 @@ pub(crate) async fn adopt(
     let mut options = arguments
         .filters
         .into_options()
-        .machines(arguments.machines)
         .allow_replacement(arguments.allow_replacement);
     options.pool = arguments.pool;
+    options.machines = arguments.machines;
     let driver = adoption_driver(&*invocation.resolve_api_config()?)?;
     if arguments.dry_run {
         let preview = driver.preview_adopt(&document, &options).await?;

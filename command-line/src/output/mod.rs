@@ -31,6 +31,7 @@ use jiff::Timestamp;
 use lifecycle_driver::{Event, document};
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
+use sdk_transport::sent_writes::has_written;
 use sdk_transport::text::{into_one_line, needs_escape, one_line};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -220,6 +221,15 @@ pub(crate) fn can_prompt() -> bool {
     std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
+/// Says what a command that ends early has done.
+pub(crate) const fn describe_writes(has_written: bool) -> &'static str {
+    if has_written {
+        "The changes that were already requested remain."
+    } else {
+        "Nothing was changed."
+    }
+}
+
 /// Prompts for confirmation. Any reply other than `y` or `yes` exits with status 1.
 pub(crate) async fn prompt_for_confirmation(prompt: &str) -> Result<(), ExitReason> {
     if !can_prompt() {
@@ -232,7 +242,7 @@ pub(crate) async fn prompt_for_confirmation(prompt: &str) -> Result<(), ExitReas
     match reply.trim().to_ascii_lowercase().as_str() {
         "y" | "yes" => Ok(()),
         _ => {
-            log!("Cancelled. Nothing was changed.");
+            log!("Cancelled. {}", describe_writes(has_written()));
             Err(ExitReason::Exit(1))
         }
     }

@@ -656,11 +656,24 @@ pub(crate) fn generate_setter(field: &Field, values: SetterInput) -> TokenStream
             )
         };
         let collected = wrap(quote! { values.into_iter()#converted.collect() });
+        let is_selection = field
+            .attrs
+            .iter()
+            .any(|attribute| attribute.path().is_ident("selection"));
+        let record = is_selection.then(|| {
+            quote! {
+                self.empty_selections.remove(stringify!(#ident));
+                if self.#ident.is_empty() {
+                    self.empty_selections.insert(stringify!(#ident).to_owned());
+                }
+            }
+        });
         return quote! {
             #(#docs)*
             #[must_use]
             pub fn #ident(mut self, values: impl IntoIterator<Item = #item>) -> Self {
                 self.#ident = #collected;
+                #record
                 self
             }
         };

@@ -165,7 +165,9 @@ pub fn new(item: TokenStream) -> TokenStream {
 /// Derives `new` and a setter for each public field, for a struct that implements `Default`.
 ///
 /// Each setter copies its field's doc comment.
-#[proc_macro_derive(Setters)]
+///
+/// The setter of a list with `#[selection]` records in the field `empty_selections` whether the list is empty.
+#[proc_macro_derive(Setters, attributes(selection))]
 pub fn setters(item: TokenStream) -> TokenStream {
     fields::derive_setters(item.into())
         .unwrap_or_else(syn::Error::into_compile_error)

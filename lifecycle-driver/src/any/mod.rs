@@ -6,6 +6,7 @@ mod document_diff;
 pub mod offline_preview;
 mod planned_profiles;
 mod preview_and_outcome;
+pub(crate) mod run_request;
 mod subject;
 
 pub(crate) use self::document::format_heading;
@@ -33,6 +34,7 @@ use crate::manifests::with_addons;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::steps;
 use crate::pools::{PoolDriver, ServiceTargets};
+use crate::reconcile::Supervisor;
 use crate::{
     ApplyOptions, ClusterFile, DeletionPreview, Driver, Operation, Preflight, SavedPlan, Status,
     WatchOptions,
@@ -308,14 +310,8 @@ impl AnyDriver {
         self.with_limits(approved, max_lost)
     }
 
-    /// Creates or updates the resources in a document, or resumes an interrupted run.
-    ///
-    /// `options` apply to clusters and gateways. `manifest` is the path for the manifest that registers a new gateway.
-    ///
-    /// # Errors
-    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) for a document that this driver cannot apply. The
-    /// operation returns all later errors.
-    pub fn apply(
+    /// Returns the back end's operation for a document, which the runner starts.
+    pub(crate) fn start_document(
         &self,
         document: &AnyDocument,
         options: &ApplyOptions,
@@ -326,9 +322,7 @@ impl AnyDriver {
                 to_any(driver.apply_gateway(gateway, &document.positions, manifest, options))
             }
             (Self::Clusters(driver), Described::Profile(_)) => {
-                let context = driver.context.clone();
-                let context = context.ignoring_validation(options.despite_blockers);
-                to_any(Driver { context }.apply_profile(&document.profile()?))
+                to_any(driver.apply_profile(&document.profile()?))
             }
             (Self::Clusters(driver), _) => to_any(driver.apply(&document.cluster()?, options)),
             (Self::ClusterApi(driver), _) => {
@@ -419,8 +413,8 @@ impl AnyDriver {
         let driver = match selected {
             Ok(driver) => driver,
             Err(error) => {
-                let clock = self.clock().clone();
-                return Operation::start("follow", clock, |_| std::future::ready(Err(error)));
+                let supervisor = Supervisor::new("follow", name, self.clock());
+                return Operation::start(supervisor, |_| std::future::ready(Err(error)));
             }
         };
         match driver {

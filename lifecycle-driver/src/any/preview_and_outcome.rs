@@ -95,7 +95,7 @@ impl AnyPreview {
         match self {
             Self::ClusterPreview(preview) => preview.has_work(),
             Self::ProfilePreview(preview) => preview.has_work(),
-            Self::PoolsPreview(preview) => preview.has_changes(),
+            Self::PoolsPreview(preview) => preview.has_work(),
         }
     }
 

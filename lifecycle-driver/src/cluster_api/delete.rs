@@ -20,7 +20,7 @@ use crate::gate::{Cause, Consent, Effect, Permit, Proposal, Target};
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::plan::saved_plan::SavedPlan;
 use crate::problem::ignore_error_kinds;
-use crate::reconcile::Reporter;
+use crate::reconcile::{Reporter, Supervisor};
 use crate::status::machine_tracking::AllocationTracker;
 use crate::{DeletedCluster, DeletionPreview, Leftover, Operation, Resource, ResourceKind, Status};
 
@@ -35,7 +35,8 @@ const GITOPS_MANAGERS: [(&str, &str); 4] = [
 pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluster> {
     let ctx = ctx.clone();
     let name = name.to_owned();
-    Operation::start("delete", ctx.clock.clone(), move |report| async move {
+    let supervisor = Supervisor::new("delete", &name, &ctx.clock).limited_by(&ctx.watch);
+    Operation::start(supervisor, move |report| async move {
         delete_cluster(&ctx, &name, &report).await
     })
 }

@@ -4,6 +4,7 @@
 //! All state is in the cluster's objects, so any process can resume an operation that another one started.
 
 mod addons;
+mod binding;
 mod context;
 mod delete;
 mod describe;

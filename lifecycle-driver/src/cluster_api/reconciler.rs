@@ -4,14 +4,15 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::Millis;
 use lifecycle_core::spec::ClusterDocument;
-use sdk_transport::{Error, ErrorKind, Suggestion};
+use sdk_transport::{Error, ErrorKind, Suggestion, deadline};
 
 use super::addons::{AddonWatch, has_unsent_addons};
+use super::binding::{leave_other_changes, list_removals};
 use super::context::{Context, FIELD_MANAGER};
 use super::effects::replacement_targets;
 use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
-    MACHINE_TEMPLATE, Object, RESOURCE_SET, is_node_pool_object, is_worker_pool, template_refs,
+    MACHINE_TEMPLATE, Object, RESOURCE_SET, is_node_pool_object, template_refs,
 };
 use super::observe::{CLONED_FROM, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
@@ -25,14 +26,14 @@ use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, approval_not_saved_warning,
     describe_replacement,
 };
+use crate::plan::binding::{Binding, concurrent_change_warning};
 use crate::plan::diff::concurrent_change_error;
-use crate::plan::initial_sizes::InitialSizes;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
+use crate::reconcile::{Next, Reconciler, Reporter, Requeue, Supervisor, reconcile};
 use crate::status::Status;
 use crate::status::node_attempts::NodeAttempts;
-use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Resource};
+use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Problem, Resource};
 
 /// Consecutive settled polls required after a step. Controllers react late, so one poll proves nothing.
 const SETTLED_POLLS: u32 = 2;
@@ -48,8 +49,7 @@ struct ApplyReconciler<'a> {
     first: Option<Snapshot>,
     /// The remaining changes, if this iteration has computed them.
     staged: Option<StagedChanges>,
-    /// Whether this run creates the cluster.
-    is_creation: bool,
+
     /// What must settle before the remaining changes are computed again.
     awaited: Awaited,
     /// Whether the last step failed partway. The remaining changes are then computed again.
@@ -62,7 +62,9 @@ struct ApplyReconciler<'a> {
     approved: String,
     permit: Permit,
     losses: ClusterLosses,
-    initial_sizes: InitialSizes,
+    binding: Binding,
+    /// Describes what other clients have changed, as of the last comparison.
+    concurrent_change: Option<Problem>,
     /// The pools that no stage of this update has changed. Empty if it resumes an approved one.
     unchanged_pools: BTreeSet<String>,
     applied: BTreeSet<String>,
@@ -99,8 +101,9 @@ impl<'a> ApplyReconciler<'a> {
             source,
             watch,
             first: Some(staged.observed.clone()),
-            is_creation: staged.observed.cluster.is_none(),
-            initial_sizes: InitialSizes::new(&staged.pool_sizes()),
+
+            binding: Binding::new(&staged.settings, list_removals(&staged)),
+            concurrent_change: None,
             staged: Some(staged),
             awaited: Awaited::Cluster,
             is_interrupted: false,
@@ -118,6 +121,22 @@ impl<'a> ApplyReconciler<'a> {
 
     /// Checks the remaining changes again before a request. Another client may have added to them.
     fn check_before_request(&self, staged: &StagedChanges) -> Result<(), Error> {
+        let name = self.source.name();
+
+        // The limits count the nodes of the other client's change too, so their own error would mislead.
+        self.check_limits(staged)
+            .map_err(|error| match self.concurrent_change {
+                Some(_) => concurrent_change_error(name, &staged.changes),
+                None => error,
+            })
+    }
+
+    fn check_limits(&self, staged: &StagedChanges) -> Result<(), Error> {
+        let sizes = staged.pool_sizes();
+        self.losses.check(self.source.name(), &sizes)?;
+        self.binding
+            .check(self.source.name(), &staged.settings, &list_removals(staged))?;
+
         let document = self.source.document;
         let proposal = staged.to_proposal(document, Endpoints::default());
         let effect = &proposal.effect;
@@ -125,15 +144,11 @@ impl<'a> ApplyReconciler<'a> {
             Repave::default().check(effect, ApprovalPolicy::Fail)?;
         }
 
-        let sizes = staged.pool_sizes();
-        self.losses.check(self.source.name(), &sizes)?;
-
         let limits = &self.ctx.limits;
         let has_started =
             !self.stages.is_empty() || matches!(proposal.progress, Progress::Resumed { .. });
         limits.check_request(effect, has_started.then_some(&sizes))?;
-        limits.check_nodes_by_name(effect, &self.unchanged_pools)?;
-        self.initial_sizes.check(self.source.name(), &sizes)
+        limits.check_nodes_by_name(effect, &self.unchanged_pools)
     }
 
     fn awaits_addons(&self) -> bool {
@@ -185,7 +200,7 @@ impl<'a> ApplyReconciler<'a> {
         let name = self.source.name();
         let permit = self.permit;
         let step = format!("{name}: {}", stage.description);
-        report.announce_step(step).await;
+        report.announce_prepared_step(step).await?;
 
         let pending = Resource::cluster(name, None).in_namespace(&ctx.namespace);
         let exists = !self.uid.is_empty();
@@ -271,10 +286,21 @@ impl Reconciler for ApplyReconciler<'_> {
         let is_due = self.settled_polls >= self.required_polls || self.is_interrupted;
         let awaits_only_addons = self.has_sent_everything && self.awaits_addons();
         if self.staged.is_none() && is_due && !awaits_only_addons {
-            let staged = plan_changes(self.ctx, self.source, None).await?;
+            let mut staged = plan_changes(self.ctx, self.source, None).await?;
+            let left = leave_other_changes(&self.binding, &mut staged);
+            let warning = concurrent_change_warning(self.source.name(), &left);
+            if warning != self.concurrent_change
+                && let Some(warning) = &warning
+            {
+                report.warn(warning.clone());
+            }
+            let is_rest_foreign =
+                warning.is_some() && staged.next_stage().is_none() && staged.surplus.is_empty();
+            self.concurrent_change = warning;
+
             let proposal = staged.to_proposal(self.source.document, Endpoints::default());
             let blockers = proposal.blockers_during_run();
-            if !blockers.is_empty() {
+            if !blockers.is_empty() && !is_rest_foreign {
                 return Err(problems_to_error(&blockers));
             }
             self.staged = Some(staged);
@@ -297,11 +323,6 @@ impl Reconciler for ApplyReconciler<'_> {
         let Some(mut staged) = self.staged.take() else {
             return Ok(Next::Wait);
         };
-        // A new cluster has an extra pool only if another client has added it.
-        if self.is_creation && staged.surplus.iter().any(is_worker_pool) {
-            return Err(concurrent_change_error(name, &staged.changes));
-        }
-
         let Some(at) = staged.next_stage() else {
             if !self.has_settled(staged.awaited_after_all_stages(), &observed) {
                 return Ok(Next::Wait);
@@ -328,7 +349,12 @@ impl Reconciler for ApplyReconciler<'_> {
 
         self.check_before_request(&staged)?;
         // If an applied stage differs again, another client has changed it.
-        if self.stages.contains(&staged.stages[at].objects) {
+        let objects = &staged.stages[at].objects;
+        if self
+            .stages
+            .iter()
+            .any(|applied| objects.iter().all(|object| applied.contains(object)))
+        {
             return Err(concurrent_change_error(name, &staged.changes));
         }
 
@@ -355,7 +381,7 @@ impl Reconciler for ApplyReconciler<'_> {
                     .map(|object| format!("{} {}", object.kind(), object.name()));
                 let names: Vec<String> = names.collect();
                 let message = format!("{}: deleting {}", self.source.name(), names.join(", "));
-                report.announce_step(message).await;
+                report.announce_prepared_step(message).await?;
                 for object in &surplus {
                     self.ctx.delete(object, self.permit).await?;
                 }
@@ -386,7 +412,8 @@ pub(super) fn start_apply(
     let mut ctx = ctx.clone();
     ctx.limits.versions.enable();
     let (document, positions) = source.into_owned();
-    Operation::start("apply", ctx.clock.clone(), move |report| async move {
+    let supervisor = Supervisor::new("apply", &document.name, &ctx.clock).limited_by(&ctx.watch);
+    Operation::start(supervisor, move |report| async move {
         let source = DocumentRef::from((&document, &positions));
         apply_document(&ctx, source, &options, &report).await
     })
@@ -438,6 +465,7 @@ async fn apply_document(
         ..ApplyReconciler::new(ctx, source, staged, before, permit)
     };
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
+    warnings.extend(rollout.concurrent_change);
     warnings.extend(
         rollout
             .addons
@@ -449,7 +477,10 @@ async fn apply_document(
     for template in unused.unwrap_or_default() {
         drop(ctx.delete(&template, permit).await);
     }
-    if has_annotation && let Err(error) = ctx.set_approval_annotation(name, None, permit).await {
+    if has_annotation
+        && let Err(error) =
+            deadline::clean_up(Box::pin(ctx.set_approval_annotation(name, None, permit))).await
+    {
         report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
 

@@ -84,6 +84,6 @@ fn may_be_secret(pointer: &str) -> bool {
     parents.iter().any(|parent| pointer.starts_with(parent))
 }
 
-fn object_path(object: &Object) -> String {
+pub(super) fn object_path(object: &Object) -> String {
     format!("objects/{}/{}", object.kind(), object.name())
 }

@@ -9,7 +9,9 @@ use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message};
 use super::context::Context;
 use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_cluster_status};
 use super::stall_detection::{Stall, find_rollout_stalls};
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
+use crate::reconcile::{
+    Next, Reconciler, Reporter, Requeue, Supervisor, reconcile, without_timeout,
+};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::{ObservedMachine, Status, cluster_timeout_error};
 use crate::{Operation, Resource};
@@ -140,7 +142,8 @@ impl<'a> ClusterWatcher<'a> {
 pub(super) fn stream_cluster_events(ctx: &Context, name: &str) -> Operation<()> {
     let ctx = ctx.clone();
     let name = name.to_owned();
-    Operation::start("follow", ctx.clock.clone(), |report| async move {
+    let supervisor = Supervisor::new("follow", &name, &ctx.clock);
+    Operation::start(supervisor, |report| async move {
         let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
         let initial = read_cluster_status(&ctx, &observed, &Status::default()).await?;
         let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));

@@ -5,9 +5,11 @@ mod documents;
 mod engine;
 mod operations;
 mod queries;
+mod selection;
 mod sets;
 mod target;
 
+use self::selection::mark_empty_selections;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Eligibility, Finding, Plan};
 use sdk_transport::Error;
@@ -71,7 +73,7 @@ impl AnyDriver {
         if sets::is_set(&given) {
             sets::start_operation(self, name, given, hooks)
         } else {
-            operations::start_operation(self, name, given, hooks)
+            operations::start_operation(self, name, mark_empty_selections(name, given), hooks)
         }
     }
 
@@ -108,7 +110,11 @@ impl AnyDriver {
         if sets::is_set(&given) {
             Box::pin(sets::run_query(self, name, given))
         } else {
-            Box::pin(queries::run_query(self, name, given))
+            Box::pin(queries::run_query(
+                self,
+                name,
+                mark_empty_selections(name, given),
+            ))
         }
     }
 }

@@ -11,9 +11,11 @@ use serde_json::Value;
 
 use super::documents::{DocumentArg, WatchSource, parse_request};
 use super::target::{Resolved, Target};
+use crate::any::run_request::RunRequest;
 use crate::any::{AnyDriver, DocumentKind};
 use crate::palette::gateway::DEFAULT_MANIFEST;
 use crate::pools::{HookReplies, HookedOperation, PoolsSource, RepairOptions, ServiceOptions};
+use crate::set::saved_plans::{FAIL_FAST, raise_blockers};
 use crate::{ApplyOptions, Operation, SavedPlan, SetPlan, UpdateOptions};
 
 #[derive(Deserialize)]
@@ -56,6 +58,8 @@ pub struct Limits {
     max_lost: Option<Pct>,
     #[serde(alias = "ignoreWindows")]
     ignore_windows: bool,
+    #[serde(alias = "failFast")]
+    fail_fast: bool,
     #[serde(alias = "bootstrapKubeconfig")]
     bootstrap_kubeconfig: Option<PathBuf>,
 }
@@ -67,7 +71,7 @@ pub(super) fn deserialize_rejecting_null<'de, T: Deserialize<'de>, D: Deserializ
     T::deserialize(arguments).map(Some)
 }
 
-fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
+fn parse_saved_plan(name: &str, arguments: &Value) -> Result<RunRequest, Error> {
     if let Value::String(path) = arguments {
         if !std::path::Path::new(path).exists() {
             let error = Error::invalid_input(format!("`{name}`: the file {path} does not exist"));
@@ -76,6 +80,9 @@ fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
             );
         }
         return SetPlan::read(path)?.into_single();
+    }
+    if arguments["documents"].is_array() {
+        return SetPlan::from_json(arguments, &format!("`{name}`"))?.into_single();
     }
     if arguments.get("steps").is_some() && arguments.get("planner").is_some() {
         let error =
@@ -86,6 +93,7 @@ fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
         .get("agreement")
         .filter(|agreement| !agreement.is_null());
     if nested.is_none() && (arguments.is_null() || arguments.get("blockers").is_some()) {
+        raise_blockers(arguments)?;
         let hint = "resolve the preview's `blockers`, and preview again; to run without a saved plan, omit the argument";
         return Err(
             Error::invalid_input(format!("`{name}` does not contain a saved plan")).with_hint(hint),
@@ -93,28 +101,36 @@ fn parse_saved_plan(name: &str, arguments: &Value) -> Result<SavedPlan, Error> {
     }
     let text = nested.unwrap_or(arguments).to_string();
     let read = input::from_json(name, &text, Quoting::Plain);
-    read.map_err(|error| error.with_hint("pass a preview or its `agreement`"))
+    let plan: SavedPlan =
+        read.map_err(|error| error.with_hint("pass a preview or its `agreement`"))?;
+    Ok(RunRequest {
+        plan: Some(plan),
+        fails_fast: arguments[FAIL_FAST] == true,
+        ..RunRequest::default()
+    })
 }
 
 pub(super) fn apply_call_limits(driver: AnyDriver, limits: &Limits) -> Result<AnyDriver, Error> {
-    let plan = match (&limits.plan, &limits.agreed) {
+    let saved = match (&limits.plan, &limits.agreed) {
         (Some(_), Some(_)) => {
             return Err(
                 Error::invalid_input("`agreed` is the former name of `plan`")
                     .with_hint("pass only `plan`"),
             );
         }
-        (Some(plan), None) => Some(parse_saved_plan("plan", plan)?),
-        (None, Some(plan)) => Some(parse_saved_plan("agreed", plan)?),
-        (None, None) => None,
+        (Some(plan), None) => parse_saved_plan("plan", plan)?,
+        (None, Some(plan)) => parse_saved_plan("agreed", plan)?,
+        (None, None) => RunRequest::default(),
     };
-    let mut driver = driver
-        .with_limits(plan.as_ref(), limits.max_lost)
-        .ignore_windows(limits.ignore_windows)
-        .with_bootstrap_kubeconfig(limits.bootstrap_kubeconfig.as_deref());
-    let timeout = limits.timeout_ms.map(Duration::from_millis);
-    driver.limits_mut().call_timeout = timeout;
-    Ok(timeout.into_iter().fold(driver, AnyDriver::timeout))
+    let request = RunRequest {
+        max_lost: limits.max_lost,
+        ignores_windows: limits.ignore_windows,
+        fails_fast: limits.fail_fast || saved.fails_fast,
+        bootstrap_kubeconfig: limits.bootstrap_kubeconfig.clone(),
+        timeout: limits.timeout_ms.map(Duration::from_millis),
+        ..saved
+    };
+    Ok(request.bind(driver))
 }
 
 pub(super) fn start_operation(
@@ -136,12 +152,9 @@ pub(super) fn start_operation(
         }
         (_, OperationRequest::PreviewRepair(target, options)) => {
             let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
-            let timeout = driver.clone().limits_mut().call_timeout;
+
             (
-                targets
-                    .start_repair_preview(options)
-                    .cut_off_after(timeout)
-                    .into_json(),
+                targets.start_repair_preview(options).into_json(),
                 requests,
                 replies,
             )

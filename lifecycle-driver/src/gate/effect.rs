@@ -168,6 +168,8 @@ pub(crate) struct Effect {
     /// The fingerprints of the other versions of a pools document that its members record. MAAS does not store the pools'
     /// settings, so a new fingerprint is the only sign that another user has changed them.
     pub(crate) other_documents: BTreeSet<String>,
+    /// Whether machine pools have any member. They have no UID that could show their deletion.
+    pub(crate) has_members: bool,
     /// Absent if the servers offer no key for the plan's digests.
     pub(super) key: Option<DigestKey>,
     /// The fingerprint of the document in the plans of earlier releases, if it can differ from that in `base`.
@@ -190,6 +192,7 @@ impl Effect {
             base,
             settings: PlannedSettings::default(),
             other_documents: BTreeSet::new(),
+            has_members: false,
             key: None,
             former_fingerprint: None,
             masks: Vec::new(),

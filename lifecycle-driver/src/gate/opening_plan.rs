@@ -12,7 +12,9 @@ impl Effect {
     /// Describes each change that `opening`, an earlier effect of the same document, has not shown.
     pub(super) fn describe_changes_since(&self, opening: &Self) -> Vec<String> {
         let creates_target = opening.base.uid.is_none();
-        if !creates_target && self.base.uid.is_none() {
+        let refills_pools =
+            opening.has_members && !self.has_members && self.base.taken != opening.base.taken;
+        if refills_pools || (!creates_target && self.base.uid.is_none()) {
             return vec![format!(
                 "create \"{}\", which was deleted after planning",
                 self.base.name

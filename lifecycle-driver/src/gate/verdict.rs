@@ -6,6 +6,7 @@ use super::proposal::{Consent, Progress, Proposal};
 use crate::Problem;
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{SavedPlan, plan_changed_error};
+use crate::plan::text::outcome_so_far;
 use crate::problem::{problems_from_error, problems_to_error};
 
 /// Proof that the gate has let an operation start. Only this module can create it.
@@ -94,7 +95,7 @@ pub(crate) fn judge(proposal: &Proposal, limits: &OperationLimits, consent: Cons
         unknown_maas: effect
             .check_unknown_maas(limits.accepts_unknown_maas || only_waits)
             .err(),
-        too_many_lost: check_limit("nothing was changed"),
+        too_many_lost: check_limit(outcome_so_far()),
         unplanned,
         unshown: find_unshown(proposal, limits),
         missing_approval: repave.and_then(|repave| repave.check(effect, consent.unapproved).err()),
@@ -177,7 +178,7 @@ impl Verdict {
 
         let consequence = match proposal.progress {
             Progress::Resumed { .. } => "changes that were already requested continue",
-            _ => "nothing was changed",
+            _ => outcome_so_far(),
         };
         let excess = [self.unplanned, self.unshown].concat();
         let unplanned = (!excess.is_empty())

@@ -14,7 +14,7 @@ use crate::plan::digest::{CachedKey, DigestKey};
 use crate::plan::endpoints::{Endpoints, normalize_url};
 use crate::plan::preview::format_palette_project_scope;
 use crate::plan::safety_limits::OperationLimits;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 use crate::region::LocalClusters;
 use crate::status::planning_input::EngineInput;
 

@@ -484,7 +484,7 @@ impl Driver {
         let context = &self.context;
         let manager = Arc::new(context.clone());
         let Some(maas) = context.maas.client() else {
-            return ServiceTargets::without_maas(&context.maas, &context.clock);
+            return ServiceTargets::without_maas(cluster, &context.maas, &context.clock);
         };
         ServiceTargets::for_cluster(cluster, manager, maas, &context.watch, &context.limits)
     }

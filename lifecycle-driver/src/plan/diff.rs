@@ -6,7 +6,7 @@ use std::{fmt, slice};
 use call_definitions::data;
 use lifecycle_core::Code;
 use lifecycle_core::spec::CLUSTER_FIELDS;
-use sdk_transport::{Error, ErrorKind, write_escaped};
+use sdk_transport::{Error, write_escaped};
 use serde_json::Value;
 
 use super::format_count;
@@ -14,7 +14,7 @@ use super::line::LineKind;
 use super::pointer::{escape_pointer, unescape_pointer};
 use super::render::PlanView;
 use super::text::with_remarks;
-use crate::Problem;
+use crate::{PLAN_CHANGED, Problem};
 
 pub use lifecycle_core::spec::Edit;
 
@@ -177,7 +177,7 @@ impl Change {
 pub(crate) fn concurrent_change_error(cluster: &str, changes: &[Change]) -> Error {
     let changes: Vec<String> = changes.iter().map(ToString::to_string).collect();
     let message = format!("another client changed cluster \"{cluster}\" during the update");
-    Error::new(ErrorKind::StateConflict, message)
+    Error::refused(PLAN_CHANGED, message)
         .with_evidence("still to change", changes.join("; "))
         .with_hint("apply the document again to overwrite the other change, or add that change to the document")
 }

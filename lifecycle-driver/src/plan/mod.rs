@@ -2,11 +2,11 @@
 
 pub(crate) mod approval;
 mod autoscaling;
+pub(crate) mod binding;
 pub(crate) mod diff;
 pub(crate) mod digest;
 mod edit_effect;
 pub(crate) mod endpoints;
-pub(crate) mod initial_sizes;
 pub(crate) mod kept_fields;
 pub(crate) mod line;
 pub(crate) mod loss_limit;

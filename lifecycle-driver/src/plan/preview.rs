@@ -68,10 +68,10 @@ impl ClusterPreview {
         pool.joining == 0 && pool.names.is_empty() && !self.changes.iter().any(may_resize)
     }
 
-    /// Returns whether `apply` has anything to do.
+    /// Returns whether `apply` has anything to do, or is blocked.
     #[must_use]
     pub fn has_changes(&self) -> bool {
-        self.has_work()
+        self.has_work() || !self.blockers.is_empty()
     }
 
     /// Warns that machines in `remove_first` may be allocated again, because the same change also replaces nodes of

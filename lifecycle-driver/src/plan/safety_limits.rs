@@ -2,6 +2,7 @@
 
 use super::pinned_versions::PinnedVersions;
 use crate::gate::Effect;
+use crate::plan::text::outcome_so_far;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -171,7 +172,7 @@ impl OperationLimits {
                 .check_excess("changes that were already requested continue", |plan| {
                     plan.describe_excess_during_rollout(&effect.needs_of(plan, true), pools)
                 }),
-            None => self.check_excess("nothing was changed", |plan| {
+            None => self.check_excess(outcome_so_far(), |plan| {
                 plan.describe_excess_at_start(effect.needs_of(plan, false))
             }),
         }

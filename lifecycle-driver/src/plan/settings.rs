@@ -53,7 +53,7 @@ pub(crate) struct PlannedSettings {
     /// Has no entry if the new value implies the earlier one, or if that is unknown.
     pub(super) earlier: EarlierValues,
     /// The paths whose present value may be the back end's own form of the new one, such as a default.
-    possible_defaults: BTreeSet<String>,
+    pub(super) possible_defaults: BTreeSet<String>,
     /// The paths of the sizes that the autoscaler may change.
     autoscaled: BTreeSet<String>,
 }
@@ -180,6 +180,22 @@ impl PlannedSettings {
         needed.describe_excess(opening)
     }
 
+    /// Returns the path and the new value of each entry that is a change, and not only accompanies one.
+    pub(super) fn changes(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.new.iter().filter(|(path, value)| {
+            let present = self.earlier.get(*path).and_then(|steps| steps.first());
+            is_binding(path) && !is_digest(path) && present != Some(*value)
+        })
+    }
+
+    /// Removes and returns the entries at or below `parents`.
+    pub(crate) fn split_off(&mut self, parents: &[String]) -> Self {
+        let mut below = self.clone();
+        below.new.retain(|path, _| is_below_any(path, parents));
+        self.new.retain(|path, _| !below.new.contains_key(path));
+        below
+    }
+
     /// Applies the key to every digest.
     pub(crate) fn with_key(mut self, key: &DigestKey) -> Self {
         for (path, value) in &mut self.new {
@@ -245,19 +261,14 @@ impl PlannedSettings {
 
     /// Returns the name and a description of each setting that changes.
     pub(crate) fn describe_changes(&self) -> impl Iterator<Item = (String, String)> {
-        let shown = self
-            .new
-            .iter()
-            .filter(|(path, _)| is_binding(path) && !is_digest(path));
-        shown.filter_map(|(path, value)| {
+        self.changes().map(|(path, value)| {
             let change = match self.earlier.get(path).and_then(|steps| steps.first()) {
-                Some(earlier) if earlier == value => return None,
                 Some(earlier) if !earlier.starts_with(DIGEST_PREFIX) => {
                     format!("{earlier} → {value}")
                 }
                 _ => value.clone(),
             };
-            Some((unescape_pointer(path), change))
+            (unescape_pointer(path), change)
         })
     }
 }
@@ -347,6 +358,12 @@ pub(crate) fn repeated_replacement_path(pool: &str) -> String {
     format!("pools/{pool}/replacements")
 }
 
+pub(crate) fn is_below_any(path: &str, parents: &[String]) -> bool {
+    let mut rests = parents
+        .iter()
+        .filter_map(|parent| path.strip_prefix(parent));
+    rests.any(|rest| rest.is_empty() || rest.starts_with('/'))
+}
 #[cfg(test)]
 mod tests {
     use serde_json::json;

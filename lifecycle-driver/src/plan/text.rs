@@ -49,3 +49,11 @@ pub(crate) fn with_remarks(
         remarks => format!("{text} ({remarks})"),
     }
 }
+/// Says what a run that stops here has done, from the record of its writes.
+pub(crate) fn outcome_so_far() -> &'static str {
+    if sdk_transport::sent_writes::has_run_written() {
+        "no further change was requested"
+    } else {
+        "nothing was changed"
+    }
+}

@@ -82,6 +82,7 @@ use crate::cluster_worker_access::ClusterManager;
 use crate::deletion::DeletionPreview;
 use crate::driver_methods::polling_setters;
 use crate::gate::Assessment;
+use crate::reconcile::Supervisor;
 use crate::{ObservedNode, Operation, Preflight, Problem, SavedPlan, Status, WatchOptions};
 
 /// Manages machine pools in one MAAS region, without Palette.
@@ -229,7 +230,9 @@ impl PoolDriver {
     pub fn apply(&self, file: &PoolsFile) -> Operation<AppliedPools> {
         let ctx = self.context.clone();
         let file = file.clone();
-        Operation::start("apply", ctx.clock.clone(), |report| async move {
+        let supervisor =
+            Supervisor::new("apply", &file.document.name, &ctx.clock).limited_by(&ctx.watch);
+        Operation::start(supervisor, |report| async move {
             run_apply(&ctx, &file, &Purpose::Apply, &report).await
         })
     }
@@ -243,7 +246,9 @@ impl PoolDriver {
     pub fn reconcile(&self, source: impl Into<PoolsSource>) -> Operation<()> {
         let ctx = self.context.clone();
         let source = source.into();
-        Operation::start("reconcile", ctx.clock.clone(), |report| async move {
+        let supervisor = Supervisor::new("reconcile", &source.label(), &ctx.clock)
+            .with_timeout(ctx.limits.call_timeout);
+        Operation::start(supervisor, |report| async move {
             run_continuously(&ctx, &source, Purpose::Watch, Repairs::default(), &report).await
         })
     }
@@ -269,7 +274,8 @@ impl PoolDriver {
     pub fn delete(&self, name: &str) -> Operation<ReleasedPools> {
         let ctx = self.context.clone();
         let name = name.to_owned();
-        Operation::start("delete", ctx.clock.clone(), |report| async move {
+        let supervisor = Supervisor::new("delete", &name, &ctx.clock).limited_by(&ctx.watch);
+        Operation::start(supervisor, |report| async move {
             release_all_machines(&ctx, Settings::without_document(&name), &report).await
         })
     }
@@ -281,7 +287,9 @@ impl PoolDriver {
     pub fn destroy(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
         let ctx = self.context.clone();
         let file = file.clone();
-        Operation::start("delete", ctx.clock.clone(), |report| async move {
+        let supervisor =
+            Supervisor::new("delete", &file.document.name, &ctx.clock).limited_by(&ctx.watch);
+        Operation::start(supervisor, |report| async move {
             release_pool_machines(&ctx, &file, &report).await
         })
     }
@@ -339,7 +347,8 @@ impl PoolDriver {
     pub fn follow(&self, name: &str) -> Operation<()> {
         let ctx = self.context.clone();
         let name = name.to_owned();
-        Operation::start("follow", ctx.clock.clone(), |report| async move {
+        let supervisor = Supervisor::new("follow", &name, &ctx.clock);
+        Operation::start(supervisor, |report| async move {
             follow_status(&ctx, &name, &report).await
         })
     }

@@ -2,7 +2,7 @@
 
 use std::fmt::Display;
 
-use super::operation::TRACE_TARGET;
+use super::reporter::TRACE_TARGET;
 
 pub(super) fn log_decision(decision: &str, describe: impl FnOnce() -> String) {
     tracing::debug!(target: TRACE_TARGET, decision, detail = describe(), "tick");

@@ -9,17 +9,21 @@ pub(crate) mod operation;
 pub(crate) mod options;
 pub(crate) mod outage;
 pub(crate) mod poll;
+pub(crate) mod remainder;
+pub(crate) mod reporter;
 pub(crate) mod stall;
+mod supervisor;
 pub(crate) mod updates;
 
-pub(crate) use self::operation::Reporter;
 pub(crate) use self::options::{is_transient, without_timeout};
 pub(crate) use self::poll::{Wait, poll_until, retry, retry_with_limit};
+pub(crate) use self::reporter::Reporter;
 pub(crate) use self::stall::Awaited;
+pub(crate) use self::supervisor::Supervisor;
 
 use std::future::ready;
 
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, deadline};
 
 use self::decision_log::log_decision;
 use self::denials::Denials;
@@ -173,6 +177,9 @@ pub(crate) async fn reconcile<R: Reconciler>(
     let mut is_first_poll = true;
     let mut outage = Outage::new(report.now_ms());
     let mut waiting_since_ms = None;
+    let mut has_slept = false;
+    // What the last complete iteration has waited for. A deadline may cut the final one short.
+    let mut last_wait = None;
 
     loop {
         let planned = match run_observation_phases(reconciler, report).await {
@@ -208,11 +215,16 @@ pub(crate) async fn reconcile<R: Reconciler>(
         match planned {
             Ok(Next::Done) => return Ok(()),
             Ok(Next::Wait) => {
+                last_wait = None;
                 reconciler.report_waiting(report);
                 report.warn_if_stalled(|| reconciler.awaited());
             }
+            // A timeout of zero still sends the changes that need no wait.
+            Ok(Next::Execute(_))
+                if deadline::has_passed() || (has_slept && report.is_timed_out(options)) => {}
             Ok(Next::Execute(step)) => {
                 report.mark_executing();
+                last_wait = None;
                 waiting_since_ms = None;
                 let result = reconciler.execute(step, report).await;
                 let may_be_restarting = denials.tolerates(result.as_ref().err());
@@ -224,6 +236,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                             continue;
                         }
                     }
+                    Err(error) if reporter::is_postponement(&error) => continue,
                     Err(error) if may_be_restarting => report.report_poll_failure(&error),
                     Err(error) => {
                         failures += 1;
@@ -240,6 +253,7 @@ pub(crate) async fn reconcile<R: Reconciler>(
                     }
                 }
             }
+            Err(error) if deadline::has_caused(&error) => {}
             Err(error) if may_be_restarting || reconciler.is_transient(&error) => {
                 report.report_poll_failure(&error);
                 outage.record(error);
@@ -248,20 +262,26 @@ pub(crate) async fn reconcile<R: Reconciler>(
         }
 
         if report.is_timed_out(options) {
+            let current = reconciler.timeout_error();
+            let fuller = last_wait
+                .filter(|earlier: &Error| earlier.evidence().len() > current.evidence().len());
             return Err(outage
                 .timeout_error(report.now_ms())
-                .unwrap_or_else(|| reconciler.timeout_error()));
+                .or(fuller)
+                .unwrap_or(current));
         }
 
         report.mark_waiting();
+        has_slept = true;
+        last_wait.get_or_insert_with(|| reconciler.timeout_error());
         if is_waiting && reconciler.may_poll_less_often() {
             let now_ms = report.now_ms();
             let interval =
                 options.poll_interval_after(now_ms - *waiting_since_ms.get_or_insert(now_ms));
             let until_timeout = report.time_left(options).max(options.poll_interval());
-            clock.sleep(interval.min(until_timeout)).await;
+            deadline::shorten(clock.sleep(interval.min(until_timeout))).await;
         } else {
-            reconciler.sleep(clock, options, report).await;
+            deadline::shorten(Box::pin(reconciler.sleep(clock, options, report))).await;
         }
     }
 }

@@ -64,6 +64,12 @@ impl WatchOptions {
         self
     }
 
+    /// The default is no fixed time, because it grows with the plan.
+    pub(crate) fn chosen_timeout(&self) -> Option<Duration> {
+        (self.timeout_ms != Self::default().timeout_ms)
+            .then(|| Duration::from_millis(self.timeout_ms))
+    }
+
     pub(crate) fn poll_interval(&self) -> Duration {
         Duration::from_millis(self.interval_ms.max(1))
     }

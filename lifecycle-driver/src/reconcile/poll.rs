@@ -4,11 +4,11 @@ use std::convert::Infallible;
 use std::ops::ControlFlow;
 
 use lifecycle_core::Millis;
-use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, deadline, message};
 
-use super::operation::Reporter;
 use super::options::is_transient;
 use super::outage::MAX_UNREACHABLE_MS;
+use super::reporter::Reporter;
 use super::{Awaited, MAX_CONSECUTIVE_FAILURES, Next, Reconciler, Requeue, reconcile};
 use crate::WatchOptions;
 
@@ -155,13 +155,13 @@ pub(crate) async fn retry_with_limit<T, F: Future<Output = Result<T, Error>>>(
 ) -> Result<T, Error> {
     for _ in 0..max_retries {
         let outcome = request().await;
-        if !should_retry(&outcome) {
+        if !should_retry(&outcome) || deadline::has_passed() {
             return outcome;
         }
         if let (Err(error), Some(report)) = (&outcome, report) {
             report.report_poll_failure(error);
         }
-        clock.sleep(options.poll_interval()).await;
+        deadline::shorten(clock.sleep(options.poll_interval())).await;
     }
     request().await
 }

@@ -37,10 +37,9 @@ fn select_driver(
     if let AnyDriver::Pools(pools) = &mut selected {
         pools.context = pools.context.for_command();
     }
-    let max_lost = options.max_lost.or(driver.limits().max_lost);
-    Ok(selected
-        .with_limits(None, max_lost)
-        .ignore_windows(options.ignore_windows))
+    let mut request = options.to_request();
+    request.max_lost = request.max_lost.or(driver.limits().max_lost);
+    Ok(request.bind(selected))
 }
 
 pub(crate) fn pool_driver_like(driver: &AnyDriver) -> Result<PoolDriver, Error> {

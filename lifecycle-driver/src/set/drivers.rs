@@ -8,6 +8,8 @@ use super::documents::DocumentSet;
 use super::options::SetOptions;
 use super::results::{SetCheck, SetOutcome, SetPreview};
 use crate::any::AnyDriver;
+use crate::plan::text::format_names;
+use crate::reconcile::Supervisor;
 use crate::{ClusterApiDriver, Driver, Operation, PoolDriver};
 
 /// Defines the methods for one driver type. `$to_any` converts a reference to the driver to an [`AnyDriver`].
@@ -105,15 +107,22 @@ fn pools_to_any(driver: &PoolDriver) -> AnyDriver {
 }
 
 fn start_apply(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
-    let clock = driver.clock().clone();
-    Operation::start("apply_set", clock, |report| async move {
+    let supervisor = Supervisor::new("apply_set", &list_names(&set), driver.clock());
+    Operation::start(supervisor, |report| async move {
         calls::apply(&driver, &set, &options, &report).await
     })
 }
 
 fn start_delete(driver: AnyDriver, set: DocumentSet, options: SetOptions) -> Operation<SetOutcome> {
-    let clock = driver.clock().clone();
-    Operation::start("delete_set", clock, |report| async move {
+    let supervisor = Supervisor::new("delete_set", &list_names(&set), driver.clock());
+    Operation::start(supervisor, |report| async move {
         calls::delete(&driver, &set, &options, &report).await
     })
+}
+fn list_names(set: &DocumentSet) -> String {
+    let names = set
+        .documents()
+        .iter()
+        .map(|document| document.name().to_owned());
+    format_names(&names.collect::<Vec<_>>())
 }

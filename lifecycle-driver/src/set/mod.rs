@@ -28,7 +28,7 @@ mod planned_set;
 mod planner;
 mod results;
 mod run;
-mod saved_plans;
+pub(crate) mod saved_plans;
 mod schedule;
 mod shared_clusters;
 mod shortages;

@@ -9,6 +9,7 @@ use sdk_transport::Error;
 
 use super::saved_plans::SetPlan;
 use super::schedule::ScheduleOptions;
+use crate::any::run_request::RunRequest;
 use crate::{ApplyOptions, PoolDriver};
 
 /// Options for previewing, applying and deleting a [`DocumentSet`](crate::DocumentSet).
@@ -53,6 +54,15 @@ impl SetOptions {
             concurrency,
             fail_fast: self.fail_fast || self.plan.as_ref().is_some_and(SetPlan::is_fail_fast),
         })
+    }
+
+    /// The plan and the schedule concern the whole set, so the run adds them for each document.
+    pub(super) fn to_request(&self) -> RunRequest {
+        RunRequest {
+            max_lost: self.max_lost,
+            ignores_windows: self.ignore_windows,
+            ..RunRequest::default()
+        }
     }
 
     pub(super) fn to_apply_options(&self) -> ApplyOptions {

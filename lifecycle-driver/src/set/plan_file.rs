@@ -102,6 +102,6 @@ fn is_plan_without_documents(text: &str) -> bool {
 /// Saves a serialized preview of any kind, unless it is blocked.
 pub(crate) fn save_preview(preview: &Value, path: &Path) -> Result<(), Error> {
     let file = PlanFile::remove_previous_plan(path)?;
-    SetPlan::from_json(preview, &format!("cannot save {}", path.display()))?;
+    SetPlan::from_feasible_previews(preview, &format!("cannot save {}", path.display()))?;
     file.save(&[preview])
 }

@@ -19,6 +19,7 @@ use crate::any::{AnyDriver, AnyPreview};
 use crate::gate::{Assessment, Effect};
 use crate::inventory::forecast::Forecast;
 use crate::inventory::region_erasure::expected_erasure;
+use crate::plan::text::outcome_so_far;
 use crate::progress::count_planned_replacements;
 use crate::{ApplyOptions, Problem};
 
@@ -241,7 +242,7 @@ impl PlannedSet {
 
         if let Some(limit) = &planner.limit {
             for index in limit.documents_with_losses() {
-                let exceeded = limit.check("nothing was changed").err();
+                let exceeded = limit.check(outcome_so_far()).err();
                 refusals[index] = refusals[index].take().or(exceeded);
             }
         }

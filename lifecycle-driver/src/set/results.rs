@@ -67,7 +67,7 @@ impl fmt::Display for SetCheck {
 pub struct SetPreview {
     /// Whether the run can start, which means that no document has a blocker.
     pub feasible: bool,
-    /// Whether the run has anything to do.
+    /// Whether the run has anything to do, or is blocked.
     pub has_changes: bool,
     /// Whether a document replaces cluster or gateway nodes, and needs approval for that.
     pub needs_approval: bool,
@@ -104,7 +104,7 @@ pub struct DocumentPreview {
     pub kind: DocumentKind,
     /// The file that the document was read from.
     pub file: String,
-    /// Whether the run has anything to do for this document.
+    /// Whether the run has anything to do for this document, or the document is blocked.
     pub has_changes: bool,
     /// Problems of this document that prevent the whole run.
     pub blockers: Vec<Problem>,
@@ -161,7 +161,7 @@ impl SetPreview {
     /// # Errors
     /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if a document is blocked, and for an offline plan.
     pub fn saved_plan(&self) -> Result<SetPlan, Error> {
-        SetPlan::from_json(&json!(self), "preview")
+        SetPlan::from_feasible_previews(&json!(self), "preview")
     }
 
     /// Saves the plan as JSON, for [`SetPlan::read`] or `palette-maas apply --plan`.
@@ -223,7 +223,7 @@ impl DocumentPreview {
 
     pub(super) fn apply(document: &AnyDocument, mut preview: AnyPreview) -> Self {
         let mut entry = Self {
-            has_changes: preview.has_work(),
+            has_changes: preview.has_work() || !preview.feasible(),
             blockers: preview.problems_mut().0.clone(),
             agreement: preview.agreement().cloned(),
             ..Self::empty(document)
@@ -247,7 +247,7 @@ impl DocumentPreview {
 
     pub(super) fn offline(document: &AnyDocument, preview: OfflinePreview) -> Self {
         Self {
-            has_changes: preview.has_work(),
+            has_changes: preview.has_work() || !preview.blockers.is_empty(),
             blockers: preview.blockers.clone(),
             offline: Some(preview),
             ..Self::empty(document)

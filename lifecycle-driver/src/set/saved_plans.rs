@@ -7,18 +7,18 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::deletion::DeletionTarget;
-use crate::Purpose;
-use crate::Unfinished;
-use crate::any::DocumentKind;
-use crate::any::{AnyDocument, AnyPreview};
+use crate::any::run_request::RunRequest;
+use crate::any::{AnyDocument, AnyPreview, DocumentKind};
 use crate::document::{read_file, read_tree};
 use crate::plan::saved_plan_view::Remainder;
 use crate::pools::PoolsPreview;
-use crate::{ClusterPreview, PlanView, ProfilePreview};
-use crate::{ResourceKind, SavedPlan};
+use crate::problem::problems_to_error;
+use crate::{
+    ClusterPreview, PlanView, Problem, ProfilePreview, Purpose, ResourceKind, SavedPlan, Unfinished,
+};
 
 /// The key with which a plan file marks its previews.
-pub(super) const FAIL_FAST: &str = "fail_fast";
+pub(crate) const FAIL_FAST: &str = "fail_fast";
 
 /// The saved plans of a set of documents. It restricts a run to what [`SetPreview`](crate::SetPreview) showed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,6 +53,12 @@ impl SetPlan {
     }
 
     pub(crate) fn from_json(value: &Value, source: &str) -> Result<Self, Error> {
+        previews(value).iter().try_for_each(raise_blockers)?;
+        Self::from_feasible_previews(value, source)
+    }
+
+    /// Like [`Self::from_json`], but a blocked preview is invalid input.
+    pub(super) fn from_feasible_previews(value: &Value, source: &str) -> Result<Self, Error> {
         let plans = previews(value)
             .iter()
             .map(|preview| read_saved_plan(preview, source));
@@ -124,7 +130,7 @@ impl SetPlan {
     }
 
     /// Returns the plan of a call that has a single target.
-    pub(crate) fn into_single(mut self) -> Result<SavedPlan, Error> {
+    pub(crate) fn into_single(mut self) -> Result<RunRequest, Error> {
         if self.plans.len() != 1 {
             let reason = format!(
                 "the plan is for {} documents, but the call has one",
@@ -132,7 +138,11 @@ impl SetPlan {
             );
             return Err(invalid_plan(&self.source, &reason));
         }
-        Ok(self.plans.remove(0))
+        Ok(RunRequest {
+            plan: self.plans.pop(),
+            fails_fast: self.is_fail_fast,
+            ..RunRequest::default()
+        })
     }
 
     /// Returns one plan for each of the `existing` targets. The plan may also list `missing` targets, which an
@@ -316,6 +326,19 @@ fn read_saved_plan(preview: &Value, source: &str) -> Result<SavedPlan, Error> {
     };
     SavedPlan::deserialize(saved)
         .map_err(|error| invalid_plan(source, &format!("not a saved plan: {error}")))
+}
+
+/// Fails as a run would have failed when the preview was made.
+pub(crate) fn raise_blockers(preview: &Value) -> Result<(), Error> {
+    let blockers = Vec::<Problem>::deserialize(&preview["blockers"]).unwrap_or_default();
+    if blockers.is_empty() {
+        return Ok(());
+    }
+    let name = preview["name"].as_str().unwrap_or("unknown");
+    Err(problems_to_error(&blockers).with_evidence(
+        "saved plan",
+        format!("the plan for \"{name}\" is blocked; after the fix, create a new one"),
+    ))
 }
 
 fn invalid_plan(source: &str, reason: &str) -> Error {

@@ -3,6 +3,7 @@
 use sdk_transport::{Error, Suggestion, message};
 
 use crate::any::AnyOutcome;
+use crate::plan::text::outcome_so_far;
 
 /// Returns whether a document has done all its work. A deletion that leaves resources behind has not.
 #[must_use]
@@ -25,8 +26,10 @@ pub(super) fn refuse_all(
             "\"{name}\" was not {verb}, because \"{}\" cannot be {verb}",
             names[culprit]
         );
-        Error::refused(NOT_STARTED, message)
-            .with_hint("nothing was changed; fix that error, or omit that document")
+        Error::refused(NOT_STARTED, message).with_hint(format!(
+            "{}; fix that error, or omit that document",
+            outcome_so_far()
+        ))
     };
     let errors = refusals.into_iter().zip(names);
     Err(errors

@@ -8,6 +8,7 @@
 
 #[path = "../it/support/bootstrap_cluster.rs"]
 mod bootstrap_cluster;
+mod callers;
 mod checks;
 mod clusters;
 mod counts;

@@ -15,6 +15,8 @@ use serde::{Deserialize, Serialize};
 use testbed::{InProcessServer, SimClock, Testbed, Timings};
 use tokio::sync::{Notify, watch};
 
+use crate::callers::Caller;
+use crate::checks::Check;
 use crate::history::{Source, name_of};
 use crate::requests::{Kind, Write, system_id_in};
 use crate::trace::Trace;
@@ -120,6 +122,8 @@ pub(crate) enum Failure {
     Outage,
     LostResponse,
     Crash,
+    /// The caller has set a timeout that the work does not fit in.
+    Deadline,
 }
 
 /// What the processes have sent so far.
@@ -138,6 +142,7 @@ struct Faults {
     /// Each with the number of the write at which it fires.
     armed: Vec<(u64, NetworkFault)>,
     outage_ends_ms: i64,
+    next_caller: Option<Caller>,
 }
 
 pub(crate) struct Network {
@@ -161,6 +166,11 @@ impl Network {
         self.trace.came_up(&name_of(&fault));
         let write = self.traffic.borrow().writes + fault.write();
         self.faults.lock().unwrap().armed.push((write, fault));
+    }
+
+    pub(crate) fn set_next_caller(&self, caller: Caller) {
+        self.trace.came_up(&name_of(&caller));
+        self.faults.lock().unwrap().next_caller = Some(caller);
     }
 
     pub(crate) fn heal(&self) {
@@ -214,13 +224,19 @@ pub(crate) struct Connection {
     /// The last request that failed, and when it was first sent.
     failed: Mutex<Option<(String, i64)>>,
     pub(crate) crashed: Notify,
+    pub(crate) caller: Option<Caller>,
+    /// When the deadline of its operation passes, and whether it has written before that.
+    pub(crate) deadline: Mutex<Option<(i64, bool)>>,
     /// Whether the process has ended. The tasks that it has spawned end with it.
     pub(crate) is_closed: AtomicBool,
 }
 
 impl Connection {
     pub(crate) fn new(process: usize, network: Arc<Network>, servers: Arc<dyn Servers>) -> Self {
+        let caller = network.faults.lock().unwrap().next_caller.take();
         Self {
+            caller,
+            deadline: Mutex::default(),
             latency: Mutex::new(fastrand::Rng::with_seed(network.seed ^ process as u64)),
             failed: Mutex::default(),
             crashed: Notify::new(),
@@ -228,6 +244,27 @@ impl Connection {
             process,
             network,
             servers,
+        }
+    }
+
+    pub(crate) fn timeout_or(&self, usual: Duration) -> Duration {
+        self.caller.and_then(Caller::timeout).unwrap_or(usual)
+    }
+
+    /// Only a clean-up may follow the deadline: it needs an earlier write, and takes no machine down.
+    fn check_deadline(&self, call: &Call) {
+        if call.is_write()
+            && let Some((deadline_ms, has_written)) = &mut *self.deadline.lock().unwrap()
+        {
+            let is_in_time = call.sent_ms <= *deadline_ms;
+            *has_written |= is_in_time;
+            let write = Write::of(call);
+            let is_allowed = is_in_time || (*has_written && !write.kind.takes_down());
+            self.network
+                .trace
+                .record(Check::CommandEnds.requires(is_allowed, || {
+                    format!("#{} sent {} after its deadline", self.process, write.target)
+                }));
         }
     }
 
@@ -285,6 +322,7 @@ impl Transport for Connection {
             sent_ms,
             request,
         };
+        self.check_deadline(&call);
         let fault = call
             .is_write()
             .then(|| self.network.next_write(Write::of(&call)))

@@ -9,13 +9,15 @@ use std::time::Duration;
 use futures_util::FutureExt;
 use lifecycle_driver::simulated_host::{self, Host};
 use lifecycle_driver::{EventKind, Operation};
+use sdk_transport::deadline::{CLEANUP_GRACE, WRITE_GRACE};
 use sdk_transport::{Error, Transport};
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 
+use crate::callers::Caller;
 use crate::checks::Check;
-use crate::history::Delay;
-use crate::network::{Connection, Network, Servers, Traffic};
+use crate::history::{Delay, name_of};
+use crate::network::{Connection, Failure, Network, Servers, Traffic};
 use crate::trace::{PROCESS_SUFFIX, Trace};
 
 pub(crate) const MINUTE: Duration = Duration::from_secs(60);
@@ -95,11 +97,13 @@ impl Processes {
             self.running.remove(0).end().await;
         }
         self.count += 1;
-        let connection = Arc::new(Connection::new(
-            self.count,
-            self.network.clone(),
-            self.servers.clone(),
-        ));
+        let mut connection =
+            Connection::new(self.count, self.network.clone(), self.servers.clone());
+        // A watch has no timeout.
+        connection
+            .caller
+            .take_if(|caller| is_watch && caller.timeout().is_some());
+        let connection = Arc::new(connection);
         self.last_result.lock().unwrap().take();
         let Some(command) = command(connection.clone()) else {
             return;
@@ -245,15 +249,56 @@ async fn supervise(
     }
 }
 
+/// Runs the operation of one document, which must keep its caller's deadline.
+pub(crate) async fn finish_in_time<T>(
+    trace: &Trace,
+    connection: &Connection,
+    operation: Operation<T>,
+) -> Result<(), Error> {
+    let Some(limit) = connection.caller.and_then(Caller::timeout) else {
+        return finish(trace, connection, operation).await;
+    };
+    let started = tokio::time::Instant::now();
+    *connection.deadline.lock().unwrap() = Some((trace.now_ms() + limit.as_millis() as i64, false));
+    let result = finish(trace, connection, operation).await;
+    *connection.deadline.lock().unwrap() = None;
+
+    let excess = started.elapsed().saturating_sub(limit);
+    trace.record(
+        Check::CommandEnds.requires(excess <= WRITE_GRACE + CLEANUP_GRACE, || {
+            format!(
+                "#{} ended {excess:?} after its deadline",
+                connection.process
+            )
+        }),
+    );
+    result
+}
+
 /// Runs an operation to its end, and logs its events.
 pub(crate) async fn finish<T>(
     trace: &Trace,
-    process: usize,
+    connection: &Connection,
     mut operation: Operation<T>,
 ) -> Result<(), Error> {
+    let process = connection.process;
+    let started = tokio::time::Instant::now();
     while let Some(event) = operation.next().await {
         if !matches!(event.kind, EventKind::Progress { .. }) {
             trace.log(format_args!("#{process} | {event}"));
+        }
+        if let Some(Caller::SlowReader(seconds)) = connection.caller {
+            sleep(Duration::from_secs(seconds)).await;
+        }
+    }
+
+    if let Some(caller) = connection.caller {
+        trace.took_effect(&name_of(&caller));
+        if caller
+            .timeout()
+            .is_some_and(|limit| started.elapsed() >= limit)
+        {
+            connection.servers.disturb(process, Failure::Deadline);
         }
     }
     operation.finish().await.map(drop)

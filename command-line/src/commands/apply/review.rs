@@ -6,6 +6,7 @@ use lifecycle_driver::progress::count_planned_replacements;
 use lifecycle_driver::stepwise::{ApplyApproval, ReviewedPlan, RunEstimate, SetMember};
 use lifecycle_driver::{PlanView, Problem, TOO_MANY_LOST};
 use sdk_transport::Error;
+use sdk_transport::sent_writes::has_written;
 
 use super::ApplyArguments;
 use crate::commands::plan::{build_view, set_target};
@@ -15,7 +16,7 @@ use crate::output::document_results::DocumentResult;
 use crate::output::plan_text::{log_plan, log_totals};
 use crate::output::plans::{fail_if_maas_is_needed, omit_need_for_maas, shows_all};
 use crate::output::progress::{blocked_plan_error, finish_restoring};
-use crate::output::{Attempt, can_prompt, prompt_for_plan_approval};
+use crate::output::{Attempt, can_prompt, describe_writes, prompt_for_plan_approval};
 
 type Previews = Vec<Result<AnyPreview, Error>>;
 
@@ -266,7 +267,8 @@ impl<'a> Review<'a> {
         }
         if self.jobs.len() > 1 {
             log!(
-                "Nothing was changed. Fix the errors above, or omit the documents that have errors."
+                "{} Fix the errors above, or omit the documents that have errors.",
+                describe_writes(has_written())
             );
         }
         Err(ExitReason::Exit(1))

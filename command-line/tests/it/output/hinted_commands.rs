@@ -346,15 +346,31 @@ async fn check_finds_a_mask_in_every_kind_of_document() {
     shell.write("it.yaml", &format!("name: old\n{}", cluster("")));
     shell.succeed("apply it.yaml --yes").await;
 
+    let profile = "name: web\nversion: 1.0.0\ntype: add-on";
+    let pools =
+        "name: db\npools: [{name: db, size: 1, image: ubuntu/jammy, user_data: values.yaml}]";
     for document in [
-format!("name: new\n{}", cluster("{name: cni-calico, values: values.yaml}")),
-format!("name: old\n{}", cluster(&format!("{{name: cni-calico, patch: {{password: {mask}}}}}"))),
-"name: web\nversion: 1.0.0\ntype: add-on\npacks: [{name: nginx, version: 1.12.3, values: values.yaml}]".to_owned(),
-"name: db\npools: [{name: db, size: 1, image: ubuntu/jammy, user_data: values.yaml}]".to_owned(),
-] {
-shell.write("it.yaml", &document);
-for command in ["check", "plan"] {
-let output = shell.fail(&format!("{command} it.yaml")).await;
-assert_eq!(output.matches("has the mask").count(), 1, "{document}: {output}");
-} }
+        format!(
+            "name: new\n{}",
+            cluster("{name: cni-calico, values: values.yaml}")
+        ),
+        format!(
+            "name: old\n{}",
+            cluster(&format!(
+                "{{name: cni-calico, patch: {{password: {mask}}}}}"
+            ))
+        ),
+        format!("{profile}\npacks: [{{name: nginx, version: 1.12.3, values: values.yaml}}]"),
+        pools.to_owned(),
+    ] {
+        shell.write("it.yaml", &document);
+        for command in ["check", "plan"] {
+            let output = shell.fail(&format!("{command} it.yaml")).await;
+            assert_eq!(
+                output.matches("has the mask").count(),
+                1,
+                "{document}: {output}"
+            );
+        }
+    }
 }

@@ -33,7 +33,7 @@ use crate::palette::store::cluster::is_palette_not_found_error;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
-use crate::reconcile::{Awaited, Reporter, Wait, is_transient, retry};
+use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, is_transient, retry};
 use crate::{
     Change, ClusterPreview, Created, DocumentRef, EventKind, Operation, Preflight, Problem,
     Resource, ResourceKind, Status,
@@ -175,7 +175,9 @@ pub(crate) fn start_cluster_creation(
 ) -> Operation<CreatedCluster> {
     let context = context.for_operation();
     let (document, positions) = source.into_owned();
-    Operation::start("create", context.clock.clone(), |report| async move {
+    let supervisor =
+        Supervisor::new("create", &document.name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
         reject_other_back_end((&document, &positions).into())?;
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         let (uid, permit) = submit_new_cluster(
@@ -185,7 +187,8 @@ pub(crate) fn start_cluster_creation(
             &report,
         )
         .await?;
-        let status = wait_for_creation(&context, &document, &uid, false, permit, &report).await?;
+        let (status, _) =
+            wait_for_creation(&context, &document, &uid, false, permit, &report).await?;
         Ok(CreatedCluster {
             name: document.name,
             uid,
@@ -199,7 +202,9 @@ pub(crate) fn start_cluster_creation(
 pub(crate) fn start_submission(context: &Context, source: DocumentRef<'_>) -> Operation<String> {
     let context = context.clone();
     let (document, positions) = source.into_owned();
-    Operation::start("submit", context.clock.clone(), |report| async move {
+    let supervisor =
+        Supervisor::new("submit", &document.name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
         reject_other_back_end((&document, &positions).into())?;
         let (context, _) = find_cluster_and_project(&context, &document.name).await?;
         submit_new_cluster(
@@ -572,11 +577,11 @@ pub(crate) async fn wait_for_creation(
     ignores_blockers: bool,
     permit: Permit,
     report: &Reporter,
-) -> Result<Status, Error> {
+) -> Result<(Status, Option<Problem>), Error> {
     let approval = Approval::for_creation(ignores_blockers);
     let mut reconciler =
         UpdateReconciler::for_creation(context, document.into(), uid, approval, permit);
     reconciler.run(report).await?;
     reconciler.watch.fail_if_packs_failed()?;
-    Ok(reconciler.watch.last)
+    Ok((reconciler.watch.last, reconciler.concurrent_change))
 }

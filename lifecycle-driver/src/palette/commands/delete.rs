@@ -30,7 +30,7 @@ use crate::palette::plan::effects::{cleanup_effect, deletion_effect, to_affected
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
 use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::{Awaited, Reporter};
+use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::status::planning_input::EngineInput;
 use crate::status::{Status, count};
 use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
@@ -235,7 +235,8 @@ pub(crate) fn start_deletion(
 ) -> Operation<DeletedCluster> {
     let context = context.clone();
     let name = name.to_owned();
-    Operation::start("delete", context.clock.clone(), |report| async move {
+    let supervisor = Supervisor::new("delete", &name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
         run_deletion(&context, &name, mode, &report).await
     })
 }

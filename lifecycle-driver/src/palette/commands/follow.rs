@@ -9,7 +9,9 @@ use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::project::find_cluster_or_fail;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::store::cluster::ClusterState;
-use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile, without_timeout};
+use crate::reconcile::{
+    Next, Reconciler, Reporter, Requeue, Supervisor, reconcile, without_timeout,
+};
 use crate::status::Status;
 use crate::{Operation, WatchOptions};
 
@@ -21,7 +23,8 @@ const POOL_REFRESH_POLLS: u32 = 10;
 pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Operation<()> {
     let context = context.clone();
     let name = name.to_owned();
-    Operation::start("follow", context.clock.clone(), |report| async move {
+    let supervisor = Supervisor::new("follow", &name, &context.clock);
+    Operation::start(supervisor, |report| async move {
         let (context, found) = find_cluster_or_fail(&context, &name).await?;
         stream_cluster_events(&context, &name, &found.uid, &report).await
     })
@@ -30,7 +33,8 @@ pub(crate) fn start_cluster_event_stream(context: &Context, name: &str) -> Opera
 pub(crate) fn start_gateway_event_stream(context: &Context, name: &str) -> Operation<()> {
     let context = context.for_tenant();
     let name = name.to_owned();
-    Operation::start("follow", context.clock.clone(), |report| async move {
+    let supervisor = Supervisor::new("follow", &name, &context.clock);
+    Operation::start(supervisor, |report| async move {
         let gateway = context.palette.gateways().find(&name).await?;
         let uid = &gateway.spec.spectro_cluster_uid;
         stream_cluster_events(&context, &name, uid, &report).await

@@ -15,6 +15,7 @@ use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::goal::UpdateGoal;
 use crate::palette::plan::proposal::ProposedUpdate;
 use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
+use crate::palette::plan::unfinished_upgrade::unfinished_upgrade_warnings;
 use crate::palette::plan::update::{blockers_with_source_positions, build_update_plan};
 use crate::palette::plan::usage::describe_usage;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
@@ -23,6 +24,9 @@ use crate::palette::store::node_pool_spec::autoscaling_bounds;
 use crate::plan::kept_fields::KeptField;
 use crate::plan::preview::workload_downtime_s;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
+
+/// A rolling update may create no further node for this long while it deploys one.
+const MAX_DEPLOYMENT_MS: i64 = 60 * 60_000;
 
 /// Boxed and not generic, so that the future is compiled here rather than in each calling crate.
 pub(crate) fn assess_apply<'a>(
@@ -99,6 +103,7 @@ pub(crate) async fn assess_existing_cluster(
     }
 
     result.warnings.extend(key_warning);
+    result.warnings.extend(unfinished_upgrade_warnings(&diff));
     result
         .warnings
         .extend(kept_field_warnings(source, &diff.stored));
@@ -158,7 +163,18 @@ fn find_unfinished(diff: &ClusterDiff) -> Option<Unfinished> {
     if diff.is_being_created() {
         return Some(Unfinished::Creation);
     }
-    let goal = UpdateGoal::for_update(diff);
+    let mut goal = UpdateGoal::for_update(diff);
+    // An interrupted run leaves its approval behind. A plan cannot watch the nodes settle, but it knows their age.
+    let times = diff
+        .status
+        .nodes
+        .iter()
+        .map(|node| node.created_ms)
+        .chain([diff.stored.modified_ms]);
+    if let Some(times) = times.collect::<Option<Vec<_>>>() {
+        goal.since_ms = times.into_iter().fold(0, i64::max) + MAX_DEPLOYMENT_MS;
+    }
+
     if !diff.changes.steps.is_empty() || goal.is_reached(&diff.status) {
         return None;
     }

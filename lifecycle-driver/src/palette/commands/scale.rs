@@ -29,12 +29,17 @@ use crate::palette::plan::validation::overridable;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
 use crate::palette::store::node_pool_spec::{autoscaling_bounds, gb_to_gib};
+use crate::plan::saved_plan::plan_changed_error;
+use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
-use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
+use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
 use crate::status::count;
 use crate::{
     AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, SavedPlan, Status,
 };
+
+/// After this time without progress, the pool is read again to see whether it still has the awaited size.
+const RECHECK_AFTER_MS: lifecycle_core::Millis = 5 * 60_000;
 
 /// Selects the worker pool to scale from pairs of a name and whether the pool is autoscaled.
 ///
@@ -267,7 +272,15 @@ impl Resize {
                 .announce_step(format!("{pool} (pool): scaling to {}", self.size))
                 .await;
             let handle = context.palette.node_pool(&self.stored.config_uid, pool);
-            let options = self.resized(handle.get().await?).to_options();
+            let current = handle.get().await?;
+            if self
+                .stored
+                .pool(pool)
+                .is_some_and(|planned| planned.size != current.size)
+            {
+                self.check_size(current.size)?;
+            }
+            let options = self.resized(current).to_options();
             if self.is_gateway {
                 Box::pin(update_gateway_pool(context, permit, &self.stored, &options)).await?;
             } else {
@@ -311,6 +324,16 @@ impl Resize {
                 return Ok(ControlFlow::Break(Ok(status)));
             }
             watch.fail_if_readiness_is_unknown()?;
+            let is_creating = ClusterState::from_status(&status) == ClusterState::Creating;
+            if !is_creating
+                && count(status.pool(&self.pool)) != self.size
+                && report.quiet_ms() >= RECHECK_AFTER_MS
+            {
+                let pool = context
+                    .palette
+                    .node_pool(&self.stored.config_uid, &self.pool);
+                self.check_size(pool.get().await?.size)?;
+            }
 
             let expectation = Expectation {
                 cluster: &self.stored.name,
@@ -334,6 +357,22 @@ impl Resize {
             poll,
         )
         .await?
+    }
+
+    /// Fails if another client has set another size.
+    fn check_size(&self, current: u32) -> Result<(), Error> {
+        if current == self.size {
+            return Ok(());
+        }
+        let excess = format!(
+            "overwrite the size of pool \"{}\", which is now {current}",
+            self.pool
+        );
+        Err(plan_changed_error(
+            &self.stored.name,
+            &[excess],
+            outcome_so_far(),
+        ))
     }
 
     fn resized(&self, mut pool: NodePool) -> NodePool {
@@ -369,7 +408,8 @@ pub(crate) fn start_scale(
     let context = context.clone();
     let cluster = cluster.to_owned();
     let pool = pool.map(str::to_owned);
-    Operation::start("scale", context.clock.clone(), move |report| async move {
+    let supervisor = Supervisor::new("scale", &cluster, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, move |report| async move {
         report.report_step(format!("{cluster} (cluster): reading current state"));
         let resize = Resize::observe(&context, &cluster, pool.as_deref(), size).await?;
         resize.run(&report).await
@@ -383,13 +423,11 @@ pub(crate) fn start_gateway_resize(
 ) -> Operation<AppliedCluster> {
     let context = context.clone();
     let name = name.to_owned();
-    Operation::start(
-        "resize_gateway",
-        context.clock.clone(),
-        move |report| async move {
-            report.report_step(format!("{name} (gateway): reading current state"));
-            let resize = Resize::observe_gateway(&context, &name, size).await?;
-            resize.run(&report).await
-        },
-    )
+    let supervisor =
+        Supervisor::new("resize_gateway", &name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, move |report| async move {
+        report.report_step(format!("{name} (gateway): reading current state"));
+        let resize = Resize::observe_gateway(&context, &name, size).await?;
+        resize.run(&report).await
+    })
 }

@@ -22,6 +22,7 @@ use crate::palette::execute::repave::{
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
 use crate::palette::observe::project::{find_cluster_and_project, find_cluster_or_fail};
+use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::requests::profile_options;
@@ -29,14 +30,14 @@ use crate::palette::plan::proposal::{
     ProposedUpdate, locate_protections, palette_requires_approval,
 };
 use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
-use crate::palette::plan::update::{UpdatePreview, build_update_plan};
+use crate::palette::plan::update::{UpdatePreview, build_bound_plan, build_update_plan};
 use crate::palette::store::cluster::ClusterState;
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ResolvedProfile};
 use crate::plan::approval::ApprovalPolicy;
-use crate::plan::initial_sizes::InitialSizes;
+use crate::plan::binding::concurrent_change_warning;
 use crate::plan::text::{append_lines, append_reports};
 use crate::problem::problems_to_error;
-use crate::reconcile::{Reporter, retry};
+use crate::reconcile::{Reporter, Supervisor, retry};
 use crate::{
     AppliedCluster, Change, Comparison, DocumentRef, EventKind, Operation, Problem, Status,
 };
@@ -77,7 +78,9 @@ pub(crate) fn start_update(
     let context = context.for_operation();
     let (document, positions) = source.into_owned();
     let context = context.ignoring_validation(options.despite_blockers);
-    Operation::start("update", context.clock.clone(), |report| async move {
+    let supervisor =
+        Supervisor::new("update", &document.name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
         let source = (&document, &positions).into();
         reject_other_back_end(source)?;
         report.report_step(format!(
@@ -104,8 +107,12 @@ async fn admit_update(
     source: DocumentRef<'_>,
     uid: &str,
     options: &UpdateOptions,
+    binding: Option<&UpdateBinding>,
 ) -> Result<AdmittedUpdate, Error> {
-    let plan = build_update_plan(context, source, uid).await?;
+    let plan = build_bound_plan(context, source, uid, binding).await?;
+    if let Some(binding) = binding {
+        binding.check(&plan.diff)?;
+    }
     let mut proposed = ProposedUpdate::new(plan, source);
     let consent = Consent::from(options);
 
@@ -146,7 +153,7 @@ async fn update_cluster(
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<UpdatedCluster, Error> {
-    let admitted = admit_update(context, source, uid, options).await?;
+    let admitted = admit_update(context, source, uid, options, None).await?;
     run_update(context, source, admitted, options, report).await
 }
 
@@ -171,11 +178,16 @@ async fn run_update(
         report.warn(problem);
     }
 
-    let done = |status: Status, comparison| UpdatedCluster {
+    let done = |status: Status, comparison, concurrent_change: Option<Problem>| UpdatedCluster {
         name: name.to_owned(),
         uid: uid.to_owned(),
         changes: preview.changes.clone(),
-        warnings: preview.warnings.clone(),
+        warnings: preview
+            .warnings
+            .iter()
+            .cloned()
+            .chain(concurrent_change)
+            .collect(),
         plan: preview.plan.clone(),
         comparison,
         look: status,
@@ -192,7 +204,11 @@ async fn run_update(
         if was_approved {
             clear_approval(context, uid, report).await;
         }
-        return Ok(done(diff.status, Comparison::default()));
+        return Ok(done(
+            diff.status,
+            Comparison::default(),
+            concurrent_change_warning(name, &diff.changes.left),
+        ));
     }
 
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
@@ -222,7 +238,11 @@ async fn run_update(
         });
     }
 
-    Ok(done(reconciler.watch.last, comparison))
+    Ok(done(
+        reconciler.watch.last,
+        comparison,
+        reconciler.concurrent_change,
+    ))
 }
 
 /// A saved plan that lists nodes approves their replacement.
@@ -272,7 +292,9 @@ pub(crate) fn start_apply(
     let context = context.for_operation();
     let (document, positions) = source.into_owned();
     let context = context.ignoring_validation(options.despite_blockers);
-    Operation::start("apply", context.clock.clone(), |report| async move {
+    let supervisor =
+        Supervisor::new("apply", &document.name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
         let source = DocumentRef::from((&document, &positions));
         reject_other_back_end(source)?;
         let (context, found) = find_cluster_and_project(&context, source.name()).await?;
@@ -301,10 +323,13 @@ async fn create_or_update_cluster(
     let error = match submit_new_cluster(context, source, on_blockers, report).await {
         Ok((uid, permit)) => {
             let ignores_blockers = options.despite_blockers;
-            let status =
+            let (status, concurrent_change) =
                 wait_for_creation(context, document, &uid, ignores_blockers, permit, report)
                     .await?;
-            return Ok(build_apply_result(&document.name, uid, status));
+            return Ok(AppliedCluster {
+                warnings: Vec::from_iter(concurrent_change),
+                ..build_apply_result(&document.name, uid, status)
+            });
         }
         Err(error) => error,
     };
@@ -365,7 +390,7 @@ pub(crate) async fn update_when_created(
     options: &UpdateOptions,
     report: &Reporter,
 ) -> Result<UpdatedCluster, Error> {
-    let admitted = admit_update(context, source, uid, options).await?;
+    let admitted = admit_update(context, source, uid, options, None).await?;
     if admitted.outcome.is_ok() {
         return run_update(context, source, admitted, options, report).await;
     }
@@ -376,12 +401,8 @@ pub(crate) async fn update_when_created(
         UpdateReconciler::for_resumed_creation(context, source, &diff, approval, permit);
     reconciler.run(report).await?;
 
-    // The document has been running since before that wait, so the rules for a concurrent change apply.
-    let mut context = context.clone();
-    context.limits.opening_plan = None;
-    let admitted = admit_update(&context, source, uid, options).await?;
-    InitialSizes::new(&diff.pool_sizes()).check(source.name(), &admitted.diff.pool_sizes())?;
-    run_update(&context, source, admitted, options, report).await
+    let admitted = admit_update(context, source, uid, options, Some(&reconciler.binding)).await?;
+    run_update(context, source, admitted, options, report).await
 }
 
 /// The result of updating a cluster.
@@ -393,7 +414,7 @@ pub struct UpdatedCluster {
     pub uid: String,
     /// The changes that were made. Empty if the cluster was up to date.
     pub changes: Vec<Change>,
-    /// The warnings from before the update. See [`UpdatePreview::warnings`].
+    /// The [warnings from before the update](UpdatePreview::warnings), and one for what others have changed during it.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<Problem>,
     /// The plan from before the update.

@@ -26,7 +26,7 @@ pub(crate) async fn upsert_pool(
     let Some(current) = stored.pool(name) else {
         sender
             .announce_step(format!("{name} (pool): creating"))
-            .await;
+            .await?;
         let config = palette.cloud_config(&stored.config_uid);
         let options = pool.to_palette_request(NodePoolOptions::default());
         return match sender.permit.create_pool(&config, &options).await {
@@ -41,7 +41,7 @@ pub(crate) async fn upsert_pool(
 
     sender
         .announce_step(format!("{name} (pool): updating"))
-        .await;
+        .await?;
     let handle = palette.node_pool(&stored.config_uid, name);
     let mut pool = pool.clone();
     if let Some(bounds) = desired_autoscaling_bounds(&pool, current) {
@@ -80,8 +80,8 @@ pub(crate) async fn delete_removed_pools(
     let config_uid = &diff.stored.config_uid;
     for pool in &diff.changes.removed_pools() {
         report
-            .announce_step(format!("{pool} (pool): deleting"))
-            .await;
+            .announce_prepared_step(format!("{pool} (pool): deleting"))
+            .await?;
         let pool = context.palette.node_pool(config_uid, pool);
         permit.delete_pool(&pool).await?;
     }

@@ -23,8 +23,7 @@ use crate::palette::store::profiles::{
     ObservedProfiles, ProfileUpdate, ResolvedProfile, profile_key,
 };
 use crate::problem::none_if_not_found;
-use crate::reconcile::operation::Reporter;
-use crate::reconcile::{Awaited, Wait, poll_until, without_timeout};
+use crate::reconcile::{Awaited, Reporter, Wait, poll_until, without_timeout};
 
 /// Palette may take this long after a profile change to request a repave.
 const REPAVE_REQUEST_DELAY_MS: Millis = 30_000;
@@ -70,7 +69,7 @@ pub(crate) async fn update_profile(sender: &UpdateSender<'_>, path: &str) -> Res
     };
     sender
         .announce_step(format!("{} (cluster): {step}", sender.document.name))
-        .await;
+        .await?;
 
     let cluster = sender.cluster();
     let key = profile_key(profile);
@@ -192,7 +191,7 @@ pub(crate) async fn detach_profile(sender: &UpdateSender<'_>, key: &str) -> Resu
             "{} (cluster): detaching add-on profile {}",
             sender.document.name, profile.copy.name
         );
-        sender.announce_step(step).await;
+        sender.announce_step(step).await?;
         none_if_not_found(
             sender
                 .permit

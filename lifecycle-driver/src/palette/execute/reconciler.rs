@@ -18,21 +18,24 @@ use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::is_missing_cloud_config_error;
 use crate::palette::observe::watch::ClusterWatch;
+use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::{ClusterDiff, PendingRepave, UpdateRequest};
 use crate::palette::plan::goal::UpdateGoal;
 use crate::palette::plan::proposal::locate_protections;
 use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
 use crate::palette::plan::update::{
-    UpdatePlan, build_update_plan, settings_match, validate_changes,
+    UpdatePlan, build_bound_plan, settings_match, validate_changes,
 };
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::stored_forms::{
     ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict,
 };
+use crate::plan::binding::concurrent_change_warning;
 use crate::plan::diff::concurrent_change_error;
-use crate::plan::initial_sizes::InitialSizes;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::plan::planned_vs_actual::FiguresRecorder;
+use crate::plan::saved_plan::plan_changed_error;
+use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, problems_from_error, problems_to_error};
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::Status;
@@ -60,7 +63,11 @@ pub(crate) struct UpdateReconciler<'a> {
     source: DocumentRef<'a>,
     pub(crate) approval: Approval,
     losses: ClusterLosses,
-    initial_sizes: InitialSizes,
+    pub(crate) binding: UpdateBinding,
+    /// Describes what other clients have changed, as of the last comparison.
+    pub(crate) concurrent_change: Option<Problem>,
+    /// The removed pools that Palette has stopped listing.
+    gone_pools: BTreeSet<String>,
     /// The pools that have received no new nodes from this update. Empty if it resumes an approved one.
     unchanged_pools: BTreeSet<String>,
     pub(crate) watch: ClusterWatch<'a>,
@@ -122,7 +129,9 @@ impl<'a> UpdateReconciler<'a> {
         permit: Permit,
     ) -> Self {
         let status = &diff.status;
-        let goal = UpdateGoal::for_update(diff);
+        let binding = UpdateBinding::new(diff);
+        let mut goal = UpdateGoal::for_update(diff);
+        goal.ignores_pending_repave = !binding.covers_repave();
 
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
@@ -135,7 +144,7 @@ impl<'a> UpdateReconciler<'a> {
 
         Self {
             approval,
-            initial_sizes: InitialSizes::new(&pools),
+            binding,
             losses: ClusterLosses::new(limit, planned, in_use, pools),
             unchanged_pools: if diff.resumes_approved_repave() {
                 BTreeSet::new()
@@ -200,7 +209,9 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             recorder: FiguresRecorder::new(source.name(), status),
             losses: ClusterLosses::default(),
-            initial_sizes: InitialSizes::default(),
+            binding: UpdateBinding::for_creation(),
+            concurrent_change: None,
+            gone_pools: BTreeSet::new(),
             unchanged_pools: BTreeSet::new(),
             context,
             source,
@@ -293,11 +304,15 @@ impl<'a> UpdateReconciler<'a> {
     /// Returns whether there are unsent changes, and the changes that were sent but still differ.
     fn split_sent_and_unsent_changes(&self, diff: &ClusterDiff) -> (bool, Vec<Change>) {
         let steps = diff.changes.steps.iter();
-        // A new cluster has an extra pool only if another client has added it.
-        let steps =
-            steps.filter(|step| self.is_created || step.request != UpdateRequest::RemovePool);
-        let (sent, new): (Vec<_>, Vec<_>) =
-            steps.partition(|step| self.is_request_already_sent(&step.request, diff));
+        // Pools are removed in a step of their own. One that is back has been created again by another client.
+        let steps = steps.filter(|step| match &step.change {
+            Change::RemovedPool { pool, .. } => self.gone_pools.contains(pool),
+            _ => true,
+        });
+        let (sent, new): (Vec<_>, Vec<_>) = steps.partition(|step| {
+            step.request == UpdateRequest::RemovePool
+                || self.is_request_already_sent(&step.request, diff)
+        });
         let drifted = sent.into_iter().map(|step| step.change.clone());
         // The record of a detached profile stays if Palette ignores our annotation, which is no conflict.
         let drifted = drifted.filter(|change| {
@@ -313,7 +328,7 @@ impl<'a> UpdateReconciler<'a> {
         (!new.is_empty(), drifted.collect())
     }
 
-    /// Counts consecutive drift and blockers. At the limit, fails with `StateConflict` or `FailedState` respectively.
+    /// Counts consecutive drift and blockers. At the limit, fails with `PLAN_CHANGED` or `FailedState` respectively.
     fn fail_on_persistent_drift(
         &mut self,
         drifted: &[Change],
@@ -395,6 +410,7 @@ impl<'a> UpdateReconciler<'a> {
     /// Decides whether the differences that remain after all requests are Palette's own.
     fn judge_differences(&mut self, diff: &ClusterDiff, is_drift_check_due: bool) -> Verdict {
         let is_overdue = is_drift_check_due && self.drift_count + 1 >= MAX_DRIFT_CHECKS;
+        self.binding.settings.expects_defaults = false;
         let verdict = self.read_back.judge(&diff.changes.fields, is_overdue);
         let mut steps = diff.changes.steps.iter();
         if matches!(verdict, Verdict::Accept(_)) && steps.any(|step| step.change.replaces_nodes()) {
@@ -445,6 +461,18 @@ impl<'a> UpdateReconciler<'a> {
 
     /// Checks the remaining changes again before a request.
     fn check_before_request(&self, final_diff: &ClusterDiff) -> Result<(), Error> {
+        self.losses
+            .check(self.source.name(), &final_diff.pool_sizes())?;
+        self.binding.check(final_diff)?;
+        // Palette accepts no other change while a repave is pending.
+        if final_diff.status.repave_pending && self.goal.ignores_pending_repave {
+            let excess = ["approve a repave that another client has caused".to_owned()];
+            return Err(plan_changed_error(
+                self.source.name(),
+                &excess,
+                outcome_so_far(),
+            ));
+        }
         // Another client's change can make the update invalid after it has started.
         validate_changes(final_diff, self.source)?;
         let tolerates_maintenance = self.approval.consent().tolerates_maintenance();
@@ -456,8 +484,6 @@ impl<'a> UpdateReconciler<'a> {
 
         let has_sent = !self.sent.is_empty() || !self.unconfirmed.is_empty();
         let has_started = self.is_created || has_sent || final_diff.resumes_approved_repave();
-        self.losses
-            .check(self.source.name(), &final_diff.pool_sizes())?;
 
         let limits = &self.context.limits;
         // A cluster that was still being created had no nodes to count at the start.
@@ -469,15 +495,33 @@ impl<'a> UpdateReconciler<'a> {
                 self.source.name(),
                 lost,
                 final_diff.count_nodes_in_use(),
-                "nothing was changed",
+                outcome_so_far(),
             )?;
         }
 
         let current = has_started.then(|| final_diff.pool_sizes());
         limits.check_request(&final_diff.effect, current.as_deref())?;
-        limits.check_nodes_by_name(&final_diff.effect, &self.unchanged_pools)?;
-        self.initial_sizes
-            .check(self.source.name(), &final_diff.pool_sizes())
+        limits.check_nodes_by_name(&final_diff.effect, &self.unchanged_pools)
+    }
+
+    fn record_other_changes(&mut self, diff: &ClusterDiff, report: &Reporter) {
+        self.goal
+            .resized_by_others
+            .extend(diff.changes.resized_by_others.iter().cloned());
+        let removed = self
+            .goal
+            .removed_pools
+            .iter()
+            .filter(|pool| diff.stored.pool(pool).is_none());
+        self.gone_pools.extend(removed.cloned());
+
+        let warning = concurrent_change_warning(self.source.name(), &diff.changes.left);
+        if warning != self.concurrent_change
+            && let Some(warning) = &warning
+        {
+            report.warn(warning.clone());
+        }
+        self.concurrent_change = warning;
     }
 
     fn record_changed_pools(&mut self, requested: &ClusterDiff) {
@@ -536,6 +580,7 @@ impl<'a> UpdateReconciler<'a> {
             }
             if let Change::NewPool { pool, .. } = &step.change {
                 self.read_back.record_new_pool(pool);
+                self.binding.settings.expects_defaults = true;
             }
             if step.request.changes_profile() {
                 // Palette may now ask for repave approval.
@@ -631,7 +676,7 @@ impl Reconciler for UpdateReconciler<'_> {
             ClusterState::from_status(status),
             ClusterState::Deleting | ClusterState::Deleted | ClusterState::Error
         );
-        let has_unhandled_repave = status.repave_pending && !self.is_repave_handled;
+        let has_unhandled_repave = self.goal.awaits_repave(status) && !self.is_repave_handled;
         let is_reached = self.goal.is_reached(status);
         let may_proceed = self.needs_replan
             || has_unhandled_repave
@@ -643,13 +688,19 @@ impl Reconciler for UpdateReconciler<'_> {
         if is_due && !has_ended {
             self.relist_machines_if_blocked(status).await;
             let uid = &self.watch.uid;
-            observation.plan = match build_update_plan(self.context, self.source, uid).await {
-                Ok(plan) => Some(Box::new(plan)),
-                Err(error) if is_transient(&error) || is_missing_cloud_config_error(&error) => None,
-                Err(error) => return Err(error),
-            };
+            observation.plan =
+                match build_bound_plan(self.context, self.source, uid, Some(&self.binding)).await {
+                    Ok(plan) => Some(Box::new(plan)),
+                    Err(error) if is_transient(&error) || is_missing_cloud_config_error(&error) => {
+                        None
+                    }
+                    Err(error) => return Err(error),
+                };
         }
 
+        if let Some(plan) = &observation.plan {
+            self.record_other_changes(&plan.diff, report);
+        }
         self.needs_replan &= observation.plan.is_none();
         Ok(observation)
     }
@@ -667,7 +718,9 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Done);
         }
 
-        if status.repave_pending && final_diff.changes.pending_repave != PendingRepave::Reverted {
+        if self.goal.awaits_repave(status)
+            && final_diff.changes.pending_repave != PendingRepave::Reverted
+        {
             if self.is_repave_handled {
                 self.rechecks.record(Finding::Unsent, status.at_ms);
                 return Ok(Next::Wait);
@@ -691,6 +744,8 @@ impl Reconciler for UpdateReconciler<'_> {
                 // Palette cannot update a cluster during creation, and each stage must finish before the next.
                 let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
                 if !may_begin {
+                    // The awaited stage may never end if its pools have been changed.
+                    self.binding.check(final_diff)?;
                     self.rechecks.record(Finding::Unsent, status.at_ms);
                     return Ok(Next::Wait);
                 }
@@ -709,8 +764,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 return Ok(Next::Execute(UpdateStep::RecordForms(forms, new)));
             }
             Verdict::Repeat if self.has_sent_changes => {
-                self.initial_sizes
-                    .check(self.source.name(), &final_diff.pool_sizes())?;
+                self.binding.check(final_diff)?;
                 let step = UpdateStep::RepeatChanges(Box::new(plan.diff));
                 return Ok(Next::Execute(step));
             }

@@ -2,7 +2,7 @@
 
 use call_definitions::Setters;
 use palette_client::RepaveState;
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, ErrorKind, Suggestion, deadline, message};
 use serde::{Deserialize, Serialize};
 
 use crate::gate::{Consent, Permit, Repave};
@@ -130,7 +130,7 @@ pub(crate) async fn clear_approval(context: &Context, uid: &str, report: &Report
             Ok(())
         }
     };
-    if let Err(error) = cleared.await {
+    if let Err(error) = deadline::clean_up(Box::pin(cleared)).await {
         report.warn(approval_not_saved_warning(APPROVAL_NOT_CLEARED, &error));
     }
 }
@@ -158,14 +158,18 @@ pub(crate) async fn approve_pending_repave_if_allowed(
     report: &Reporter,
 ) -> Result<bool, Error> {
     let cluster = context.palette.cluster(uid);
-    let reasons = fetch_repave_reasons(context, uid).await?;
-    report.emit(EventKind::RepavePending {
-        reasons: reasons
-            .into_iter()
-            .map(|reason| reason.message)
-            .filter(|message| !message.is_empty())
-            .collect(),
-    });
+    let step = format!("{name} (cluster): approving the repave");
+    report.check_reader_keeps_up().await?;
+    if !report.is_postponed(&step) {
+        let reasons = fetch_repave_reasons(context, uid).await?;
+        report.emit(EventKind::RepavePending {
+            reasons: reasons
+                .into_iter()
+                .map(|reason| reason.message)
+                .filter(|message| !message.is_empty())
+                .collect(),
+        });
+    }
 
     let options = &approval.options;
     if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
@@ -190,9 +194,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
         return Ok(true);
     }
 
-    report
-        .announce_step(format!("{name} (cluster): approving the repave"))
-        .await;
+    report.announce_prepared_step(step).await?;
     match permit.approve_repave(&cluster).await {
         // The next poll shows whether the approval arrived. If not, it is sent again.
         Err(error) if error.kind() == ErrorKind::OutcomeUnknown => Ok(false),

@@ -48,13 +48,13 @@ async fn send_time_zone_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let Some(zone) = &sender.document.time_zone else {
         return Ok(());
     };
-    sender.announce_update("the time zone").await;
+    sender.announce_update("the time zone").await?;
     sender.cluster().set_timezone(zone).await
 }
 
 async fn send_metadata_update(sender: &UpdateSender<'_>) -> Result<(), Error> {
     let document = sender.document;
-    sender.announce_update("tags and description").await;
+    sender.announce_update("tags and description").await?;
     let cluster = sender.cluster();
     let stored = &sender.diff.stored;
     if current_tags(stored, &document.tags) != document.tags {
@@ -84,7 +84,7 @@ async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result<(), Error>
     } else {
         "the VM host setting"
     };
-    sender.announce_update(setting).await;
+    sender.announce_update(setting).await?;
     let options = current.to_options();
     let options = options
         .ssh_keys(&document.ssh_keys)
@@ -95,7 +95,7 @@ async fn send_ssh_and_ntp_update(sender: &UpdateSender<'_>) -> Result<(), Error>
 
 /// Adds or updates the namespaces with these names.
 async fn send_namespaces(sender: &UpdateSender<'_>, names: &[String]) -> Result<(), Error> {
-    sender.announce_update("namespaces").await;
+    sender.announce_update("namespaces").await?;
     // Another client may have added a namespace since the plan.
     let existing = fetch_namespaces(&sender.context.palette, &sender.diff.stored).await?;
     let desired = sender.document.namespaces.iter().flatten();
@@ -122,7 +122,7 @@ async fn send_role_bindings(
     sender: &UpdateSender<'_>,
     changes: &GrantChanges,
 ) -> Result<(), Error> {
-    sender.announce_update("role bindings").await;
+    sender.announce_update("role bindings").await?;
     let stored = &sender.diff.stored;
     let cluster = sender.cluster();
     let read = async || {
@@ -169,7 +169,7 @@ async fn send_schedule_update(
     let features = &sender.document.features;
     match request {
         UpdateRequest::Patching => {
-            sender.announce_update("the OS patching schedule").await;
+            sender.announce_update("the OS patching schedule").await?;
             let policy = features.machine_management.clone().unwrap_or_default();
             let mut options = to_os_patch_policy(&policy);
             // Keep a one-time patch that is still to come. Documents cannot schedule one.
@@ -183,13 +183,13 @@ async fn send_schedule_update(
             sender.permit.set_os_patch_policy(&cluster, &options).await
         }
         UpdateRequest::Scans => {
-            sender.announce_update("the scan schedule").await;
+            sender.announce_update("the scan schedule").await?;
             let none = ScanDocument::default();
             let policy = features.scan_policy.as_ref().unwrap_or(&none);
             cluster.set_scan_policy(&to_scan_policy(policy)).await
         }
         _ => {
-            sender.announce_update("the backup schedule").await;
+            sender.announce_update("the backup schedule").await?;
             match &features.backup_policy {
                 Some(policy) => {
                     let location = find_backup_location(policy, &sender.diff.locations);

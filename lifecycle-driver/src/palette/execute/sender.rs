@@ -2,6 +2,7 @@
 
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::ClusterHandle;
+use sdk_transport::Error;
 
 use crate::gate::Permit;
 use crate::palette::context::Context;
@@ -22,19 +23,20 @@ impl UpdateSender<'_> {
     }
 
     /// Reports the next request, and how to resume if the operation is interrupted.
-    pub(crate) async fn announce_step(&self, message: impl Into<String>) {
-        self.report.announce_step(message).await;
+    pub(crate) async fn announce_step(&self, message: String) -> Result<(), Error> {
+        self.report.announce_prepared_step(message).await?;
         let name = &self.document.name;
         let call = self.report.resuming_call();
         self.report.set_resume_hint(format!(
             "Palette continues to update \"{name}\": run {call} with the same document to wait for it"
         ));
+        Ok(())
     }
 
     /// Reports that a cluster-wide setting is about to be updated.
-    pub(crate) async fn announce_update(&self, setting: &str) {
+    pub(crate) async fn announce_update(&self, setting: &str) -> Result<(), Error> {
         let name = &self.document.name;
         self.announce_step(format!("{name} (cluster): updating {setting}"))
-            .await;
+            .await
     }
 }

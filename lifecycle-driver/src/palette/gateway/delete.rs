@@ -20,7 +20,7 @@ use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, is_deletion_started};
 use crate::palette::store::profiles::in_scope_of;
 use crate::problem::{none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::{Reporter, Wait, poll_until};
+use crate::reconcile::{Reporter, Supervisor, Wait, poll_until};
 use crate::status::count;
 use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind, SavedPlan};
 
@@ -30,11 +30,11 @@ const RESET_EFFECT_MS: Millis = 15 * 60_000;
 pub(crate) fn start_gateway_deletion(context: &Context, name: &str) -> Operation<DeletedCluster> {
     let context = context.for_tenant();
     let name = name.to_owned();
-    Operation::start(
-        "delete_gateway",
-        context.clock.clone(),
-        |report| async move { run_gateway_deletion(&context, &name, &report).await },
-    )
+    let supervisor =
+        Supervisor::new("delete_gateway", &name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
+        run_gateway_deletion(&context, &name, &report).await
+    })
 }
 
 pub(crate) async fn preview_gateway_deletion(

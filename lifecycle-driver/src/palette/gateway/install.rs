@@ -37,7 +37,7 @@ use crate::palette::store::packs::published_packs;
 use crate::palette::store::schedules::to_os_patch_policy;
 use crate::plan::text::append_lines;
 use crate::problem::{ignore_error_kinds, problems_to_error};
-use crate::reconcile::{Awaited, Reporter, Wait, poll_until};
+use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, poll_until};
 use crate::{Change, Created, Operation, Problem, Resource};
 
 /// The result of installing or updating a gateway.
@@ -82,7 +82,9 @@ pub(crate) fn start_gateway_install(
         .ignoring_validation(options.despite_blockers);
     let gateway = gateway.clone();
     let positions = positions.clone();
-    Operation::start(action, context.clock.clone(), |report| async move {
+    let supervisor =
+        Supervisor::new(action, &gateway.name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
         let context = gateway_context_or_error(&context, &gateway)?.for_tenant();
         run_gateway_install(&context, &gateway, &positions, &manifest, &options, &report).await
     })
@@ -308,7 +310,8 @@ async fn run_gateway_install(
             permit,
             report,
         )
-        .await?;
+        .await
+        .map(|(status, _)| status)?;
     }
 
     cluster.control_plane.size = document.size;

@@ -14,7 +14,7 @@ use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::watch::{ClusterWatch, is_ready_and_staying};
 use crate::palette::plan::goal::UpdateGoal;
 use crate::plan::approval::describe_replacement;
-use crate::reconcile::{Reporter, Wait, poll_until, without_timeout};
+use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
 use crate::{AppliedCluster, Operation, Problem, Status};
 
 pub(crate) fn start_gateway_upgrade(
@@ -24,15 +24,13 @@ pub(crate) fn start_gateway_upgrade(
 ) -> Operation<AppliedCluster> {
     let context = context.clone();
     let name = name.to_owned();
-    Operation::start(
-        "upgrade_gateway",
-        context.clock.clone(),
-        move |report| async move {
-            report.report_step(format!("{name} (gateway): reading current state"));
-            let upgrade = Box::pin(GatewayUpgrade::observe(&context, &name)).await?;
-            run_upgrade(&upgrade, consent, &report).await
-        },
-    )
+    let supervisor =
+        Supervisor::new("upgrade_gateway", &name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, move |report| async move {
+        report.report_step(format!("{name} (gateway): reading current state"));
+        let upgrade = Box::pin(GatewayUpgrade::observe(&context, &name)).await?;
+        run_upgrade(&upgrade, consent, &report).await
+    })
 }
 
 async fn run_upgrade(

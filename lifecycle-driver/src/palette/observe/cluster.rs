@@ -116,6 +116,12 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     });
 
     Ok(StoredCluster {
+        upgraded_ms: status
+            .upgrades
+            .iter()
+            .filter_map(|upgrade| upgrade.timestamp)
+            .max()
+            .map(jiff::Timestamp::as_millisecond),
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
         account,

@@ -128,6 +128,10 @@ pub(crate) struct ChangeSet {
     pub(crate) problems: Vec<Problem>,
     /// Everything that the steps change, for the saved plan.
     pub(crate) settings: PlannedSettings,
+    /// The differences that another client has caused during the run. No step changes them.
+    pub(crate) left: PlannedSettings,
+    /// The pools that this client has added, resized or deleted.
+    pub(crate) resized_by_others: BTreeSet<String>,
     /// The changed fields, by their path in `settings`.
     pub(crate) fields: BTreeMap<String, FieldDiff>,
     /// The differences that are no changes, because Palette stores these fields in its own way.

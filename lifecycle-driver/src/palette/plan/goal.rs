@@ -29,6 +29,10 @@ pub(crate) struct UpdateGoal {
     pub(crate) since_ms: Millis,
     replaced: BTreeSet<String>,
     pub(crate) removed_pools: Vec<String>,
+    /// The pools whose size another client has set. Only their replacement is awaited.
+    pub(crate) resized_by_others: BTreeSet<String>,
+    /// Whether a pending repave can only be another client's.
+    pub(crate) ignores_pending_repave: bool,
 }
 
 impl UpdateGoal {
@@ -106,12 +110,25 @@ impl UpdateGoal {
         self.possibly_outdated.append(&mut self.outdated);
     }
 
+    pub(crate) const fn awaits_repave(&self, status: &Status) -> bool {
+        status.repave_pending && !self.ignores_pending_repave
+    }
+
+    fn awaited_sizes(&self) -> impl Iterator<Item = (&String, &u32)> {
+        self.sizes.iter().filter(|(pool, _)| {
+            !self.resized_by_others.contains(*pool) || self.replaced.contains(*pool)
+        })
+    }
+
     fn bounds(&self, pool: &str, size: u32) -> (u32, u32) {
+        if self.resized_by_others.contains(pool) {
+            return (0, u32::MAX);
+        }
         self.autoscaled.get(pool).copied().unwrap_or((size, size))
     }
 
     pub(crate) fn awaited(&self, cluster: &str, status: &Status) -> Awaited {
-        let sizes = self.sizes.iter();
+        let sizes = self.awaited_sizes();
         let is_outdated = |node: &&ObservedNode| {
             self.outdated.contains(&node.uid)
                 || self.removed_pools.contains(&node.pool)
@@ -130,7 +147,7 @@ impl UpdateGoal {
     pub(crate) fn track_node_changes(&mut self, status: &Status) {
         let nodes = status.nodes.iter();
         let last_nodes: Vec<_> = nodes.map(|node| (node.uid.clone(), node.ready)).collect();
-        if last_nodes != self.last_nodes || status.repave_pending {
+        if last_nodes != self.last_nodes || self.awaits_repave(status) {
             self.last_nodes = last_nodes;
             self.since_ms = status.at_ms;
         }
@@ -139,7 +156,7 @@ impl UpdateGoal {
     /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
     /// for disk erasure, which can take a day.
     pub(crate) fn is_reached(&self, status: &Status) -> bool {
-        let complete = self.sizes.iter().all(|(pool, size)| {
+        let complete = self.awaited_sizes().all(|(pool, size)| {
             let (min, max) = self.bounds(pool, *size);
             (min..=max).contains(&count(status.pool(pool)))
                 && status
@@ -152,7 +169,7 @@ impl UpdateGoal {
         let settled = (is_quiet && !status.is_adding_nodes())
             || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
         status.is_running_and_healthy()
-            && !status.repave_pending
+            && !self.awaits_repave(status)
             && complete
             && !status.nodes.iter().any(is_in_removed_pool)
             && are_old_machines_released(status)

@@ -3,6 +3,7 @@
 //! Unlike the plan of machine pools, it also reads: only Palette knows whether a request is valid or causes a repave.
 
 pub(crate) mod awaited;
+pub(crate) mod binding;
 pub(crate) mod cloud_account;
 pub(crate) mod create_request;
 pub(crate) mod diff;
@@ -16,6 +17,7 @@ pub(crate) mod proposal;
 pub(crate) mod recheck_schedule;
 pub(crate) mod sections;
 pub(crate) mod stages;
+pub(crate) mod unfinished_upgrade;
 pub(crate) mod update;
 pub(crate) mod usage;
 pub(crate) mod validation;

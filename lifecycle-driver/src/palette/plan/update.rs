@@ -11,6 +11,7 @@ use lifecycle_core::{
 use palette_client::RepaveReason;
 use sdk_transport::{Error, Suggestion, message};
 
+use super::binding::UpdateBinding;
 use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
 use super::effects::Update;
 use super::gateway_pool::single_route_warning;
@@ -77,6 +78,16 @@ pub(crate) async fn build_update_plan(
     source: DocumentRef<'_>,
     uid: &str,
 ) -> Result<UpdatePlan, Error> {
+    build_bound_plan(context, source, uid, None).await
+}
+
+/// Like [`build_update_plan`]. With a binding, the plan leaves what other clients have changed.
+pub(crate) async fn build_bound_plan(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+    binding: Option<&UpdateBinding>,
+) -> Result<UpdatePlan, Error> {
     let stale = Code::StaleInput.as_str();
     let document = source.document;
     let mut attempts = 1;
@@ -85,7 +96,7 @@ pub(crate) async fn build_update_plan(
         // Boxed because the future is too large for a small stack.
         let observed = Box::pin(observe_cluster(context, document, uid)).await?;
         let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
-        let mut diff = diff_cluster(context, observed, document);
+        let mut diff = diff_cluster(context, observed, document, binding);
         if diff.effect.replaces_nodes()
             && let Some(maas) = context.maas.client()
         {
@@ -106,8 +117,8 @@ pub(crate) async fn build_update_plan(
         let stages = split_update_by_order(document, &diff.changes).into_iter();
         let stages =
             stages.map(|stage| delay_growth_of_waiting_pools(stage, document, &diff.stored));
-        let stages =
-            stages.filter_map(|stage| Some(diff_cluster(context, for_stages.clone()?, &stage)));
+        let stages = stages
+            .filter_map(|stage| Some(diff_cluster(context, for_stages.clone()?, &stage, binding)));
         let stages = stages.collect();
         return Ok(UpdatePlan {
             diff,
@@ -386,10 +397,11 @@ fn diff_cluster(
     context: &Context,
     observed: ObservedCluster,
     document: &ClusterDocument,
+    binding: Option<&UpdateBinding>,
 ) -> ClusterDiff {
     let status = observed.status;
     let region = observed.region;
-    let (scaled, mut changes) = compare_settings(&observed.settings, &status, document);
+    let (mut scaled, mut changes) = compare_settings(&observed.settings, &status, document);
     let ObservedSettings {
         stored,
         profiles,
@@ -397,9 +409,12 @@ fn diff_cluster(
         locations,
         ..
     } = observed.settings;
-    let profile = profiles.cluster_profile();
-
-    if status.repave_pending {
+    if let Some(binding) = binding {
+        binding.leave_other_changes(&mut changes, &mut scaled, &stored, &profiles);
+    }
+    let may_repave = binding.is_none_or(UpdateBinding::covers_repave);
+    let profile = profiles.cluster_profile().filter(|_| may_repave);
+    if status.repave_pending && may_repave {
         let desired = scaled.cluster_profile.as_ref();
         let reasons = &observed.repave_reasons;
         adjust_for_pending_repave(&mut changes, &stored.name, reasons, desired, profile);
@@ -552,7 +567,7 @@ pub(crate) async fn fetch_planning_input(
     let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
     if let Some(observed) = observed {
         let observed = observe_cluster(&scoped, document, &observed.uid).await?;
-        return Ok(diff_cluster(&scoped, observed, document).world);
+        return Ok(diff_cluster(&scoped, observed, document, None).world);
     }
     let (maas, palette) = tokio::try_join!(
         fetch_maas_inventory(&scoped, document),

@@ -1,7 +1,7 @@
 //! Creates or edits a profile version and publishes it. Publishing comes last, so an interrupted run leaves a draft.
 
 use palette_client::{ClusterProfileMetadataOptions, UpdateClusterProfile, VariablesOptions};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, deadline};
 
 use super::file::ProfileFile;
 use super::plan::{ProfilePlan, plan_profile};
@@ -15,7 +15,7 @@ use crate::gate::{Consent, Permit};
 use crate::palette::context::Context;
 use crate::palette::store::stored_forms::STORED_FORMS_ANNOTATION;
 use crate::problem::problems_to_error;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::{Reporter, Supervisor};
 
 /// A lost response or a concurrent run makes the operation plan again.
 const MAX_ATTEMPTS: u32 = 3;
@@ -26,49 +26,47 @@ pub(crate) fn start_profile_apply(
 ) -> Operation<AppliedProfile> {
     let context = context.for_operation();
     let file = file.clone();
-    Operation::start(
-        "apply_profile",
-        context.clock.clone(),
-        |report| async move {
-            let mut plan = Box::pin(plan_profile(&context, &file)).await?;
-            let first = plan.preview.clone();
-            first
-                .warnings
-                .iter()
-                .for_each(|warning| report.warn(warning.clone()));
+    let supervisor =
+        Supervisor::new("apply_profile", &file.name, &context.clock).limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
+        let mut plan = Box::pin(plan_profile(&context, &file)).await?;
+        let first = plan.preview.clone();
+        first
+            .warnings
+            .iter()
+            .for_each(|warning| report.warn(warning.clone()));
 
-            let mut attempts = 1;
-            let uid = loop {
-                match publish(&plan, &report).await {
-                    Err(error)
-                        if attempts < MAX_ATTEMPTS
-                            && matches!(
-                                error.kind(),
-                                ErrorKind::OutcomeUnknown | ErrorKind::AlreadyExists
-                            ) =>
-                    {
-                        report.report_poll_failure(&error);
-                    }
-                    published => break published?,
+        let mut attempts = 1;
+        let uid = loop {
+            match publish(&plan, &report).await {
+                Err(error)
+                    if attempts < MAX_ATTEMPTS
+                        && matches!(
+                            error.kind(),
+                            ErrorKind::OutcomeUnknown | ErrorKind::AlreadyExists
+                        ) =>
+                {
+                    report.report_poll_failure(&error);
                 }
-                context.clock.sleep(context.watch.poll_interval()).await;
-                plan = Box::pin(plan_profile(&context, &file)).await?;
-                attempts += 1;
-            };
-
-            if first.has_work() {
-                // Without the record, the next run only publishes the version again.
-                Box::pin(record_stored_form(&context, &file)).await.ok();
+                published => break published?,
             }
-            Ok(AppliedProfile {
-                name: first.name,
-                version: first.version,
-                uid,
-                is_new: first.is_new,
-                changes: first.changes,
-            })
-        },
-    )
+            deadline::shorten(context.clock.sleep(context.watch.poll_interval())).await;
+            plan = Box::pin(plan_profile(&context, &file)).await?;
+            attempts += 1;
+        };
+
+        if first.has_work() {
+            // Without the record, the next run only publishes the version again.
+            Box::pin(record_stored_form(&context, &file)).await.ok();
+        }
+        Ok(AppliedProfile {
+            name: first.name,
+            version: first.version,
+            uid,
+            is_new: first.is_new,
+            changes: first.changes,
+        })
+    })
 }
 
 async fn publish(plan: &ProfilePlan, report: &Reporter) -> Result<String, Error> {

@@ -9,6 +9,7 @@ use super::stored::{ProfileVersions, StoredProfile};
 use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::context::Context;
 use crate::problem::none_if_not_found;
+use crate::reconcile::Supervisor;
 use crate::{AffectedResource, DeletionPreview, Operation, ResourceKind, SavedPlan};
 
 async fn plan_deletion(
@@ -58,24 +59,22 @@ pub(crate) fn start_profile_deletion(
     selector: ProfileSelector,
 ) -> Operation<DeletedProfile> {
     let context = context.clone();
-    Operation::start(
-        "delete_profile",
-        context.clock.clone(),
-        |report| async move {
-            let (context, StoredProfile { profile, .. }, proposal) =
-                plan_deletion(&context, selector).await?;
-            proposal.admit(&context.limits, Consent::NONE)?;
+    let supervisor = Supervisor::new("delete_profile", &selector.name, &context.clock)
+        .limited_by(&context.watch);
+    Operation::start(supervisor, |report| async move {
+        let (context, StoredProfile { profile, .. }, proposal) =
+            plan_deletion(&context, selector).await?;
+        proposal.admit(&context.limits, Consent::NONE)?;
 
-            let name = profile.metadata.name;
-            let version = profile.spec.version;
-            let uid = profile.metadata.uid;
-            report
-                .announce_step(format!(
-                    "{name} (cluster profile): deleting version {version}"
-                ))
-                .await;
-            none_if_not_found(context.palette.cluster_profile(&uid).delete().await)?;
-            Ok(DeletedProfile { name, version, uid })
-        },
-    )
+        let name = profile.metadata.name;
+        let version = profile.spec.version;
+        let uid = profile.metadata.uid;
+        report
+            .announce_step(format!(
+                "{name} (cluster profile): deleting version {version}"
+            ))
+            .await;
+        none_if_not_found(context.palette.cluster_profile(&uid).delete().await)?;
+        Ok(DeletedProfile { name, version, uid })
+    })
 }

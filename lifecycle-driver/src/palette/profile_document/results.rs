@@ -61,10 +61,10 @@ pub enum ProfileAction {
 }
 
 impl ProfilePreview {
-    /// Returns whether `apply` has anything to do.
+    /// Returns whether `apply` has anything to do, or is blocked.
     #[must_use]
     pub fn has_changes(&self) -> bool {
-        self.has_work()
+        self.has_work() || !self.blockers.is_empty()
     }
 
     /// Returns whether `apply` has anything to do.

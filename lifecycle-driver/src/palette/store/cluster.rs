@@ -82,6 +82,8 @@ pub(crate) struct StoredCluster {
     pub(crate) template_uid: Option<String>,
     pub(crate) created_ms: Option<i64>,
     pub(crate) modified_ms: Option<i64>,
+    /// When the last upgrade began.
+    pub(crate) upgraded_ms: Option<i64>,
     pub(crate) pools: Vec<NodePool>,
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,

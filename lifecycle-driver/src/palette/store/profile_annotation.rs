@@ -9,7 +9,7 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 
 use crate::Problem;
-use crate::reconcile::operation::Reporter;
+use crate::reconcile::Reporter;
 
 pub(crate) const PROFILES_ANNOTATION: &str = "palette-maas/profiles";
 /// If Palette drops the annotation, labels with this prefix hold the versions of the secrets. Otherwise every `apply`

@@ -77,6 +77,7 @@ pub(crate) async fn run_apply(
     state
         .lease
         .set_start_time(report.to_server_time_ms(started));
+    state.lease.set_opening_documents(&snapshot);
     state.progress.set_initial_machines(&snapshot);
     state.candidates.follow_plan(name, &preview.plan);
     state.drift = SavedPlanDrift::new(admission.unplanned);

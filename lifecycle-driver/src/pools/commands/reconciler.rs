@@ -4,10 +4,10 @@
 
 use lifecycle_core::ms_of;
 use lifecycle_core::repair::BOOT_GRACE_MS;
-use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, deadline, message};
 
 use super::recovery::recover;
-use super::repair::reconciler::end_own_steps;
+use super::repair::reconciler::{end_own_steps, end_steps_after_deadline};
 use crate::WatchOptions;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{OTHER_CLUSTER, STUCK};
@@ -113,6 +113,19 @@ impl<'a> PoolsReconciler<'a> {
             if let Err(error) = Box::pin(cleanup).await {
                 report.report_poll_failure(&error);
             }
+        }
+
+        if deadline::has_passed()
+            && let Err(error) = outcome
+        {
+            return Err(end_steps_after_deadline(
+                error,
+                ctx,
+                desired,
+                &mut self.state.repairs,
+                report,
+            )
+            .await);
         }
 
         // After any other error, the time is up or MAAS cannot be used.

@@ -4,7 +4,8 @@
 //! None of that needs a verdict, and its [`RecoveryPermit`](crate::gate::RecoveryPermit) allows nothing else.
 
 use futures_util::future::BoxFuture;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::deadline::{self, CLEANUP_GRACE};
+use sdk_transport::{Error, ErrorKind, sent_writes};
 
 use super::outage::give_up_after_restoring;
 use crate::pools::context::desired_state::DesiredState;
@@ -126,4 +127,13 @@ pub(crate) async fn observe_for_recovery(
         }
         outcome => outcome.map(|()| snapshot),
     }
+}
+/// Returns the context in which to end the steps that a deadline has interrupted, if there can be any.
+pub(crate) fn context_after_deadline(ctx: &Context) -> Option<Context> {
+    (deadline::has_passed() && sent_writes::has_written()).then(|| {
+        let mut ctx = ctx.clone();
+        let timeout = ctx.watch.chosen_timeout().unwrap_or_default();
+        ctx.watch = ctx.watch.timeout(timeout + CLEANUP_GRACE);
+        ctx
+    })
 }

@@ -2,6 +2,7 @@
 
 use std::convert::Infallible;
 use std::sync::Arc;
+use std::time::Duration;
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::ClusterSpec;
@@ -29,6 +30,7 @@ use crate::pools::context::hooks::{HookReplies, HookRequest, Hooks, hook_setters
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::machine_names::{find_machine, to_hostnames};
 use crate::pools::observe::members::read_snapshot;
+use crate::reconcile::Supervisor;
 use crate::{Operation, SavedPlan, WatchOptions};
 
 /// The target of a rolling restart or rolling MAAS hardware tests: the machines in machine pools, or the workers of a
@@ -57,6 +59,7 @@ enum Access {
 /// Every operation fails, so the hooks are never called.
 #[derive(Clone, Debug)]
 struct Unconnected {
+    cluster: String,
     maas: MaasAccess,
     clock: Clock,
     hooks: Hooks,
@@ -77,12 +80,22 @@ enum TargetKind {
 }
 
 impl Targets {
+    fn name(&self) -> &str {
+        match &self.kind {
+            TargetKind::Pools(file) => &file.document.name,
+            TargetKind::Cluster(name, _) | TargetKind::PoolsByName(name) => name,
+        }
+    }
+
     /// Saved plans and annotations identify the named machines by their sorted hostnames.
     async fn resolve_machines(&self, options: &ServiceOptions) -> Result<ServiceOptions, Error> {
         let mut hostnames = to_hostnames(&self.ctx, &options.machines).await?;
         hostnames.sort();
         hostnames.dedup();
-        Ok(options.clone().machines(hostnames))
+        Ok(ServiceOptions {
+            machines: hostnames,
+            ..options.clone()
+        })
     }
 
     async fn desired_state(&self, purpose: Purpose) -> Result<DesiredState, Error> {
@@ -135,8 +148,9 @@ impl ServiceTargets {
         }
     }
 
-    pub(crate) fn without_maas(maas: &MaasAccess, clock: &Clock) -> Self {
+    pub(crate) fn without_maas(cluster: &str, maas: &MaasAccess, clock: &Clock) -> Self {
         let unconnected = Unconnected {
+            cluster: cluster.to_owned(),
             maas: maas.clone(),
             clock: clock.clone(),
             hooks: Hooks::default(),
@@ -196,10 +210,19 @@ impl ServiceTargets {
         }
     }
 
-    fn clock(&self) -> Clock {
+    fn supervisor(
+        &self,
+        action: &'static str,
+        timeout: impl FnOnce(&Context) -> Option<Duration>,
+    ) -> Supervisor {
         match &self.access {
-            Access::Connected(targets) => targets.ctx.clock.clone(),
-            Access::WithoutMaas(unconnected) => unconnected.clock.clone(),
+            Access::Connected(targets) => {
+                Supervisor::new(action, targets.name(), &targets.ctx.clock)
+                    .with_timeout(timeout(&targets.ctx))
+            }
+            Access::WithoutMaas(unconnected) => {
+                Supervisor::new(action, &unconnected.cluster, &unconnected.clock)
+            }
         }
     }
 
@@ -256,7 +279,8 @@ impl ServiceTargets {
     pub fn service(&self, options: &ServiceOptions) -> Operation<ServicedPools> {
         let targets = self.for_command();
         let options = options.clone();
-        Operation::start("service", self.clock(), |report| async move {
+        let supervisor = self.supervisor("service", |ctx| ctx.watch.chosen_timeout());
+        Operation::start(supervisor, |report| async move {
             let targets = targets?;
             let desired = targets.desired_state(Purpose::Service).await?;
             let options = targets.resolve_machines(&options).await?;
@@ -287,7 +311,8 @@ impl ServiceTargets {
 
     /// Runs [`Self::preview_repair`] as an operation, so that the bindings can answer its hook calls.
     pub(crate) fn start_repair_preview(self, options: RepairOptions) -> Operation<RepairPreview> {
-        Operation::start("preview_repair", self.clock(), |_| async move {
+        let supervisor = self.supervisor("preview_repair", |ctx| ctx.limits.call_timeout);
+        Operation::start(supervisor, |_| async move {
             self.preview_repair(&options).await
         })
     }
@@ -305,7 +330,14 @@ impl ServiceTargets {
     pub fn repair(&self, options: &RepairOptions) -> Operation<RepairedMachines> {
         let targets = self.for_command();
         let options = options.clone();
-        Operation::start("repair", self.clock(), |report| async move {
+        let supervisor = self.supervisor("repair", |ctx| {
+            if options.watch {
+                ctx.limits.call_timeout
+            } else {
+                ctx.watch.chosen_timeout()
+            }
+        });
+        Operation::start(supervisor, |report| async move {
             let targets = targets?;
             let desired = targets.desired_state(options.to_purpose()).await?;
             let file = match &targets.kind {
@@ -342,6 +374,9 @@ pub fn restore_after_failed_plan(
         return Err(error);
     }
 
+    let supervisor = targets
+        .supervisor("restore", |ctx| ctx.watch.chosen_timeout())
+        .without_failure_log();
     let Ok(targets) = targets.for_command() else {
         return Err(error);
     };
@@ -350,28 +385,24 @@ pub fn restore_after_failed_plan(
         InterruptedWork::Service(_) => Purpose::Service,
     };
 
-    Ok(Operation::start(
-        "restore",
-        targets.ctx.clock.clone(),
-        |report| async move {
-            let Ok(desired) = targets.desired_state(purpose).await else {
-                return Err(error);
-            };
-            let ctx = &targets.ctx;
-            Err(match work {
-                InterruptedWork::Repair(_) => {
-                    give_up_after_recovery(error, ctx, &desired, &[], &report).await
-                }
-                InterruptedWork::Service(options) => {
-                    let options = targets.resolve_machines(&options).await.unwrap_or(options);
-                    Box::pin(give_up_after_resuming(
-                        error, ctx, &desired, &options, &report,
-                    ))
-                    .await
-                }
-            })
-        },
-    ))
+    Ok(Operation::start(supervisor, |report| async move {
+        let Ok(desired) = targets.desired_state(purpose).await else {
+            return Err(error);
+        };
+        let ctx = &targets.ctx;
+        Err(match work {
+            InterruptedWork::Repair(_) => {
+                give_up_after_recovery(error, ctx, &desired, &[], &report).await
+            }
+            InterruptedWork::Service(options) => {
+                let options = targets.resolve_machines(&options).await.unwrap_or(options);
+                Box::pin(give_up_after_resuming(
+                    error, ctx, &desired, &options, &report,
+                ))
+                .await
+            }
+        })
+    }))
 }
 
 pub(crate) async fn find_pools_or_cluster_of_machine(

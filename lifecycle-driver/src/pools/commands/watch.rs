@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use lifecycle_core::spec::MachinePool;
 use maas_client::user_data_problems;
-use sdk_transport::{Clock, Error, ErrorKind};
+use sdk_transport::{Clock, Error, ErrorKind, deadline};
 
 use super::outage::restore_service_after;
 use super::preflight::{
@@ -55,6 +55,13 @@ pub enum PoolsSource {
 }
 
 impl PoolsSource {
+    pub(crate) fn label(&self) -> String {
+        match self {
+            Self::Document(file) => file.document.name.clone(),
+            Self::File(path) => path.display().to_string(),
+        }
+    }
+
     fn load(&self) -> Result<LoadedDocument, Error> {
         let file = match self {
             Self::Document(file) => (**file).clone(),
@@ -319,7 +326,7 @@ impl ContinuousReconciler<'_> {
                 "planning again after a conflict: {}",
                 error.message()
             ));
-        } else {
+        } else if !deadline::has_caused(error) {
             self.warn_once(error, "retrying automatically", report);
             self.has_reported_failure = true;
         }

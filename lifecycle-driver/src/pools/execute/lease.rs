@@ -118,6 +118,8 @@ pub(crate) struct Lease {
     /// When each allocated machine without annotations was first observed, by system ID.
     just_allocated: BTreeMap<String, Millis>,
     are_pools_deleted_by_other: bool,
+    /// The fingerprints that the members had when the run was planned. A watch has no such plan.
+    opening_documents: Option<BTreeSet<String>>,
 }
 
 impl Lease {
@@ -143,6 +145,34 @@ impl Lease {
     /// Sets the start time by which concurrent controllers are ordered.
     pub(crate) fn set_start_time(&mut self, since_ms: Millis) {
         self.controller = Some(ActiveController::register(since_ms));
+    }
+
+    pub(crate) fn set_opening_documents(&mut self, snapshot: &Snapshot) {
+        let members = snapshot.member_machines();
+        self.opening_documents = Some(
+            members
+                .filter_map(|machine| machine.fingerprint.clone())
+                .collect(),
+        );
+    }
+
+    /// Whether a controller with the same start time has applied its document between this run's plan and its first step.
+    fn is_overtaken_by(
+        &self,
+        write: &ForeignWrite,
+        own: &ControllerId,
+        snapshot: &Snapshot,
+    ) -> bool {
+        let documents = self
+            .opening_documents
+            .as_ref()
+            .zip(write.fingerprint.as_ref());
+        write.controller.since_ms == own.since_ms
+            && self.fingerprint != DELETION_FINGERPRINT
+            && documents.is_some_and(|(opening, other)| !opening.contains(other))
+            && snapshot
+                .member_machines()
+                .all(|machine| machine.controller != Some(own.to_string()))
     }
 
     pub(crate) fn controller_id(&mut self, report: &Reporter) -> &ControllerId {
@@ -195,7 +225,11 @@ impl Lease {
         let writes = members
             .filter_map(|(machine, owner)| ForeignWrite::from_annotations(machine, owner, desired));
         for write in writes.chain(releases) {
-            if write.controller == own || write.at_ms <= own.since_ms {
+            if write.controller == own {
+                continue;
+            }
+            let is_overtaken = self.is_overtaken_by(&write, &own, snapshot);
+            if write.at_ms <= own.since_ms && !is_overtaken {
                 continue;
             }
 
@@ -211,7 +245,7 @@ impl Lease {
             let is_later = (write.controller.since_ms, deletes, instance)
                 > (own.since_ms, own_deletes, &own.instance);
 
-            if differs && is_later {
+            if differs && (is_later || is_overtaken) {
                 self.are_pools_deleted_by_other = deletes;
                 let (activity, hint) = if deletes {
                     (

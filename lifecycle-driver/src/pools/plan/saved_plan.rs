@@ -10,6 +10,7 @@ use crate::gate::{Cause, Effect, Progress, Proposal, Target};
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{AffectedResource, plan_changed_error};
 use crate::plan::settings::PREFERRED_MACHINES;
+use crate::plan::text::outcome_so_far;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
@@ -295,7 +296,7 @@ impl SavedPlanDrift {
         let consequence = if self.has_acted {
             "changes in progress were completed"
         } else {
-            "nothing was changed"
+            outcome_so_far()
         };
         (!excess.is_empty()).then(|| plan_changed_error(name, &excess, consequence))
     }

@@ -9,7 +9,8 @@ use sdk_transport::Error;
 
 use super::RunObserver;
 use super::erasure::after_erasure;
-use super::runner::{DocumentResult, Work, run_documents};
+use super::runner::{DocumentResult, Work, limit_planning, run_documents};
+use crate::any::run_request::RunRequest;
 use crate::any::{AnyOutcome, AnyPreview};
 use crate::inventory::forecast::Forecast;
 use crate::set::documents::{label_documents, uses_profile};
@@ -106,7 +107,10 @@ impl ApplyRun {
     }
 
     fn plan(&self) -> BoxFuture<'_, PlannedSet> {
-        Box::pin(plan_members(&self.members))
+        Box::pin(limit_planning(
+            self.members.first().map(|member| &member.driver),
+            plan_members(&self.members),
+        ))
     }
 
     fn judge_and_run(
@@ -114,11 +118,13 @@ impl ApplyRun {
         planned: Option<PlannedSet>,
         observer: &mut dyn RunObserver,
     ) -> BoxFuture<'_, Vec<DocumentResult>> {
+        let request = RunRequest {
+            ignores_blockers: self.options.despite_blockers,
+            fails_fast: self.schedule.fail_fast,
+            ..RunRequest::default()
+        };
         for member in &mut self.members {
-            member.driver = member
-                .driver
-                .clone()
-                .ignore_validation(self.options.despite_blockers);
+            member.driver = request.clone().bind(member.driver.clone());
         }
 
         Box::pin(async move {
@@ -137,9 +143,7 @@ impl ApplyRun {
                 .collect();
             let schedule = Schedule::new(footprints.clone(), self.schedule);
             for (index, admitted) in members.iter_mut().enumerate() {
-                let limits = admitted.member.driver.limits_mut();
-                limits.fails_fast = self.schedule.fail_fast;
-                limits.is_canary = schedule.is_canary(index);
+                admitted.member.driver.limits_mut().is_canary = schedule.is_canary(index);
             }
 
             let surveyor = Surveyor::new(&self.members, &footprints);
@@ -173,7 +177,8 @@ impl ApplyRun {
             Some(planned) => planned,
             None => self.plan().await,
         };
-        planned.judge(&self.options).await
+        let driver = self.members.first().map(|member| &member.driver);
+        limit_planning(driver, planned.judge(&self.options)).await
     }
 
     /// Ends the interrupted steps of the machine pools in a set that was refused.
@@ -243,7 +248,7 @@ impl Work for Applying<'_> {
         let SetMember { document, driver } = &admitted.member;
         self.check_profiles_applied(&admitted.member, results)?;
 
-        let operation = driver.apply(document, &self.run.options, &self.run.manifest)?;
+        let operation = driver.start_document(document, &self.run.options, &self.run.manifest)?;
         Ok(after_erasure(admitted, operation))
     }
 

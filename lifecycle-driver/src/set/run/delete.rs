@@ -5,7 +5,7 @@ use futures_util::future::BoxFuture;
 use sdk_transport::Error;
 
 use super::RunObserver;
-use super::runner::{DocumentResult, Work, run_documents};
+use super::runner::{DocumentResult, Work, limit_planning, run_documents};
 use crate::any::{AnyOutcome, DocumentKind};
 use crate::gate::Effect;
 use crate::set::deletion::{
@@ -120,7 +120,10 @@ impl DeletionRun {
     }
 
     fn plan(&self) -> BoxFuture<'_, PlannedDeletions> {
-        Box::pin(plan_deletions(&self.targets))
+        Box::pin(limit_planning(
+            self.targets.first().map(|target| &target.driver),
+            plan_deletions(&self.targets),
+        ))
     }
 
     fn keep_selected(&mut self, planned: &mut PlannedDeletions, selection: &[bool]) {
@@ -164,7 +167,11 @@ impl DeletionRun {
                 DeletionApproval::Confirmed | DeletionApproval::Automatic => {}
             }
 
-            let footprints = self.footprints(&planned).await;
+            let footprints = limit_planning(
+                self.targets.first().map(|target| &target.driver),
+                self.footprints(&planned),
+            )
+            .await;
             if has_verdict
                 && let Err(refusals) = refuse_blocked_deletions(&self.targets, planned.previews)
             {

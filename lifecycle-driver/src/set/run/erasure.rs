@@ -13,7 +13,7 @@ use crate::any::AnyOutcome;
 use crate::deletion::awaited_release;
 use crate::inventory::forecast::is_released_by;
 use crate::inventory::to_engine_machine;
-use crate::reconcile::{Reporter, Wait, is_transient, poll_until};
+use crate::reconcile::{Reporter, Supervisor, Wait, is_transient, poll_until};
 use crate::set::planned_set::AdmittedMember;
 use crate::set::planner::SetMember;
 use crate::set::shortages::Scarcity;
@@ -39,8 +39,10 @@ pub(super) fn after_erasure(
         planned: admitted.scarcity,
         awaited: Mutex::default(),
     };
-    let clock = wait.member.driver.clock().clone();
-    Operation::start("apply", clock, |report| async move {
+    let SetMember { document, driver } = &wait.member;
+    let supervisor = Supervisor::new("apply", document.name(), driver.clock())
+        .limited_by(driver.watch_options());
+    Operation::start(supervisor, |report| async move {
         wait.run(&report).await?;
         report.run_nested(operation).await
     })

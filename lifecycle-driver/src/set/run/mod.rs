@@ -6,6 +6,7 @@ mod apply;
 mod delete;
 mod erasure;
 mod runner;
+mod single;
 mod state;
 
 use async_trait::async_trait;

@@ -8,19 +8,19 @@ use futures_util::future::BoxFuture;
 use futures_util::stream::FuturesUnordered;
 use futures_util::{FutureExt, StreamExt};
 use jiff::Timestamp;
+use sdk_transport::deadline::Deadline;
 use sdk_transport::{Clock, Error, ErrorKind};
 
 use super::RunObserver;
 use super::state::{Phase, RunState};
-use crate::WatchOptions;
-use crate::any::AnyOutcome;
+use crate::any::{AnyDriver, AnyOutcome};
 use crate::problem::problems_from_error;
 use crate::reconcile::outage::may_repeat_first_reads;
 use crate::set::schedule::{Capacity, Footprint, Reason, Round, Schedule, ScheduleOptions};
 use crate::set::shortages::is_shortage;
 use crate::set::survey::Surveyor;
 use crate::set::verdict::{has_succeeded, stopped_error};
-use crate::{Created, Event, EventKind, Operation};
+use crate::{Created, Event, EventKind, Operation, WatchOptions};
 
 /// How often the free machines are read while a document waits for them.
 const SURVEY_INTERVAL: Duration = Duration::from_secs(60);
@@ -323,7 +323,7 @@ impl Documents<'_> {
         self.state.set(
             index,
             if has_succeeded {
-                Phase::Finished
+                Phase::Finished(created)
             } else {
                 Phase::Failed(created)
             },
@@ -408,4 +408,18 @@ async fn survey_after(
         clock.sleep(delay).await;
     }
     surveyor.survey(&running).await
+}
+/// Gives the reads before the first document as much time as a document has.
+pub(super) async fn limit_planning<F: Future>(driver: Option<&AnyDriver>, reads: F) -> F::Output {
+    let deadline = driver.and_then(|driver| {
+        Some(Deadline::after(
+            driver.watch_options().chosen_timeout()?,
+            driver.clock(),
+        ))
+    });
+    let reads = Box::pin(reads);
+    match deadline {
+        Some(deadline) => deadline.scope(reads).await,
+        None => reads.await,
+    }
 }

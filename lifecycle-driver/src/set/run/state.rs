@@ -10,7 +10,7 @@ use crate::{Created, Event, EventKind, Remainder};
 pub(super) enum Phase {
     NotStarted,
     Running(Box<dyn Fn() -> Remainder + Send>),
-    Finished,
+    Finished(Created),
     /// With the resources that it has left.
     Failed(Created),
 }
@@ -18,9 +18,20 @@ pub(super) enum Phase {
 impl Phase {
     const TITLES: [&str; 4] = ["finished", "failed", "running", "not started"];
 
+    fn remainder(&self) -> Remainder {
+        match self {
+            Self::NotStarted => Remainder::default(),
+            Self::Running(remainder) => remainder(),
+            Self::Finished(created) | Self::Failed(created) => Remainder {
+                created: created.clone(),
+                goes_on: None,
+            },
+        }
+    }
+
     const fn title(&self) -> &'static str {
         Self::TITLES[match self {
-            Self::Finished => 0,
+            Self::Finished(_) => 0,
             Self::Failed(_) => 1,
             Self::Running(_) => 2,
             Self::NotStarted => 3,
@@ -93,15 +104,14 @@ impl RunState {
     #[must_use]
     pub fn remainders(&self) -> Vec<Remainder> {
         let phases = self.lock();
-        let remainders = phases.iter().filter_map(|phase| match phase {
-            Phase::Running(remainder) => Some(remainder()),
-            Phase::Failed(created) => Some(Remainder {
-                created: created.clone(),
-                goes_on: None,
-            }),
-            Phase::NotStarted | Phase::Finished => None,
-        });
-        remainders.collect()
+        let unfinished = phases
+            .iter()
+            .filter(|phase| matches!(phase, Phase::Running(_) | Phase::Failed(_)));
+        unfinished.map(Phase::remainder).collect()
+    }
+
+    pub(super) fn remainder_of(&self, index: usize) -> Remainder {
+        self.lock()[index].remainder()
     }
 
     /// Returns the remainder of the whole run.
@@ -115,7 +125,7 @@ impl RunState {
             parts.extend(remainder.goes_on);
         }
 
-        let has_ended = |phase: &Phase| matches!(phase, Phase::Finished | Phase::Failed(_));
+        let has_ended = |phase: &Phase| matches!(phase, Phase::Finished(_) | Phase::Failed(_));
         let has_begun = !parts.is_empty() || self.lock().iter().any(has_ended);
         if parts.is_empty() {
             parts.push("repeat the call to resume".to_owned());

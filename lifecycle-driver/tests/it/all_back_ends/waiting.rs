@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use lifecycle_driver::{ApplyOptions, ProfileFile, WatchOptions};
-use sdk_transport::ErrorKind;
+
 use serde_json::json;
 use testbed::palette::Trouble;
 
@@ -85,8 +85,12 @@ async fn change_by_another_client_ends_a_wait_within_five_minutes() {
         let uid = lab.testbed.palette().clusters().pop().unwrap().uid;
         let cluster = palette_client(&lab.testbed).cluster(uid);
         cluster.set_tags(&["team:other".to_owned()]).await.unwrap();
-        let failure =
-            async { assert_eq!(creation.await.unwrap_err().kind(), ErrorKind::StateConflict) };
+        let failure = async {
+            assert_eq!(
+                creation.await.unwrap_err().code(),
+                lifecycle_driver::PLAN_CHANGED
+            );
+        };
         let load = measure(&lab.testbed, failure).await;
 
         // The change could have been made at the start of the sleep that has just ended.

@@ -1,9 +1,9 @@
 //! Changes that another client makes while `apply` runs.
 
 use lifecycle_driver::{ApplyOptions, PLAN_CHANGED};
-use sdk_transport::ErrorKind;
 
 use crate::support::fake_management_cluster::{FakeManagementCluster, Objects};
+use crate::support::profiles_fixture::assert_contains;
 use crate::support::sample_documents::edge_cluster;
 
 #[tokio::test(start_paused = true)]
@@ -26,9 +26,10 @@ async fn creation_keeps_a_pool_that_another_client_adds() {
     }
     objects().all.extend(added.clone());
 
-    let error = creation.await.unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::StateConflict, "{error}");
-    assert!(error.to_string().contains("extra"), "{error}");
+    assert_contains(
+        creation.await.unwrap().to_string(),
+        &["W_CONCURRENT_CHANGE", "extra"],
+    );
     assert!(added.keys().all(|key| objects().all.contains_key(key)));
 }
 
@@ -97,7 +98,9 @@ async fn update_keeps_a_pool_that_another_client_adds() {
         .await
         .unwrap();
 
-    let error = update.await.unwrap_err();
-    assert_eq!(error.code(), PLAN_CHANGED, "{error}");
+    assert_contains(
+        update.await.unwrap().to_string(),
+        &["W_CONCURRENT_CHANGE", "extra"],
+    );
     assert!(first_machine_of(&objects(), "extra").is_some());
 }

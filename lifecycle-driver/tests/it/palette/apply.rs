@@ -4,14 +4,13 @@ use std::collections::BTreeSet;
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_driver::document::{read_cluster, write};
-use lifecycle_driver::{
-    APPROVAL_NEEDED, ApplyOptions, ClusterFile, EventKind, Operation, UpdateOptions,
-};
+use lifecycle_driver::{ApplyOptions, ClusterFile, EventKind, Operation, UpdateOptions};
 use palette_client::NodePoolOptions;
 use sdk_transport::ErrorKind;
 
 use crate::support::event_collection::run_with_events;
 use crate::support::palette_fixture::{PaletteFixture, create_cluster, start_palette};
+use crate::support::profiles_fixture::assert_contains;
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, example_cluster};
 use crate::support::virtual_network::palette_builder;
@@ -262,7 +261,7 @@ async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn concurrent_resize_fails_apply_with_a_state_conflict() {
+async fn concurrent_resize_of_the_same_pool_fails_apply() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &document).await;
@@ -279,7 +278,7 @@ async fn concurrent_resize_fails_apply_with_a_state_conflict() {
         }
     }
     let error = apply.finish().await.unwrap_err();
-    assert_eq!(error.kind(), ErrorKind::StateConflict, "{error}");
+    assert_eq!(error.code(), lifecycle_driver::PLAN_CHANGED, "{error}");
     assert!(
         error.to_string().contains("pool workers: size 1 → 3"),
         "{error}"
@@ -289,7 +288,7 @@ async fn concurrent_resize_fails_apply_with_a_state_conflict() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn reverting_another_clients_change_requires_approval_if_it_replaces_nodes() {
+async fn another_clients_change_that_replaces_nodes_is_left() {
     let fixture = start_palette().await;
     let (document, _) = example_cluster();
     create_cluster(&fixture, &document).await;
@@ -313,8 +312,10 @@ async fn reverting_another_clients_change_requires_approval_if_it_replaces_nodes
             sent = write_summaries(&fixture.testbed).len();
         }
     }
-    let error = apply.finish().await.unwrap_err();
-    assert_eq!(error.code(), APPROVAL_NEEDED, "{error}");
+    assert_contains(
+        apply.await.unwrap().to_string(),
+        &["W_CONCURRENT_CHANGE", "ntp_servers"],
+    );
     assert_eq!(
         write_summaries(&fixture.testbed).len(),
         sent,

@@ -3,6 +3,7 @@
 mod addon_profiles;
 mod apply;
 mod cloud_accounts;
+mod concurrent_changes;
 mod delete;
 mod deletion_states;
 mod doctor;

@@ -4,6 +4,7 @@ mod admin_commands;
 mod adoption;
 mod continuous_reconcile;
 mod controller_conflicts;
+mod deadlines;
 mod disruption;
 mod failure_reports;
 mod hooks;

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::fixture::{Site, approved, cluster, cluster_on_latest_profile, pools, profile, to_set};
 use crate::support::event_collection::pause_at_event;
+use crate::support::profiles_fixture::assert_contains;
 
 /// Starts a run, and suspends it while a new cluster that precedes `document` is being created.
 async fn start_behind_another_document(site: &Site, document: &Value) -> Operation<SetOutcome> {
@@ -147,12 +148,12 @@ async fn run_keeps_the_newer_version_that_a_later_run_has_installed() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn running_document_corrects_a_setting_but_removes_no_added_node() {
+async fn running_document_leaves_the_changes_of_a_newer_one() {
     let update = |document| with_field(document, "ntp_servers", json!(["ntp.lab.test"]));
-    for (newer, is_corrected) in [
-        (with_field(cluster(1), "description", "newer".into()), true),
-        (with_second_pool(cluster(1), "workers"), false),
-        (cluster(2), false),
+    for newer in [
+        with_field(cluster(1), "description", "newer".into()),
+        with_second_pool(cluster(1), "workers"),
+        cluster(2),
     ] {
         let site = Site::start(6).await;
         site.apply(&[cluster(1)]).await;
@@ -162,12 +163,7 @@ async fn running_document_corrects_a_setting_but_removes_no_added_node() {
         pause_at_event(&mut run, "waiting for the update").await;
         site.apply(&[update(newer.clone())]).await;
 
-        if is_corrected {
-            run.await.unwrap();
-            assert_up_to_date(&site, &update(cluster(1))).await;
-        } else {
-            assert_eq!(run.await.unwrap_err().code(), PLAN_CHANGED);
-            assert_up_to_date(&site, &update(newer)).await;
-        }
+        assert_contains(run.await.unwrap().to_string(), &["W_CONCURRENT_CHANGE"]);
+        assert_up_to_date(&site, &update(newer)).await;
     }
 }

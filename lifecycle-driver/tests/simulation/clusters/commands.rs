@@ -20,7 +20,7 @@ use super::steps::{Access, Apply, Command};
 use crate::history::{flow_style, name_of};
 use crate::network::{Connection, maas_client, palette_client};
 use crate::other_region::OtherRegion;
-use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result};
+use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish_in_time, log_result};
 
 const CLUSTER: &str = Subject::Cluster.name();
 const GATEWAY: &str = Subject::Gateway.name();
@@ -137,7 +137,7 @@ impl Session {
             .watch(
                 WatchOptions::new()
                     .interval(2 * MINUTE)
-                    .timeout(COMMAND_TIMEOUT),
+                    .timeout(connection.timeout_or(COMMAND_TIMEOUT)),
             );
         if !lab.testbed.palette().rules().applies_manifests {
             let kubeconfig = crate::bootstrap_cluster::write_kubeconfig(
@@ -194,7 +194,7 @@ impl Session {
     ) -> Result<(), Error> {
         match self.run_forgery().await {
             Some(result) => result,
-            None => finish(&self.lab.trace, self.process, start()).await,
+            None => finish_in_time(&self.lab.trace, &self.connection, start()).await,
         }
     }
 

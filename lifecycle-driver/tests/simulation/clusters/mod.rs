@@ -38,7 +38,7 @@ impl Scenario for PaletteClusters {
 
     const NAME: &str = "clusters";
     const SCOPE: Scope = Scope::Clusters;
-    const COUNTS: (u64, u64) = (90, 800);
+    const COUNTS: (u64, u64) = (96, 800);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -125,6 +125,7 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
         Action::Command(command @ Command::Elsewhere(_)) => users.run_elsewhere(*command).await,
         Action::Command(command) => users.start(*command).await,
         Action::Other(action) => other_people::act(lab, *action).await,
+        Action::Caller(caller) => lab.network.set_next_caller(*caller),
         Action::Network(fault) => lab.network.arm(*fault),
         Action::Forge { forge } => {
             *lab.forgery.lock().unwrap() = Some(forge.clone());
@@ -198,7 +199,7 @@ fn update_does_not_approve_an_upgrade_that_its_document_cannot_revert() {
         .log
         .join("\n");
     let (steps, _) = log.split_once("END of faults").unwrap();
-    assert!(steps.contains("#2 fails with E_DOWNGRADE"), "{log}");
+    assert!(steps.contains("#2 fails with PLAN_CHANGED"), "{log}");
     assert!(!steps.contains("repave/approve"), "{log}");
 }
 
@@ -210,7 +211,7 @@ fn creation_reports_a_pool_that_another_client_has_added() {
         .join("\n");
     assert!(
         log.lines()
-            .any(|it| it.contains("another client changed") && it.contains("canary")),
+            .any(|it| it.contains("W_CONCURRENT_CHANGE") && it.contains("canary")),
         "{log}"
     );
 }

@@ -9,6 +9,7 @@ use super::documents::{
     Subject, cluster_fields, fixed_cluster_fields, gateway_fields, gateway_pack_fields,
 };
 use super::profiles::profile_fields;
+use crate::callers::Caller;
 use crate::edits::Edit;
 use crate::forgery::Forgery;
 use crate::history::{Source, Step, is_default, on_machine, one_of, steps, wrap};
@@ -50,6 +51,7 @@ pub(crate) enum Action {
     Command(Command),
     Other(OtherAction),
     Network(NetworkFault),
+    Caller(Caller),
     Forge { forge: Forgery<Command> },
 }
 
@@ -411,6 +413,7 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
         wrap(commands(), Action::Command),
         wrap(other_actions(), Action::Other),
         wrap(NetworkFault::sources(), Action::Network),
+        wrap(Caller::sources(), Action::Caller),
     ];
     steps(common, optional.concat())
 }

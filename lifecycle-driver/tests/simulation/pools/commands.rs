@@ -20,7 +20,7 @@ use super::steps::{Command, Purpose, Service};
 use crate::history::{flow_style, name_of};
 use crate::network::{Connection, maas_client};
 use crate::other_region::OtherRegion;
-use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result};
+use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish_in_time, log_result};
 
 pub(super) struct Users {
     lab: Arc<Lab>,
@@ -178,7 +178,7 @@ impl Session {
     }
 
     async fn finish<T>(&self, operation: Operation<T>) -> Result<(), Error> {
-        finish(&self.lab.trace, self.process, operation).await
+        finish_in_time(&self.lab.trace, &self.connection, operation).await
     }
 
     async fn execute(&self) -> Result<(), Error> {
@@ -443,7 +443,7 @@ fn new_driver(lab: &Arc<Lab>, connection: &Arc<Connection>, url: String) -> Pool
     let driver = driver.watch(
         WatchOptions::new()
             .interval(MINUTE)
-            .timeout(COMMAND_TIMEOUT),
+            .timeout(connection.timeout_or(COMMAND_TIMEOUT)),
     );
     let Some(hook_time) = lab.hook_time else {
         return driver;

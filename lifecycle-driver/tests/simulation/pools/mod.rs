@@ -39,7 +39,7 @@ impl Scenario for MachinePools {
 
     const NAME: &str = "pools";
     const SCOPE: Scope = Scope::Pools;
-    const COUNTS: (u64, u64) = (133, 1200);
+    const COUNTS: (u64, u64) = (140, 1200);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()
@@ -100,6 +100,7 @@ async fn take_step(lab: &Lab, users: &mut Users, action: &Action) {
         Action::Command(command) => users.start(*command).await,
         Action::Other(action) => other_people::act(lab, *action).await,
         Action::Fault(fault) => faults::inject(lab, *fault),
+        Action::Caller(caller) => lab.network.set_next_caller(*caller),
         Action::Network(fault) => lab.network.arm(*fault),
         Action::Forge { forge } => {
             *lab.forgery.lock().unwrap() = Some(forge.clone());

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::document::fields;
+use crate::callers::Caller;
 use crate::edits::Edit;
 use crate::forgery::Forgery;
 use crate::history::{Source, Step, is_default, on_machine, one_of, steps, wrap};
@@ -81,6 +82,7 @@ pub(crate) enum Action {
     Other(OtherAction),
     Fault(Fault),
     Network(NetworkFault),
+    Caller(Caller),
     Forge { forge: Forgery<Command> },
 }
 
@@ -441,6 +443,7 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
         wrap(other_actions(), Action::Other),
         wrap(faults(), Action::Fault),
         wrap(NetworkFault::sources(), Action::Network),
+        wrap(Caller::sources(), Action::Caller),
     ];
     steps(common, optional.concat())
 }

@@ -94,7 +94,7 @@ impl Session {
             .watch(
                 WatchOptions::new()
                     .interval(2 * MINUTE)
-                    .timeout(COMMAND_TIMEOUT / 4),
+                    .timeout(connection.timeout_or(COMMAND_TIMEOUT / 4)),
             );
         Some(Self {
             lab,
@@ -147,7 +147,7 @@ impl Session {
             _ if is_deletion => driver.delete_set(documents, &options),
             _ => driver.apply_set(documents, &options),
         };
-        finish(&self.lab.trace, self.connection.process, operation).await
+        finish(&self.lab.trace, &self.connection, operation).await
     }
 
     fn options(&self) -> Result<SetOptions, Error> {

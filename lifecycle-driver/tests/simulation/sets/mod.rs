@@ -75,6 +75,7 @@ async fn take_step(lab: &Lab, user: &mut User, action: &Action) {
         Action::User(UserAction::Interrupt) => user.processes.interrupt().await,
         Action::Command(command) => user.start(*command).await,
         Action::Other(action) => drop(lab.act(*action).await),
+        Action::Caller(caller) => lab.network.set_next_caller(*caller),
         Action::Network(fault) => lab.network.arm(*fault),
         Action::Forge { forge } => {
             *lab.forgery.lock().unwrap() = Some(forge.clone());

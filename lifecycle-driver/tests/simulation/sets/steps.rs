@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use super::directory::fields;
+use crate::callers::Caller;
 use crate::edits::Edit;
 use crate::forgery::Forgery;
 use crate::history::{Step, is_default, on_machine, one_of, steps, wrap};
@@ -35,6 +36,7 @@ pub(crate) enum Action {
     Command(Command),
     Other(OtherAction),
     Network(NetworkFault),
+    Caller(Caller),
     Forge { forge: Forgery<Command> },
 }
 
@@ -169,6 +171,7 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
         wrap(commands, Action::Command),
         wrap(other_people, Action::Other),
         wrap(NetworkFault::sources(), Action::Network),
+        wrap(Caller::sources(), Action::Caller),
     ];
     steps(common, optional.concat())
 }

@@ -13,7 +13,7 @@ use crate::plan::pointer::escape_pointer;
 use crate::plan::settings::{CONTENT, KNOWN_AFTER_APPLY, MANIFESTS, NOT_SET, PlannedSettings};
 
 /// Returns the path of a profile in a saved plan. Unlike its JSON pointer, it names an add-on profile.
-fn settings_path(entry: &ProfileEntry) -> String {
+pub(crate) fn settings_path(entry: &ProfileEntry) -> String {
     let name = escape_pointer(entry.desired.name.as_deref().unwrap_or_default());
     match (entry.is_addon(), entry.desired.scope) {
         (false, _) => "cluster_profile".to_owned(),

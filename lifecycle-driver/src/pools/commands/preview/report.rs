@@ -184,6 +184,7 @@ impl PreviewReport<'_> {
             .filter_map(|machine| machine.fingerprint.clone())
             .collect();
         effect.other_documents.remove(&self.desired.fingerprint);
+        effect.has_members = self.snapshot.member_machines().next().is_some();
         effect.masks = file
             .with_inline_user_data()
             .map(|inlined| find_masks(&inlined))

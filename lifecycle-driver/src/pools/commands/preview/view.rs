@@ -92,9 +92,13 @@ fn machines_to_power_on(plan: &Plan) -> BTreeMap<&str, BTreeSet<&str>> {
 }
 
 impl PoolsPreview {
-    /// Returns whether `apply` has anything to do.
+    /// Returns whether `apply` has anything to do, or is blocked.
     #[must_use]
     pub fn has_changes(&self) -> bool {
+        self.has_work() || !self.blockers.is_empty()
+    }
+
+    pub(crate) fn has_work(&self) -> bool {
         let settings = self
             .agreement
             .as_ref()
@@ -110,7 +114,7 @@ impl PoolsPreview {
         let mut view = PlanView::new(&self.name, self.agreement.as_ref(), shows_all);
         view.kind = "Machine pools";
         view.steps.clone_from(&self.steps);
-        if self.has_changes() {
+        if self.has_work() {
             view.notes
                 .extend(self.got_by.iter().map(|note| format!("{note}.")));
         }
@@ -118,7 +122,7 @@ impl PoolsPreview {
             view.add_settings(saved);
         }
 
-        if !self.has_changes() {
+        if !self.has_work() {
             view.summary = "no changes, already up to date".to_owned();
         } else if self.steps.is_empty() {
             let changes = format_count(view.rows.len(), "change");

@@ -7,12 +7,12 @@ pub(crate) mod preview;
 pub(crate) mod reconciler;
 
 use lifecycle_core::Severity;
-use lifecycle_core::repair::{Membership, State};
+use lifecycle_core::repair::{Blocker, Membership, State};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 
 use self::options::{RepairOptions, RepairPreview, RepairedMachines};
 use self::preview::{plan_next_repair_steps, to_preview};
-use self::reconciler::RepairReconciler;
+use self::reconciler::{RepairReconciler, end_steps_after_deadline};
 use super::reconciler::PoolsReconciler;
 use super::recovery::give_up_after_recovery;
 use super::watch::run_continuously;
@@ -30,7 +30,6 @@ use crate::pools::plan::repairs::{MachinePlan, too_many_unhealthy_warnings};
 use crate::pools::plan::windows::AwaitedWindow;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, reconcile, without_timeout};
-use lifecycle_core::repair::Blocker;
 
 pub(crate) async fn preview_repairs(
     ctx: &Context,
@@ -128,7 +127,10 @@ pub(crate) async fn run_repair(
 
         let outcome = Box::pin(reconcile(&mut reconciler, &ctx.clock, &watch, report)).await;
         repairs = reconciler.repairs;
-        outcome.map_err(|error| repairs.latest.add_machines_out_of_service(error))?;
+        if let Err(error) = outcome {
+            let error = repairs.latest.add_machines_out_of_service(error);
+            return Err(end_steps_after_deadline(error, ctx, desired, &mut repairs, report).await);
+        }
     }
 
     summarize_repairs_or_fail(desired, &repairs, report)

@@ -21,7 +21,8 @@ use crate::pools::context::purpose::Purpose;
 #[non_exhaustive]
 pub struct RepairOptions {
     /// Hostnames, FQDNs or system IDs of machines to repair now, even if they are healthy. Each machine is restarted,
-    /// and then power-cycled if the restart does not help.
+    /// and then power-cycled if the restart does not help. The repair policy covers the other machines, also if the list is
+    /// empty.
     pub machines: Vec<String>,
     /// The repair policy for pools that have none in their document, such as the worker pools of a cluster.
     pub allowed: Option<Repair>,

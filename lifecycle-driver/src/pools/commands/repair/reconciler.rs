@@ -3,9 +3,10 @@
 use std::convert::Infallible;
 
 use lifecycle_core::repair::Trigger;
-use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, message};
+use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, deadline, message};
 
 use crate::WatchOptions;
+use crate::pools::commands::recovery::context_after_deadline;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::{Context, ReportOnce};
 use crate::pools::execute::repair::execute_repairs;
@@ -117,19 +118,15 @@ async fn resume_remediation_of_deleted_workers(tick: Tick<'_>) -> Result<(), Err
 }
 
 /// Ends the steps of an operation that has failed, as a pause does, so that no machine stays drained or powered off.
+/// Returns the hostnames of the machines whose steps it could not end.
 pub(crate) async fn end_own_steps(
     ctx: &Context,
     desired: &DesiredState,
     mut repairs: Repairs,
     report: &Reporter,
-) {
-    let mut pending = repairs
-        .latest
-        .machines
-        .iter()
-        .filter(|plan| plan.decision.is_pending);
-    if !pending.any(|plan| repairs.observer.holds_step(&plan.decision.incident)) {
-        return;
+) -> Vec<String> {
+    if list_own_steps(&repairs).is_empty() {
+        return Vec::new();
     }
 
     repairs.observer.is_stopping = true;
@@ -143,4 +140,35 @@ pub(crate) async fn end_own_steps(
     if let Err(error) = Box::pin(reconcile(&mut reconciler, &ctx.clock, &ctx.watch, report)).await {
         report.report_poll_failure(&error);
     }
+    list_own_steps(&reconciler.repairs)
+}
+
+fn list_own_steps(repairs: &Repairs) -> Vec<String> {
+    let plans = repairs.latest.machines.iter();
+    let own = plans.filter(|plan| {
+        plan.decision.is_pending && repairs.observer.holds_step(&plan.decision.incident)
+    });
+    own.map(|plan| plan.hostname.clone()).collect()
+}
+/// Powers on and uncordons the machines whose steps a deadline has interrupted.
+pub(crate) async fn end_steps_after_deadline(
+    error: Error,
+    ctx: &Context,
+    desired: &DesiredState,
+    repairs: &mut Repairs,
+    report: &Reporter,
+) -> Error {
+    let Some(ctx) = context_after_deadline(ctx) else {
+        return error;
+    };
+    let ending = Box::pin(end_own_steps(
+        &ctx,
+        desired,
+        std::mem::take(repairs),
+        report,
+    ));
+    error.with_evidence(
+        "may be out of service",
+        deadline::clean_up(ending).await.join(", "),
+    )
 }

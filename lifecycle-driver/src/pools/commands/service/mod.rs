@@ -13,10 +13,10 @@ pub(crate) mod test_scripts;
 
 use std::ops::ControlFlow;
 
-use sdk_transport::Error;
+use self::outage::{give_up_after_deadline, give_up_after_resuming};
+use sdk_transport::{Error, deadline};
 
 use self::options::{ServiceOptions, ServicedPools};
-use self::outage::give_up_after_resuming;
 use self::preflight::plan_restarts_or_tests;
 use self::run::ServiceRun;
 use super::repair::resume_hint;
@@ -73,7 +73,12 @@ pub(crate) async fn run_restarts_or_tests(
     let job = plan.job.clone();
     let watch = with_planned_timeout(&ctx.watch, plan.preview.most_s);
     let run = ServiceRun::new(ctx, desired, options, plan, report);
-    let skipped = Box::pin(run.finish(&watch)).await?;
+    let skipped = match Box::pin(run.finish(&watch)).await {
+        Ok(skipped) => skipped,
+        Err(error) => {
+            return Err(give_up_after_deadline(error, ctx, desired, options, report).await);
+        }
+    };
     machines.retain(|hostname| !skipped.contains(hostname));
 
     if !excess.is_empty() {
@@ -84,7 +89,10 @@ pub(crate) async fn run_restarts_or_tests(
         return Err(failures::all_skipped_error(&name, &skipped));
     }
 
-    clear_finished_jobs(ctx, desired, &job, &machines, report).await?;
+    deadline::clean_up(Box::pin(clear_finished_jobs(
+        ctx, desired, &job, &machines, report,
+    )))
+    .await?;
     Ok(ServicedPools {
         name,
         machines,

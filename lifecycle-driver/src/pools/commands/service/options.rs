@@ -1,10 +1,9 @@
 //! Options, preview and result of a rolling restart or rolling hardware tests.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
-use call_definitions::RedactedDebug;
-use call_definitions::{Setters, data};
+use call_definitions::{RedactedDebug, Setters, data};
 use lifecycle_core::{Owner, duration_text};
 use sdk_transport::write_escaped;
 use serde::{Deserialize, Serialize};
@@ -28,9 +27,12 @@ pub struct ServiceOptions {
     /// Script parameters, by script name: `{"firmware-r740": {"version": "2.19"}}`.
     #[sensitive]
     pub parameters: BTreeMap<String, BTreeMap<String, String>>,
-    /// Names of the pools to service. Default: all pools.
+    /// Names of the pools to service. Default: all pools. An empty list that is passed to the setter selects none.
+    #[selection]
     pub pools: Vec<String>,
-    /// Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools.
+    /// Hostnames, FQDNs or system IDs of the machines to service. Default: all machines of the pools. An empty list that is
+    /// passed to the setter selects none.
+    #[selection]
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub machines: Vec<String>,
     /// Maximum number of unavailable machines, including machines that are locked, cordoned, in maintenance, or out of
@@ -43,6 +45,10 @@ pub struct ServiceOptions {
     /// Whether to cut the power of a running machine that neither MAAS nor the `shut_down` hook can shut down
     /// gracefully. If false, such a machine blocks the operation.
     pub allow_power_cut: bool,
+    /// The lists that were set to be empty, which therefore select nothing.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    pub(crate) empty_selections: BTreeSet<String>,
 }
 
 impl ServiceOptions {
@@ -65,7 +71,8 @@ impl ServiceOptions {
     }
 
     pub(crate) fn selects(&self, machine: &Member, owner: &Owner) -> bool {
-        self.selects_pool(owner) && (self.machines.is_empty() || self.names(machine))
+        self.selects_pool(owner)
+            && (self.selects_all("machines", &self.machines) || self.names(machine))
     }
 
     /// Requires that the names have been resolved to hostnames.
@@ -73,9 +80,13 @@ impl ServiceOptions {
         self.machines.contains(&machine.hostname)
     }
 
+    fn selects_all(&self, field: &str, names: &[String]) -> bool {
+        names.is_empty() && !self.empty_selections.contains(field)
+    }
+
     fn selects_pool(&self, owner: &Owner) -> bool {
         let pool = owner.pool.as_ref();
-        self.pools.is_empty() || pool.is_some_and(|pool| self.pools.contains(pool))
+        self.selects_all("pools", &self.pools) || pool.is_some_and(|pool| self.pools.contains(pool))
     }
 }
 
@@ -169,6 +180,21 @@ impl fmt::Display for ServicedPools {
         match &*self.machines {
             [] => write_escaped!(f, "{}: no machines needed service", self.name),
             _ => write_escaped!(f, "{}: serviced {machines} in {time}", self.name),
+        }
+    }
+}
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_an_omitted_list_selects_all_also_after_serialization() {
+        let all = ServiceOptions::new();
+        let none = ServiceOptions::new().pools([""; 0]);
+        assert_eq!(none.clone().pools(["web"]), all.clone().pools(["web"]));
+        for (options, is_all) in [(all, true), (none, false)] {
+            let read = ServiceOptions::deserialize(serde_json::json!(options)).unwrap();
+            assert_eq!(read.selects_all("pools", &read.pools), is_all);
         }
     }
 }

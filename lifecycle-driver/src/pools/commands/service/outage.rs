@@ -1,10 +1,12 @@
 //! What a rolling restart or rolling test does if it is refused, or if Kubernetes cannot be read before it starts.
 
-use sdk_transport::Error;
+use sdk_transport::{Error, deadline};
 
 use super::options::ServiceOptions;
 use super::preflight::read_job;
-use crate::pools::commands::recovery::{needs_recovery, observe_for_recovery};
+use crate::pools::commands::recovery::{
+    context_after_deadline, needs_recovery, observe_for_recovery,
+};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::execute::repair::execute_service_steps;
@@ -28,6 +30,33 @@ pub(crate) async fn give_up_after_resuming(
     if !needs_recovery(&error) {
         return error;
     }
+    Box::pin(end_interrupted_steps(error, ctx, desired, options, report)).await
+}
+
+/// Like [`give_up_after_resuming`], for the machines whose steps a deadline has interrupted.
+pub(super) async fn give_up_after_deadline(
+    error: Error,
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &ServiceOptions,
+    report: &Reporter,
+) -> Error {
+    let Some(ctx) = context_after_deadline(ctx) else {
+        return error;
+    };
+    deadline::clean_up(Box::pin(end_interrupted_steps(
+        error, &ctx, desired, options, report,
+    )))
+    .await
+}
+
+async fn end_interrupted_steps(
+    error: Error,
+    ctx: &Context,
+    desired: &DesiredState,
+    options: &ServiceOptions,
+    report: &Reporter,
+) -> Error {
     let ctx = &ctx.for_recovery();
     let Ok((job, _)) = read_job(ctx, options).await else {
         return error;

@@ -6,15 +6,17 @@
 use std::collections::{BTreeSet, VecDeque};
 use std::convert::Infallible;
 
-use lifecycle_core::repair::{Availability, BOOT_GRACE_MS, Blocker, Ending, Membership, Phase};
+use lifecycle_core::repair::{
+    Availability, BOOT_GRACE_MS, Blocker, Ending, LEASE_MS, Membership, Phase,
+};
 use lifecycle_core::spec::ReadyCheck;
 use lifecycle_core::{Millis, duration_text, ms_of};
+use sdk_transport::deadline::{self, WRITE_GRACE};
 use sdk_transport::{Clock, Error};
 
-use super::failures::with_resume_hint;
 use super::failures::{
     handle_failed_tests, has_failed_tests, other_process_error, replaced_error,
-    reserve_released_ips, step_error, timeout_error, waited_too_long_error,
+    reserve_released_ips, step_error, timeout_error, waited_too_long_error, with_resume_hint,
 };
 use super::options::ServiceOptions;
 use super::preflight::{PendingJob, ServicePlan};
@@ -36,7 +38,6 @@ use crate::pools::store::service_annotation::{self, JobSpec};
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, is_transient, reconcile};
 use crate::status::{count, machine_label};
 use crate::{Problem, WatchOptions};
-use lifecycle_core::repair::LEASE_MS;
 
 /// A machine whose turn has come.
 struct Job {
@@ -111,6 +112,12 @@ impl<'a> ServiceRun<'a> {
     pub(crate) async fn finish(mut self, watch: &WatchOptions) -> Result<Vec<String>, Error> {
         let Self { ctx, report, .. } = self;
         let outcome = Box::pin(reconcile(&mut self, &ctx.clock, watch, report)).await;
+        if deadline::has_passed() {
+            // Only a hook can take longer.
+            tokio::time::timeout(WRITE_GRACE, self.repairs.actions.drain())
+                .await
+                .ok();
+        }
         for system_id in &self.failed_tests {
             if let Err(error) = Box::pin(reserve_released_ips(ctx, system_id, report)).await {
                 report.warn(Problem::from_error(&error));

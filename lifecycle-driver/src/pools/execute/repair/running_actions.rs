@@ -133,6 +133,13 @@ impl Actions {
         false
     }
 
+    /// Lets the running actions end, so that no request of theirs arrives after the next read.
+    pub(crate) async fn drain(&mut self) {
+        while let Some(finished) = self.running.next().await {
+            self.store_action_result(finished);
+        }
+    }
+
     fn store_action_result(&mut self, (mut target, result): FinishedAction) {
         let Some((report, memory)) = self.last.get_mut(&target.machine.system_id) else {
             return;

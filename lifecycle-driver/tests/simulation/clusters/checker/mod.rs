@@ -175,6 +175,11 @@ impl Checker {
 
     /// A lost response is no interference: the promises hold in spite of it.
     pub(super) fn record_failure(&mut self, process: usize, failure: Failure) {
+        if failure == Failure::Deadline
+            && let Some(run) = self.runs.get_mut(&process)
+        {
+            run.is_disturbed = true;
+        }
         if let Some(run) = self
             .runs
             .get_mut(&process)
@@ -195,6 +200,7 @@ impl Checker {
     pub(super) fn record_read(&mut self, process: usize, url: &str, response: &[u8]) {
         let now_ms = self.trace.now_ms();
         self.sightings.record_read(process, url, response, now_ms);
+        self.record_opening_differences(process);
         if let Some(system_id) = system_id_in(url) {
             self.lookups.record(process, system_id, now_ms);
         }
@@ -358,6 +364,7 @@ impl Checker {
             self.trace.record(check.fails(self.describe(write)));
         }
 
+        self.record_opening_differences(write.process);
         let before = self.read_palette();
         let region = self.read_region(write);
         let verdicts = self.check_machine_request(write, &before.clusters);

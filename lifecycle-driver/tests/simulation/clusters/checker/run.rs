@@ -60,6 +60,8 @@ pub(crate) struct Run {
     /// The largest number of nodes during the run.
     pub(crate) peak_nodes: u64,
     pub(crate) writes: usize,
+    /// The settings that have matched its document from its start until its first write, so that no plan has shown them.
+    pub(crate) unplanned: Option<BTreeSet<Vec<String>>>,
     pub(crate) losses: Losses,
     /// The system IDs of the machines that it has powered off.
     pub(crate) stopped: BTreeSet<String>,
@@ -92,6 +94,7 @@ impl Run {
             locked: BTreeSet::new(),
             peak_nodes: 0,
             writes: 0,
+            unplanned: None,
             losses: Losses::default(),
             stopped: BTreeSet::new(),
         }

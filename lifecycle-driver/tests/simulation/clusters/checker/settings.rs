@@ -1,6 +1,7 @@
 //! Promise 7, by default: after a write, every difference in Palette and MAAS must be one that its command named.
 
 use serde_json::Value;
+use std::collections::BTreeSet;
 use testbed::palette::ClusterSummary;
 
 use super::run::Run;
@@ -69,6 +70,26 @@ impl Run {
 }
 
 impl Checker {
+    pub(super) fn record_opening_differences(&mut self, process: usize) {
+        let run = self
+            .runs
+            .get(&process)
+            .filter(|run| run.applies_document() && run.writes == 0);
+        let Some((run, cluster)) = run.and_then(|run| Some((run, self.cluster(run.subject())?)))
+        else {
+            return;
+        };
+        let wanted = wanted_settings(run.subject(), run.subject_document(), &cluster.settings);
+        let matching = wanted
+            .into_iter()
+            .filter(|setting| setting.is_stored_in(&cluster.settings));
+        let mut paths: BTreeSet<_> = matching.map(|setting| setting.path).collect();
+        if let Some(earlier) = &run.unplanned {
+            paths = &paths & earlier;
+        }
+        self.runs.get_mut(&process).unwrap().unplanned = Some(paths);
+    }
+
     pub(super) fn check_settings(&self, transition: &Transition<'_>) -> Vec<Verdict> {
         let Transition {
             write,
@@ -98,6 +119,17 @@ impl Checker {
                     .unless(is_recent, Exemption::ChangeBeforeRequest),
             );
 
+            if let Some((setting, unplanned)) = setting.zip(run.unplanned.as_ref()) {
+                let undoes_change =
+                    unplanned.contains(&setting.path) && !setting.is_stored_in(&before.settings);
+                let verdict = Check::NamedChanges.requires(!undoes_change, || {
+                    format!(
+                        "{}, outside its opening plan: {change}",
+                        self.describe(write)
+                    )
+                });
+                verdicts.push(verdict.unless(is_recent, Exemption::ChangeBeforeRequest));
+            }
             if let Some(setting) = setting.filter(|_| run.plan.is_some()) {
                 let verdict = Check::PlannedSettings.requires(run.has_planned(setting), || {
                     format!("{}: {change}", self.describe(write))

@@ -48,6 +48,10 @@ pub(super) fn effective_differences(before: &Value, after: &Value) -> Vec<Differ
 }
 
 impl Setting {
+    pub(super) fn is_stored_in(&self, settings: &Value) -> bool {
+        self.value.is_some() && self.find_mismatch(settings).is_none()
+    }
+
     pub(super) fn covers(&self, change: &Difference) -> bool {
         change.path.starts_with(&self.path)
     }

@@ -215,6 +215,11 @@ impl Checker {
 
     /// A lost response is no interference: the promises hold in spite of it.
     pub(super) fn record_failure(&mut self, process: usize, failure: Failure) {
+        if failure == Failure::Deadline
+            && let Some(run) = self.runs.get_mut(&process)
+        {
+            run.disturbances.insert(Disturbance::Deadline);
+        }
         if let Some(run) = self
             .runs
             .get_mut(&process)

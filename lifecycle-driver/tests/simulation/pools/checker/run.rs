@@ -14,6 +14,8 @@ use crate::requests::Kind;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Disturbance {
+    /// The timeout was too short for the work.
+    Deadline,
     /// MAAS has been unavailable.
     Outage,
     KubernetesOutage,

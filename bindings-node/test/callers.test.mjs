@@ -1,0 +1,93 @@
+// The caller's loops, hooks, selections and timeouts cannot derail a run.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { maas, testbed } from 'palette-maas';
+import { Driver } from 'palette-maas/driver';
+import { PoolDriver } from 'palette-maas/pools';
+
+const pools = { name: 'lab', pools: [{ name: 'web', size: 1, image: 'ubuntu/jammy' }] };
+
+async function start(t, delayMs, virtualTime = true) {
+  const simulator = await testbed.start({ virtualTime, healthy: true, environment: true });
+  t.after(() => simulator.stop());
+  await simulator.injectFault({ method: 'GET', path: '*', kind: 'delay', ms: delayMs });
+  return new maas.Client({ maxInFlight: 1 });
+}
+
+test('a viewer that leaves stops only an operation that nobody awaits', async (t) => {
+  const driver = new PoolDriver(await start(t, 1));
+  const unwanted = driver.apply(pools);
+  await unwanted.events().return();
+  await assert.rejects(unwanted, { name: 'AbortError' });
+
+  const operation = driver.apply(pools);
+  const name = operation.then((result) => result.name);
+  for await (const event of operation) if (event) break;
+  assert.equal(await name, 'lab');
+
+  const deletion = driver.delete('lab');
+  const [first, second] = [deletion.events(), deletion.events()];
+  await second.next();
+  await first.return();
+  for await (const event of second) assert.ok(event);
+  assert.equal((await deletion).machines.length, 1);
+});
+
+test('loops and hooks can call the same client and driver', async (t) => {
+  const client = await start(t, 2);
+  const names = ['afterDeploy', 'afterService', 'beforeRelease', 'beforeService', 'isReady', 'shutDown'];
+  const called = new Set();
+  const hook = (name) => async (machine) => {
+    await driver.status('lab');
+    if (name === 'shutDown') await client.machine(machine.name).powerOff();
+    called.add(name);
+    return true;
+  };
+  const driver = new PoolDriver(client, { intervalMs: 120_000, ...Object.fromEntries(names.map((name) => [name, hook(name)])) });
+  const [node] = (await driver.apply(pools)).look.nodes;
+  // MAAS cannot shut such a machine down, so the hook must.
+  const powerParameters = { power_address: '10.250.9.9', power_user: 'root', power_pass: 'x' };
+  await client.machine(node.uid).update({ powerType: 'redfish', powerParameters });
+  for (const method of ['apply', 'service', 'delete']) {
+    for await (const event of driver[method](pools)) assert.ok(event && (await client.zones.list()).length > 0);
+  }
+  assert.deepEqual([...called].sort(), names);
+
+  for await (const change of client.machines.watch({ hostname: 'static-deployed' })) {
+    assert.equal((await client.machine(change.system_id).waitDeployed()).hostname, 'static-deployed');
+    break;
+  }
+});
+
+test('failFast takes effect for one cluster', async (t) => {
+  const simulator = await testbed.start({ virtualTime: true, healthy: true, environment: true });
+  t.after(() => simulator.stop());
+  await simulator.injectFault({ method: 'POST', path: '/v1/spectroclusters/maas', kind: 'trouble', trouble: 'failed_deployments' });
+  const cluster = {
+    name: 'lab',
+    domain: 'lab.test',
+    cloud_account: { name: 'maas-lab', gateway: 'maas-gateway' },
+    cluster_profile: { name: 'maas-infra', version: '1.0.0' },
+    control_plane: { size: 1, allow_workloads: true, machines: { resource_pool: 'default', min_cpu: 2, min_memory_mib: 4096 } },
+  };
+  const driver = Driver.fromEnv({ maasApiKey: simulator.maasApiKey, intervalMs: 600_000, timeoutMs: 3 * 3_600_000 });
+  await assert.rejects(driver.apply(cluster, { failFast: true }), { code: 'FAILED_STATE' });
+});
+
+test('an empty list selects nothing', async (t) => {
+  const driver = new PoolDriver(await start(t, 1));
+  await driver.apply(pools);
+  assert.equal((await driver.previewService(pools, { allowPowerCut: true })).machines.length, 1);
+  for (const selection of [{ machines: [] }, { pools: [] }]) {
+    assert.deepEqual((await driver.service(pools, { allowPowerCut: true, ...selection })).machines, []);
+  }
+  await assert.rejects(driver.adopt(pools, { machines: [], zone: 'default' }), /no machines were selected/);
+});
+
+test('a timeout ends an operation and a wait on a silent server', async (t) => {
+  const client = await start(t, 600_000, false);
+  const options = { timeoutMs: 100, signal: AbortSignal.timeout(60_000) };
+  await assert.rejects(new PoolDriver(client).apply(pools, options), { code: 'TIMEOUT' });
+  await assert.rejects(client.machine('node01').waitDeployed(options), { code: 'TIMEOUT' });
+});

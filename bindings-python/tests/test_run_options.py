@@ -1,0 +1,142 @@
+"""Each option of `apply` has the same effect on one document and on a set, and an empty selection selects nothing."""
+
+import inspect
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+from driver_methods import DOCUMENTS
+
+from palette_maas import Error, testbed
+from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
+from palette_maas.pools import PoolDriver, PoolsDocument
+
+CLUSTER = DOCUMENTS["cluster"]
+POOLS = DOCUMENTS["pools"]
+UPGRADE = CLUSTER | {"cluster_profile": {"name": "maas-infra", "version": "1.1.0"}}
+TOO_LARGE = CLUSTER | {"workers": [{"name": "web", "size": 99, "machines": CLUSTER["control_plane"]["machines"]}]}
+APPROVED = {"approve_repave": True}
+# The document, the options and the result. Without its option, each has another result.
+CLUSTER_CASES = {
+    "approve_repave": (UPGRADE, APPROVED, "ok"),
+    "wait_for_approval": (UPGRADE, {"wait_for_approval": True}, "TIMEOUT"),
+    "max_lost": (UPGRADE, APPROVED | {"max_lost": 0}, "TOO_MANY_LOST"),
+    "timeout": (UPGRADE, APPROVED | {"timeout": 60}, "TIMEOUT"),
+    "ignore_blockers": (TOO_LARGE, {"ignore_blockers": True}, "TIMEOUT"),
+    "despite_blockers": (TOO_LARGE, {"despite_blockers": True}, "TIMEOUT"),
+}
+TESTED_BELOW = {"plan", "agreed", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig"}
+
+
+@pytest.fixture
+def driver(bed, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    with testbed.environment(bed):
+        yield Driver.from_env(maas_api_key=bed.maas_api_key, interval=600, timeout=3 * 3600)
+
+
+@pytest.fixture(params=["document", "set"])
+def wrap(request):
+    def to_argument(fields, kind=ClusterDocument):
+        document = kind.from_dict(fields)
+        return DocumentSet([document]) if request.param == "set" else document
+
+    return to_argument
+
+
+def outcome(driver, argument, **options):
+    try:
+        driver.apply(argument, **options).result()
+    except Error as error:
+        return error.code
+    return "ok"
+
+
+def test_every_option_has_a_case():
+    options = {name for kind in (Driver, PoolDriver) for name in list(inspect.signature(kind.apply).parameters)[2:]}
+    # One document keeps every limit on concurrent documents.
+    assert options == {*CLUSTER_CASES, *TESTED_BELOW, "concurrency"}
+
+
+@pytest.mark.parametrize("option", CLUSTER_CASES)
+def test_option_of_a_cluster(driver, wrap, option):
+    fields, options, expected = CLUSTER_CASES[option]
+    driver.apply(CLUSTER).result()
+    assert outcome(driver, wrap(fields), **options) == expected
+
+
+@pytest.mark.parametrize("option", ["plan", "agreed"])
+def test_plan_approves_or_raises_its_blocker(driver, wrap, option):
+    if option == "agreed" and isinstance(wrap(CLUSTER), DocumentSet):
+        # Sets are newer than this former name, and refuse it.
+        assert outcome(driver, wrap(CLUSTER), agreed=driver.preview(wrap(CLUSTER))) == "INVALID_INPUT"
+        return
+    driver.apply(CLUSTER).result()
+    for fields, expected in [(TOO_LARGE, "E_CAPACITY"), (UPGRADE, "ok")]:
+        assert outcome(driver, wrap(fields), **{option: driver.preview(wrap(fields))}) == expected
+
+
+def test_blocked_difference_is_a_change(driver, wrap):
+    driver.apply(CLUSTER).result()
+    assert not driver.preview(wrap(CLUSTER)).has_changes
+    assert driver.preview(wrap(CLUSTER | {"cluster_profile": {"name": "maas-infra", "version": "9.0.0"}})).has_changes
+
+
+@pytest.mark.parametrize("is_saved", [False, True])
+def test_fail_fast(bed, driver, wrap, is_saved):
+    driver.apply(CLUSTER).result()
+    plan = driver.preview(DocumentSet([ClusterDocument.from_dict(UPGRADE)]), fail_fast=True)
+    bed.inject_fault(method="PATCH", path="*/profiles*", kind="trouble", trouble="failed_deployments", count=1)
+    options = {"plan": plan} if is_saved else APPROVED | {"fail_fast": True}
+    assert outcome(driver, wrap(UPGRADE), **options) == "FAILED_STATE"
+
+
+def test_options_of_a_gateway(driver, wrap):
+    gateway = wrap(DOCUMENTS["gateway"], GatewayDocument)
+    with pytest.raises(Error, match="no-such-kubeconfig"):
+        driver.apply(gateway, bootstrap_kubeconfig="no-such-kubeconfig").result()
+    with driver.apply(gateway, manifest="own.yaml") as operation:
+        assert any(Path("own.yaml").exists() for _event in operation)
+        operation.result()
+
+
+def test_options_of_machine_pools(bed, client, wrap):
+    driver = PoolDriver(client, interval=300)
+    driver.apply(POOLS).result()
+    window = {"start": f"{bed.clock.now() + timedelta(hours=12):%H:%M}", "duration_s": 60, "time_zone": "UTC"}
+    pools = [POOLS["pools"][0] | {"image": "ubuntu/noble"}]
+    document = wrap(POOLS | {"maintenance_windows": [window], "pools": pools}, PoolsDocument)
+    assert outcome(driver, document, max_lost=0) == "TOO_MANY_LOST"
+    assert outcome(driver, document) == "E_OUTSIDE_WINDOW"
+    assert outcome(driver, document, ignore_windows=True, timeout=60) == "TIMEOUT"
+    assert outcome(driver, document, ignore_windows=True) == "ok"
+
+
+@pytest.mark.parametrize("empty", [[], ()])
+def test_empty_selection_selects_nothing(client, empty):
+    driver = PoolDriver(client, interval=300)
+    driver.apply(POOLS).result()
+    assert len(driver.preview_service(POOLS, allow_power_cut=True).machines) == 1
+    for selection in ({"machines": empty}, {"pools": empty}):
+        assert driver.preview_service(POOLS, allow_power_cut=True, **selection).machines == []
+        assert driver.service(POOLS, allow_power_cut=True, **selection).result().machines == []
+    assert driver.repair(POOLS, machines=empty).result().machines == []
+    for adopt in (driver.preview_adopt, driver.adopt):
+        with pytest.raises(Error, match="no machines were selected"):
+            adopt(POOLS, machines=empty, zone="default")
+    with pytest.raises(Error, match="INVALID_INPUT"):
+        driver.disown(POOLS, empty)
+
+
+def test_plan_of_a_stalled_upgrade_names_the_spare_and_the_nodes(client, driver):
+    node = driver.apply(CLUSTER).result().look.nodes[0].name
+    upgrade = driver.apply(UPGRADE, approve_repave=True, timeout=1200)
+    next(event for event in upgrade if "approving the repave" in str(event))
+    for machine in client.machines.list(status="Ready", pool="default"):
+        client.machines.allocate(hostname=machine.hostname)
+    with pytest.raises(Error, match="TIMEOUT"):
+        upgrade.result()
+
+    plan = str(driver.preview(UPGRADE))
+    assert "waits for a spare machine" in plan
+    assert f"still to replace: {node}" in plan

@@ -1,0 +1,148 @@
+//! The deadline and the log record that every operation has, whatever its work does.
+
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use futures_util::future::BoxFuture;
+use sdk_transport::Suggestion::Retry;
+use sdk_transport::deadline::{CLEANUP_GRACE, Deadline, WRITE_GRACE};
+use sdk_transport::text::OneLine;
+use sdk_transport::{Clock, Error, ErrorKind, message, sent_writes};
+use tokio::time::sleep;
+use tracing::Instrument;
+
+use super::options::WatchOptions;
+use super::reporter::TRACE_TARGET;
+
+/// The time in which work that has written nothing may end with its own, more specific timeout error.
+const EXIT_GRACE: Duration = Duration::from_secs(2);
+
+tokio::task_local! {
+    /// Whether an operation inside the current one has logged its failure.
+    static HAS_NESTED_FAILURE: Arc<AtomicBool>;
+}
+
+/// Runs the work of one operation.
+pub(crate) struct Supervisor {
+    /// The name of the driver method that has started the operation.
+    pub(super) action: &'static str,
+    document: String,
+    pub(super) clock: Clock,
+    timeout: Option<Duration>,
+    logs_failure: bool,
+}
+
+impl Supervisor {
+    /// For an operation without a deadline: one that never ends, or that only runs others.
+    pub(crate) fn new(action: &'static str, document: &str, clock: &Clock) -> Self {
+        Self {
+            action,
+            document: document.to_owned(),
+            clock: clock.clone(),
+            timeout: None,
+            logs_failure: true,
+        }
+    }
+
+    pub(crate) fn limited_by(self, options: &WatchOptions) -> Self {
+        self.with_timeout(options.chosen_timeout())
+    }
+
+    pub(crate) fn with_timeout(self, timeout: Option<Duration>) -> Self {
+        Self { timeout, ..self }
+    }
+
+    /// For work that only hands back an error of its caller.
+    pub(crate) fn without_failure_log(self) -> Self {
+        Self {
+            logs_failure: false,
+            ..self
+        }
+    }
+
+    pub(super) async fn run<T>(self, work: BoxFuture<'_, Result<T, Error>>) -> Result<T, Error> {
+        let span = tracing::info_span!(target: TRACE_TARGET, "operation", action = self.action);
+        let has_nested_failure = Arc::<AtomicBool>::default();
+        let work = HAS_NESTED_FAILURE.scope(Arc::clone(&has_nested_failure), self.limit(work));
+        let outcome = self
+            .clock
+            .hold_while_polled(Box::pin(work.instrument(span.clone())))
+            .await;
+
+        span.in_scope(|| self.log_end(outcome.as_ref().err(), &has_nested_failure));
+        outcome
+    }
+
+    async fn limit<T>(&self, work: BoxFuture<'_, Result<T, Error>>) -> Result<T, Error> {
+        let Some(timeout) = self.timeout else {
+            return work.await;
+        };
+        let deadline = Deadline::after(timeout, &self.clock);
+        tokio::select! {
+            biased;
+            outcome = deadline.scope(work) => outcome.map_err(|error| attribute_to_deadline(error, &deadline)),
+            () = wait_for_end_of_grace(&deadline) => Err(deadline.to_error()),
+        }
+    }
+
+    fn log_end(&self, error: Option<&Error>, has_nested_failure: &AtomicBool) {
+        let result = error.map_or("ok", Error::code);
+        tracing::info!(target: TRACE_TARGET, result, "operation ended");
+        let Some(error) = error.filter(|_| self.logs_failure) else {
+            return;
+        };
+
+        if !has_nested_failure.load(Ordering::Relaxed) {
+            let document = OneLine(&self.document);
+            tracing::warn!(target: TRACE_TARGET, "{document}: {} failed: {}", self.action, OneLine(error.to_string()));
+        }
+        // The outermost operation has nobody to tell.
+        let _ = HAS_NESTED_FAILURE.try_with(|outer| outer.store(true, Ordering::Relaxed));
+    }
+}
+
+/// Bounds the work that waits for something other than a request, such as a hook.
+async fn wait_for_end_of_grace(deadline: &Deadline) {
+    deadline.passed_by(Duration::ZERO).await;
+    sleep(EXIT_GRACE).await;
+    if sent_writes::has_written() {
+        sleep(WRITE_GRACE + CLEANUP_GRACE).await;
+    }
+}
+
+/// A check whose read was cut off may report anything, such as a missing resource.
+fn attribute_to_deadline(error: Error, deadline: &Deadline) -> Error {
+    if !deadline.has_cut() || error.kind() == ErrorKind::OutcomeUnknown {
+        return error;
+    }
+    if let Some(write) = deadline.lost_write() {
+        let message = format!(
+            "the request may or may not have taken effect: {write} had no response at the timeout"
+        );
+        let unknown = Error::new(ErrorKind::OutcomeUnknown, message).with_hint(message![
+            "repeat ",
+            Retry,
+            " to resume"
+        ]);
+        return error
+            .evidence()
+            .iter()
+            .fold(unknown, |unknown, (label, value)| {
+                unknown.with_evidence(label, value.clone())
+            });
+    }
+
+    let is_from_checks = error
+        .details()
+        .is_some_and(|details| details.get("problems").is_some());
+    if error.kind() == ErrorKind::Timeout && !is_from_checks {
+        return error;
+    }
+    if is_from_checks {
+        return deadline.to_error();
+    }
+    deadline
+        .to_error()
+        .with_evidence("last error", error.to_string())
+}
