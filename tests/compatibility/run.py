@@ -18,6 +18,7 @@ from xml.etree import ElementTree
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 REASONS = ("unstable wording", "private name", "corrected wrong result")
+CODES_PAGE = "docs/reference/error-codes.md"
 TIME_LIMIT_S = int(os.environ.get("TEST_TIME_LIMIT", "1200"))
 
 # Whether each test or example has passed, by its name.
@@ -126,7 +127,7 @@ def run_node(source: Path, folder: Path) -> Results:
 
     tools = ROOT / "bindings-node/node_modules"
     options = ["--strict", "--target", "es2022", "--lib", "es2023,esnext.disposable", "--module", "nodenext"]
-    options += ["--typeRoots", str(tools / "@types"), "--types", "node"]
+    options += ["--typeRoots", str(tools / "@types"), "--types", "node", "--exactOptionalPropertyTypes"]
     results["tsc"] = run([tools / ".bin/tsc", *options, "test/consumer.ts", *folder.glob("examples/*.mts")], folder)
     for example in sorted(folder.glob("examples/*.mjs")):
         results[f"examples/node/{example.name}"] = run(["node", example], folder)
@@ -144,6 +145,8 @@ def main(arguments: list[str]) -> int:
     shutil.rmtree(work, ignore_errors=True)
     # A release with a version number has a tag.
     extract(f"v{release}" if "." in release else release, work / "source")
+    # A test looks up every code of the installed package on this page.
+    shutil.copy(ROOT / CODES_PAGE, work / "source" / CODES_PAGE)
     print(f"Running the programs of {release}, with logs in {work.relative_to(ROOT)}/*/output.log", flush=True)
     with ThreadPoolExecutor() as pool:
         python = pool.submit(run_python, work / "source", work / "python")
