@@ -15,6 +15,8 @@ const READ_GRACE: Duration = Duration::from_secs(1);
 pub const WRITE_GRACE: Duration = Duration::from_secs(30);
 /// The additional time in which [`clean_up`] may send requests.
 pub const CLEANUP_GRACE: Duration = Duration::from_secs(120);
+/// A clean-up stops this much earlier, so that its last read still ends within its time.
+const CLEANUP_MARGIN: Duration = Duration::from_secs(3);
 
 tokio::task_local! {
     /// The deadlines of the current call and of the calls around it.
@@ -127,7 +129,8 @@ pub async fn clean_up<F: Future>(work: F) -> F::Output {
         started: (deadline.clock.passed(), Instant::now()),
         timeout: deadline
             .time_left(Duration::ZERO)
-            .saturating_add(CLEANUP_GRACE),
+            .saturating_add(CLEANUP_GRACE)
+            .saturating_sub(CLEANUP_MARGIN),
         has_cut: Arc::new(AtomicBool::new(deadline.has_cut())),
         ..deadline
     });

@@ -4,7 +4,7 @@
 //! wait for something that the suspended operation holds. Two rules ensure this:
 //!
 //! 1. While an event is [unread](UnreadEvents), its operation starts no request and takes no lock.
-//! 2. A future that could continue, but is not polled, loses its [`Tenure`] within a second. This covers the requests
+//! 2. A future that could continue, but is not polled, loses its slot or lock within a second. This covers the requests
 //!    that were already in flight, and a `select!` that has taken another branch.
 
 use std::future::poll_fn;

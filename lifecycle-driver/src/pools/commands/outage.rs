@@ -1,6 +1,6 @@
 //! What a command does if Kubernetes cannot be read before its first tick.
 
-use sdk_transport::Error;
+use sdk_transport::{Error, deadline};
 
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::{Context, ReportOnce};
@@ -57,6 +57,6 @@ pub(crate) async fn give_up_after_restoring(
         if !repairs.latest.is_restoring_service() || report.is_timed_out(&ctx.watch) {
             return repairs.latest.add_machines_out_of_service(error);
         }
-        repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;
+        deadline::shorten(repairs.sleep(&ctx.clock, ctx.watch.poll_interval())).await;
     }
 }

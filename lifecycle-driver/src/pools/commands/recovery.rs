@@ -63,7 +63,7 @@ pub(crate) async fn recover(ctx: &Context, desired: &DesiredState, report: &Repo
     let mut repairs = Repairs::default();
     while recover_once(ctx, desired, &mut repairs, report).await && !report.is_timed_out(&ctx.watch)
     {
-        repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;
+        deadline::shorten(repairs.sleep(&ctx.clock, ctx.watch.poll_interval())).await;
     }
     repairs
 }

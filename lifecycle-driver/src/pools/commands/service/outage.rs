@@ -107,6 +107,6 @@ async fn end_interrupted_steps(
         if !is_pending || report.is_timed_out(&ctx.watch) {
             return repairs.latest.add_machines_out_of_service(error);
         }
-        repairs.sleep(&ctx.clock, ctx.watch.poll_interval()).await;
+        deadline::shorten(repairs.sleep(&ctx.clock, ctx.watch.poll_interval())).await;
     }
 }
