@@ -128,6 +128,12 @@ def test_empty_selection_selects_nothing(client, empty):
         driver.disown(POOLS, empty)
 
 
+@pytest.mark.parametrize("method", ["service", "preview_service", "repair", "preview_repair"])
+def test_none_is_no_selection(client, method):
+    with pytest.raises(Error, match="`machines`: expected a list of names, not None"):
+        getattr(PoolDriver(client), method)(POOLS, machines=None)
+
+
 def test_plan_of_a_stalled_upgrade_names_the_spare_and_the_nodes(client, driver):
     node = driver.apply(CLUSTER).result().look.nodes[0].name
     upgrade = driver.apply(UPGRADE, approve_repave=True, timeout=1200)

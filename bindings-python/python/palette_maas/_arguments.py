@@ -64,6 +64,14 @@ class _All(tuple[str, ...]):
 _ALL = _All()
 
 
+def _name_list(argument: str, names: Sequence[str] | None) -> list[str]:
+    if names is None:
+        raise errors.InvalidInputError(f"`{argument}`: expected a list of names, not None; omit it to use the default")
+    if isinstance(names, str):
+        raise errors.InvalidInputError(f"`{argument}`: expected a list of names, such as [{names!r}]")
+    return list(names)
+
+
 def _service(
     tests: Sequence[str],
     parameters: Mapping[str, Mapping[str, str]] | None,
@@ -75,11 +83,8 @@ def _service(
     allow_power_cut: bool,
 ) -> dict[str, Any]:
     names = {"tests": tests, "pools": pools, "machines": machines}
-    for name, value in names.items():
-        if isinstance(value, str):
-            raise errors.InvalidInputError(f"`{name}`: expected a list of names, such as [{value!r}]")
     return {
-        **{name: list(value) for name, value in names.items() if value is not _ALL},
+        **{name: _name_list(name, value) for name, value in names.items() if value is not _ALL},
         "parameters": {script: dict(values) for script, values in (parameters or {}).items()},
         "max_parallel": max_parallel,
         "between_s": _milliseconds("between", between) // 1000 if between else 0,
@@ -89,9 +94,7 @@ def _service(
 
 
 def _repair(machines: Sequence[str], allowed: Mapping[str, Any] | None, watch: bool) -> dict[str, Any]:
-    if isinstance(machines, str):
-        raise errors.InvalidInputError(f"`machines`: expected a list of names, such as [{machines!r}]")
-    return {"machines": list(machines), "allowed": allowed, "watch": watch}
+    return {"machines": _name_list("machines", machines), "allowed": allowed, "watch": watch}
 
 
 def _machines(machine: str | None, zone: str | None, tag: str | None) -> dict[str, str]:
