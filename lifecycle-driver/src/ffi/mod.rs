@@ -9,7 +9,6 @@ mod selection;
 mod sets;
 mod target;
 
-use self::selection::mark_empty_selections;
 use futures_util::future::BoxFuture;
 use lifecycle_core::{Eligibility, Finding, Plan};
 use sdk_transport::Error;
@@ -73,7 +72,7 @@ impl AnyDriver {
         if sets::is_set(&given) {
             sets::start_operation(self, name, given, hooks)
         } else {
-            operations::start_operation(self, name, mark_empty_selections(name, given), hooks)
+            operations::start_operation(self, name, given, hooks)
         }
     }
 
@@ -110,11 +109,7 @@ impl AnyDriver {
         if sets::is_set(&given) {
             Box::pin(sets::run_query(self, name, given))
         } else {
-            Box::pin(queries::run_query(
-                self,
-                name,
-                mark_empty_selections(name, given),
-            ))
+            Box::pin(queries::run_query(self, name, given))
         }
     }
 }

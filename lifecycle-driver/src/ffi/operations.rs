@@ -10,6 +10,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 use super::documents::{DocumentArg, WatchSource, parse_request};
+use super::selection::mark_empty_selections;
 use super::target::{Resolved, Target};
 use crate::any::run_request::RunRequest;
 use crate::any::{AnyDriver, DocumentKind};
@@ -140,7 +141,7 @@ pub(super) fn start_operation(
     hooks: &[String],
 ) -> Result<HookedOperation, Error> {
     let call_name = format!("`{name}`");
-    let request = parse_request(name, arguments)?;
+    let request = parse_request(name, mark_empty_selections(name, arguments))?;
     let (operation, requests, replies) = match (driver, request) {
         (_, OperationRequest::Service(target, options)) => {
             let (targets, requests, replies) = target.machines(driver)?.forward_hooks(hooks)?;
@@ -268,6 +269,6 @@ pub(crate) fn start_operation_without_hooks(
     name: &str,
     arguments: Value,
 ) -> Result<Operation<String>, Error> {
-    let request = parse_request(name, arguments)?;
+    let request = parse_request(name, mark_empty_selections(name, arguments))?;
     dispatch(driver, &format!("`{name}`"), request)
 }

@@ -7,6 +7,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use super::documents::{DocumentArg, parse_request, to_json};
+use super::selection::mark_empty_selections;
 use super::target::{Resolved, Target};
 use crate::any::{AnyDriver, DocumentKind};
 use crate::manifests::check;
@@ -89,7 +90,7 @@ pub(super) async fn run_query(
     name: &str,
     arguments: Value,
 ) -> Result<String, Error> {
-    let query = parse_request(name, arguments)?;
+    let query = parse_request(name, mark_empty_selections(name, arguments))?;
     let call_name = format!("`{name}`");
     let palette = || driver.palette(&call_name);
     let pools = || driver.pools(&call_name);

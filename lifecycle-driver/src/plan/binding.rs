@@ -1,7 +1,7 @@
 //! The rule that a running document writes only the settings that its opening plan has shown. Performs no I/O.
 //!
-//! A back end compares the document with the server again and again, and writes a group of settings, such as a pool, in
-//! one request. A group that differs only in settings that the plan lacks is left to whoever has changed it. Any other
+//! A back end compares the document with the server repeatedly, and writes a group of settings, such as a pool, in
+//! one request. A group that differs only in settings that the plan lacks is not written. Any other
 //! request must be within the plan.
 
 use sdk_transport::Error;

@@ -179,6 +179,7 @@ pub(crate) fn concurrent_change_error(cluster: &str, changes: &[Change]) -> Erro
     let message = format!("another client changed cluster \"{cluster}\" during the update");
     Error::refused(PLAN_CHANGED, message)
         .with_evidence("still to change", changes.join("; "))
+        .with_details(serde_json::json!({ "more": changes }))
         .with_hint("apply the document again to overwrite the other change, or add that change to the document")
 }
 

@@ -57,3 +57,16 @@ async fn hint_for_an_applied_gateway_names_apply() {
         &["`apply`"],
     );
 }
+#[tokio::test(start_paused = true)]
+async fn deletion_of_a_pool_is_part_of_the_remainder() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.fields["control_plane"]["allow_workloads"] = true.into();
+    lab.apply().await.unwrap();
+    lab.fields["workers"] = json!([]);
+
+    let mut run = lab.driver.apply(&lab.document(), &ApplyOptions::new());
+    pause_at_event(&mut run, "workers (pool): deleting").await;
+    assert_eq!(run.remainder().goes_on, None);
+    pause_at_event(&mut run, "waiting for the update").await;
+    assert_contains(run.remainder().to_string(), &["already requested"]);
+}
