@@ -44,6 +44,8 @@ pools:
     user_data: |
       #cloud-config
       packages: [lvm2]
+    # Each deployment replaces ${JOIN_TOKEN} in `user_data` with this secret. A new value replaces no machine.
+    # user_data_secrets: {JOIN_TOKEN: {env: KUBEADM_TOKEN}}
     # Contract First releases an old machine before it allocates a new machine. Expand First, the default, allocates
     # first, so it requires a spare machine. For custom limits, use {custom: {max_surge: 2, max_unavailable: 1}}.
     rolling_update: contract_first

@@ -14,7 +14,7 @@ import type {
 } from './lifecycle-types.js';
 import { Client as MaasClient } from './maas.js';
 import { NativeDriver } from './native.js';
-import { APPLY_LIMITS, type ApplyLimits, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type WindowOptions } from './operation-options.js';
+import { APPLY_LIMITS, type ApplyLimits, LIMITS, type OperationLimits, type OperationOptions, splitLimits, type UpdateOptions, type WindowOptions } from './operation-options.js';
 import { type Hooks, Operation } from './operation.js';
 import { knownOptions, optionsOf } from './plain-data.js';
 import { type RepairOptions, serviceOf, type ServiceOptions, setOf } from './service.js';
@@ -228,11 +228,11 @@ export class PoolDriver {
    * await driver.apply(document, { plan: preview });
    * ```
    */
-  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions): Operation<AppliedPools>;
+  apply(document: PoolsFields, options?: ApplyLimits & WindowOptions & Pick<UpdateOptions, 'failFast'>): Operation<AppliedPools>;
   apply(document: PoolsFields | DocumentSet, limits?: ApplyLimits | SetApplyOptions): Operation<AppliedPools> | Operation<SetOutcome> {
     if (document instanceof DocumentSet) return startSetOperation(this.#native, 'apply', document, [limits], this.#hooks);
     const options = limits as ApplyLimits | undefined;
-    return new Operation<AppliedPools>(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows'], hooks: this.#hooks }));
+    return new Operation<AppliedPools>(this.#native, 'apply', 'AppliedPools', () => ({ given: [written(document), {}], options, known: [...APPLY_LIMITS, 'ignoreWindows', 'failFast'], hooks: this.#hooks }));
   }
 
   /**

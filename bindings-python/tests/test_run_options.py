@@ -146,3 +146,9 @@ def test_plan_of_a_stalled_upgrade_names_the_spare_and_the_nodes(client, driver)
     plan = str(driver.preview(UPGRADE))
     assert "waits for a spare machine" in plan
     assert f"still to replace: {node}" in plan
+
+
+def test_fail_fast_ends_the_growth_of_a_pool_that_no_machine_joins(driver, wrap):
+    pools = PoolDriver.from_env(is_ready=lambda _: False, interval=600, timeout=12 * 3600)
+    with pytest.raises(Error, match="3 successive attempts to add a node to pool"):
+        pools.apply(wrap(POOLS, PoolsDocument), fail_fast=True).result()

@@ -30,6 +30,11 @@ class Kubelets(threading.Thread):
         self.powered_at = {}
         # The pods that were running when their healthy node went down.
         self.lost_pods = []
+        # The taints with which new nodes register.
+        self.taints = []
+        # Whether new nodes report NetworkUnavailable, and the nodes that do.
+        self.breaks_network = False
+        self.without_network = set()
 
     def run(self):
         while not self.stopped.wait(0.5):
@@ -73,7 +78,10 @@ class Kubelets(threading.Thread):
         if not self.cluster.exists(f"{NODES}/{name}"):
             annotations = {"volumes.kubernetes.io/controller-managed-attach-detach": "true"}
             metadata = {"name": name, "annotations": annotations, "labels": {"kubernetes.io/hostname": name}}
-            self.cluster.request("POST", NODES, {"metadata": metadata})
+            node = {"metadata": metadata, "spec": {"taints": self.taints}}
+            self.cluster.request("POST", f"{NODES}?fieldManager=kubelet", node)
+            if self.breaks_network:
+                self.without_network.add(name)
         status = {
             "addresses": [{"type": "InternalIP", "address": self.simulator.address(machine["hostname"])}],
             "nodeInfo": {"bootID": f"{name}-{machine['starts']}"},
@@ -86,8 +94,9 @@ class Kubelets(threading.Thread):
         """Sends a heartbeat, ends deleted pods and starts new ones. A pod with a claim waits for its volume."""
         mounting = [pod for pod in pods if any("persistentVolumeClaim" in it for it in pod["spec"]["volumes"])]
         ready = {"type": "Ready", "status": "True"}
+        network = {"type": "NetworkUnavailable", "status": str(name in self.without_network)}
         status = {
-            "conditions": [{**ready, "lastHeartbeatTime": time.strftime("%FT%TZ", time.gmtime())}],
+            "conditions": [{**ready, "lastHeartbeatTime": time.strftime("%FT%TZ", time.gmtime())}, network],
             "volumesInUse": ["kubernetes.io/csi/disks^data"] if mounting else [],
         }
         node = self.cluster.request("PATCH", f"{NODES}/{name}/status", {"status": status})

@@ -111,6 +111,76 @@ class WorkersTest(unittest.TestCase):
         assert self.kubelets.lost_pods == []
         assert {name for _, name in self.events()} == current
 
+    def write_update(self, fields=""):
+        text = DOCUMENT.replace("jammy", "noble") + "    ready: {within_s: 36000}\n" + fields
+        (self.cluster.folder / "pools.yaml").write_text(text)
+
+    def assert_update_waits(self, cause, old):
+        update = self.simulator.start("apply", "pools.yaml", "--yes", "--timeout", "20m")
+        _, errors = update.communicate(timeout=600)
+        assert re.search(f"waiting: .*{cause}", errors), errors
+        assert set(self.nodes_of_running_pods()) <= old <= set(self.kubelets.boots)
+        assert "DrainStarted" not in dict(self.events())
+
+    def test_update_waits_until_the_new_node_can_take_pods(self):
+        self.start_pods("deployments", 2)
+        old = set(self.kubelets.boots)
+        deliberate = {"key": "gpu-only", "effect": "NoSchedule"}
+        self.kubelets.taints = [deliberate, {"key": "node.cilium.io/agent-not-ready", "effect": "NoSchedule"}]
+        self.kubelets.breaks_network = True
+        self.write_update()
+        self.assert_update_waits("NetworkUnavailable", old)
+
+        self.kubelets.breaks_network = False
+        new = self.kubelets.without_network.pop()
+        self.assert_update_waits("agent-not-ready", old)
+
+        self.kubelets.taints = []
+        self.cluster.request("PATCH", f"{NODES}/{new}", {"spec": {"taints": [deliberate]}})
+        self.simulator.run("apply", "pools.yaml", "--yes")
+        wait_for("the pods", lambda: len(self.nodes_of_running_pods()) == 2)
+        assert self.taints(new) == {"gpu-only"}
+        assert self.kubelets.lost_pods == []
+
+    def test_failing_hook_keeps_one_node_drained_until_the_update_is_reverted(self):
+        self.start_pods("deployments", 2)
+        self.write_update("    rolling_update: contract_first\n")
+        update = self.simulator.start("apply", "pools.yaml", "--yes", "--timeout", "20m", "--before-release", "false")
+        _, errors = update.communicate(timeout=600)
+        assert re.search("waiting: .*before_release", errors), errors
+        [drained] = [name for reason, name in self.events() if reason == "DrainStarted"]
+        assert len(self.nodes_of_running_pods()) == 2
+
+        (self.cluster.folder / "pools.yaml").write_text(DOCUMENT)
+        self.simulator.run("apply", "pools.yaml", "--yes", "--after-deploy", "echo back >> returned")
+        assert (self.cluster.folder / "returned").read_text() == "back\n"
+        assert "unschedulable" not in self.node(drained)["spec"]
+
+    def test_etcd_node_is_not_released(self):
+        name = min(self.kubelets.boots)
+        self.edit_metadata(name, "k3s", labels={"node-role.kubernetes.io/etcd": "true"})
+        _, errors = self.simulator.start("delete", "pools.yaml", "--yes").communicate(timeout=300)
+        assert "is a control plane node" in errors
+        assert self.machine(name)["status"] == "Deployed"
+
+    def edit_metadata(self, name, manager, **metadata):
+        self.cluster.request("PATCH", f"{NODES}/{name}?fieldManager={manager}", {"metadata": metadata})
+
+    def test_redeployed_node_gets_the_annotations_of_users_only(self):
+        name = min(self.kubelets.boots)
+        disks = {"node.longhorn.io/default-disks-config": '[{"path":"/srv/data"}]'}
+        self.edit_metadata(name, "kubectl-annotate", annotations=disks)
+        self.edit_metadata(name, "unknown-tool", labels={"team": "db"})
+        expected = self.node(name)["metadata"]
+        self.edit_metadata(name, "flanneld", annotations={"flannel.alpha.coreos.com/public-ip": "10.0.0.9"})
+        self.edit_metadata(name, "kubectl-label", labels={"nvidia.com/gpu.deploy.dcgm": "paused-for-driver-upgrade"})
+
+        self.write_update("    rolling_update: contract_first\n    same_machine: true\n")
+        self.simulator.run("apply", "pools.yaml", "--yes")
+        after = self.node(name)["metadata"]
+        assert after["uid"] != expected["uid"]
+        assert (after["labels"], after["annotations"]) == (expected["labels"], expected["annotations"])
+
     def hang_node_with_a_volume(self):
         size, modes = {"storage": "1Gi"}, {"accessModes": ["ReadWriteOnce"]}
         volume = {**modes, "capacity": size, "csi": {"driver": "disks", "volumeHandle": "data"}}

@@ -243,6 +243,7 @@ class _PoolDriver(Patchable):
         max_lost: int | str = ANY,
         ignore_windows: bool = False,
         timeout: float | timedelta | None = None,
+        fail_fast: bool = False,
     ) -> Operation[AppliedPools]: ...
 
     @checked
@@ -286,14 +287,15 @@ class _PoolDriver(Patchable):
                 started continue after a timeout; repeat the call to resume.
             concurrency: For a set, the maximum number of documents that run at once. A document starts only if the free
                 machines and addresses cover the peaks of all running documents.
-            fail_fast: For a set, start no document after a failure.
+            fail_fast: Fail after three successive failed attempts to add a machine to a pool.
+                For a set, also start no document after a failure.
         """
         if isinstance(document, DocumentSet):
             asked = _set_argument(
                 document, plan=plan, agreed=agreed, max_lost=max_lost, ignore_windows=ignore_windows, concurrency=concurrency, fail_fast=fail_fast
             )
             return self._begin("apply", asked, SetOutcome, _limits(timeout))
-        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, agreed, max_lost, ignore_windows))
+        return self._begin("apply", [_written(document), {}], AppliedPools, _limits(timeout, plan, agreed, max_lost, ignore_windows) | {"fail_fast": bool(fail_fast)})
 
     @overload
     def delete(

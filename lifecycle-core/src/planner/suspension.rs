@@ -145,17 +145,21 @@ pub(crate) fn suspend_stalled_rollouts(fleet: &Fleet<'_>, out: &mut DecisionDraf
             // A decision that drains a node (I-A4), or records that one has joined, must not also suspend its pool. The
             // next decision checks again.
             let makes_progress = || {
+                // A drained node waits only for the caller, whose hook may hold the release.
+                let awaits_caller =
+                    !pool.is_cp && pool.nodes_in_phase(Phase::Drained).next().is_some();
                 let mut actions = out.actions.iter();
-                actions.any(|a| {
-                    matches!(
-                        a.verb,
-                        Verb::Drain { .. }
-                            | Verb::Record {
-                                field: RecordField::JoinedMs,
-                                ..
-                            }
-                    ) && a.targets_pool(cluster.id, &pool.spec.id)
-                })
+                awaits_caller
+                    || actions.any(|a| {
+                        matches!(
+                            a.verb,
+                            Verb::Drain { .. }
+                                | Verb::Record {
+                                    field: RecordField::JoinedMs,
+                                    ..
+                                }
+                        ) && a.targets_pool(cluster.id, &pool.spec.id)
+                    })
             };
 
             let Some(r) = out.pools[pool.number].rollout.as_mut() else {

@@ -784,6 +784,7 @@ pub const POOLS_FIELDS: &[(&str, Replaces)] = &[
     ("/pools/*/machines/tags", Replaces::Nothing),
     ("/pools/*/image", Replaces::Pool),
     ("/pools/*/user_data", Replaces::Pool),
+    ("/pools/*/user_data_secrets", Replaces::Nothing),
     ("/pools/*/in_memory", Replaces::Pool),
     ("/pools/*/tests", Replaces::Nothing),
     ("/pools/*/rolling_update", Replaces::Nothing),

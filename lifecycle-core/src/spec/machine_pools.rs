@@ -1,5 +1,6 @@
 //! The machine pools document (`pools.yaml`), which needs only MAAS.
 
+use super::SecretSource;
 use super::cluster::{
     SCHEMA_VERSION, default_schema_version, read_document_root, read_schema_version,
 };
@@ -87,6 +88,12 @@ pub struct MachinePool {
     /// Changing the user data's content replaces the pool's machines.
     #[sensitive]
     pub user_data: Option<String>,
+    /// Secrets for the user data, by name, such as `{JOIN_TOKEN: {env: KUBEADM_TOKEN}}`. Each deployment reads them and
+    /// replaces `${NAME}` in `user_data`. A `file` is relative to the document. A new value replaces no machine.
+    /// Default: none.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
+    pub user_data_secrets: BTreeMap<String, SecretSource>,
     /// Deploy the image to memory (ephemeral deployment) without writing to the disks. In-memory deployment requires at
     /// least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release series.
     /// Default: `false`.
@@ -353,6 +360,7 @@ impl PoolsDocument {
 
         for pool in &mut wanted.pools {
             pool.user_data = None;
+            pool.user_data_secrets.clear();
             pool.repair = None;
             // Scaling a pool within its bounds does not count as a change to the document.
             if let Some((least, _)) = pool.bounds() {
@@ -418,6 +426,8 @@ impl MachinePool {
         } else if keeps && self.in_memory {
             let message = "`keep_disks` cannot be combined with `in_memory`, which does not write to the disks";
             ("keep_disks", message, "remove `keep_disks`")
+        } else if let Some((message, hint)) = self.secrets_error() {
+            ("user_data_secrets", message, hint)
         } else if let Some(found) = self.size_bounds_error() {
             found
         } else if keeps && self.erase != Erase::None {
@@ -439,6 +449,34 @@ impl MachinePool {
     #[must_use]
     pub fn bounds(&self) -> Option<(u32, u32)> {
         self.min_size.zip(self.max_size)
+    }
+
+    /// Validates `user_data_secrets`. Returns the message and hint of the error.
+    fn secrets_error(&self) -> Option<(&'static str, &'static str)> {
+        let is_name = |name: &str| {
+            !name.is_empty()
+                && name
+                    .bytes()
+                    .all(|byte| byte.is_ascii_alphanumeric() || byte == b'_')
+        };
+        self.user_data_secrets.iter().find_map(|(name, source)| {
+            if self.user_data.is_none() {
+                Some((
+                    "`user_data_secrets` requires `user_data`",
+                    "add `user_data`, or remove `user_data_secrets`",
+                ))
+            } else if !is_name(name) {
+                Some((
+                    "the name of a secret may have only letters, digits and `_`",
+                    "use a name such as `JOIN_TOKEN`",
+                ))
+            } else {
+                (*source == SecretSource::Prompt).then_some((
+                    "a deployment cannot prompt for a secret",
+                    "use `{env: NAME}` or `{file: PATH}`",
+                ))
+            }
+        })
     }
 
     /// Validates `min_size` and `max_size`. Returns the field, message and hint of the error.

@@ -17,6 +17,7 @@ mod from_text;
 mod gateway_file;
 pub(crate) mod pack_files;
 mod referenced_files;
+pub(crate) mod secrets;
 mod size_limits;
 mod yaml;
 

@@ -280,3 +280,18 @@ pub(crate) fn describe_attached_volumes(count: usize) -> String {
         count => format!("{count} volumes are still attached"),
     }
 }
+
+/// Names the first pods that a drain is waiting for.
+pub(crate) fn describe_remaining_pods(pods: &[Pod]) -> String {
+    const MAX_NAMED: usize = 5;
+    let named = pods.iter().take(MAX_NAMED).map(|pod| {
+        let state = if pod.is_terminating() {
+            "Terminating"
+        } else {
+            "on the node"
+        };
+        format!("pod {} is still {state}", pod.metadata.full_name())
+    });
+    let rest = (pods.len() > MAX_NAMED).then(|| format!("and {} more", pods.len() - MAX_NAMED));
+    named.chain(rest).collect::<Vec<_>>().join(", ")
+}

@@ -1,6 +1,7 @@
 //! A minimal Kubernetes API client: connects with a kubeconfig, makes generic calls and classifies `Status` errors.
 
 mod auth;
+pub(crate) mod conventions;
 pub(crate) mod core_v1;
 pub(crate) mod drain;
 mod kubeconfig;

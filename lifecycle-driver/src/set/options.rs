@@ -36,8 +36,8 @@ pub struct SetOptions {
     /// cover the peaks of all running documents. Default: 1.
     pub concurrency: Option<u32>,
     /// Start no document after a failure; those that have not started end with `NOT_STARTED`. The first cluster that
-    /// gets a profile version or pack value must succeed before the others with that change start. A cluster fails
-    /// after three successive failed attempts to add a node.
+    /// gets a profile version or pack value must succeed before the others with that change start. A cluster or machine
+    /// pool fails after three successive failed attempts to add a node.
     pub fail_fast: bool,
     /// The driver for machine pools, such as one with hooks. Its `max_lost` limits only the machine pools.
     /// Default: a driver with the same MAAS client.

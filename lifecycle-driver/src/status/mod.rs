@@ -2,6 +2,7 @@
 
 pub(crate) mod canary;
 pub(crate) mod created_resources;
+pub(crate) mod failed_attempts;
 pub(crate) mod machine_tracking;
 pub(crate) mod node_attempts;
 pub(crate) mod node_machines;

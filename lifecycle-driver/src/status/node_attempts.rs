@@ -2,15 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use lifecycle_core::{Code, Millis};
+use lifecycle_core::Millis;
 use maas_client::{Client, EventFilter};
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
+use super::failed_attempts::{FailedAttempts, Failure};
 use super::{ObservedNode, Status};
-use crate::Problem;
 use crate::reconcile::Reporter;
 
-const MAX_SUCCESSIVE_FAILURES: usize = 3;
 /// A back end can retry on the same machine between two polls, which only the machine's events show.
 const EVENT_INTERVAL_MS: Millis = 15 * 60_000;
 const FAILURE_EVENT: &str = "Marking node failed";
@@ -22,13 +21,6 @@ struct Attempt {
     events_read_ms: Millis,
 }
 
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Failure {
-    failed_ms: Millis,
-    begun_ms: Millis,
-    cause: String,
-}
-
 pub(crate) struct NodeAttempts {
     maas: Option<Client>,
     /// The UIDs of the nodes that have joined.
@@ -36,9 +28,8 @@ pub(crate) struct NodeAttempts {
     /// By node UID and system ID.
     open: BTreeMap<(String, String), Attempt>,
     /// The failures since a new node last became ready.
-    failures: BTreeSet<Failure>,
+    failures: FailedAttempts,
     observed_ms: Millis,
-    has_warned: bool,
 }
 
 impl NodeAttempts {
@@ -51,9 +42,8 @@ impl NodeAttempts {
             maas: maas.cloned(),
             joined: joined.map(|node| node.uid.clone()).collect(),
             open: BTreeMap::new(),
-            failures: BTreeSet::new(),
+            failures: FailedAttempts::default(),
             observed_ms: before.at_ms,
-            has_warned: false,
         }
     }
 
@@ -98,8 +88,7 @@ impl NodeAttempts {
 
     /// Starts a new count, after a success or another change.
     pub(crate) fn forget_failures(&mut self, now_ms: Millis) {
-        self.failures.clear();
-        self.has_warned = false;
+        self.failures = FailedAttempts::default();
         for attempt in self.open.values_mut() {
             attempt.begun_ms = now_ms;
         }
@@ -113,29 +102,17 @@ impl NodeAttempts {
         fails_fast: bool,
         report: &Reporter,
     ) -> Result<(), Error> {
-        let failures = successive(&self.failures);
-        if failures.len() < MAX_SUCCESSIVE_FAILURES || self.has_warned {
-            return Ok(());
-        }
-
-        let message = format!(
-            "{} successive attempts to add a node to cluster \"{cluster}\" have failed",
-            failures.len()
-        );
-        let causes = failures.iter().map(|failure| &failure.cause);
-        let error = causes
-            .fold(Error::new(ErrorKind::FailedState, message), |error, cause| error.with_evidence("cause", cause))
-            .with_evidence("result", format!("{back_end} keeps trying"))
-            .with_hint("repair the image or the machines, or move the cluster to a corrected version; then apply again");
-        if fails_fast {
-            return Err(error);
-        }
-
-        self.has_warned = true;
-        let mut warning = Problem::from_error(&error).into_warning();
-        Code::NoProgress.as_str().clone_into(&mut warning.code);
-        report.warn(warning);
-        Ok(())
+        let hint = "repair the image or the machines, or move the cluster to a corrected version; then apply again";
+        self.failures.check(
+            &format!("cluster \"{cluster}\""),
+            fails_fast,
+            report,
+            |error| {
+                error
+                    .with_evidence("result", format!("{back_end} keeps trying"))
+                    .with_hint(hint)
+            },
+        )
     }
 
     fn begin(&self, node: &ObservedNode, is_retry: bool) -> Attempt {
@@ -196,40 +173,5 @@ impl NodeAttempts {
             })
         });
         failures.collect()
-    }
-}
-
-/// Returns the longest series in which each attempt began after the previous one had failed.
-fn successive(failures: &BTreeSet<Failure>) -> Vec<&Failure> {
-    let mut series: Vec<&Failure> = Vec::new();
-    for failure in failures {
-        let follows = |previous: &&Failure| {
-            failure.begun_ms >= previous.failed_ms && failure.failed_ms > previous.failed_ms
-        };
-        if series.last().is_none_or(follows) {
-            series.push(failure);
-        }
-    }
-    series
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn overlapping_attempts_count_once() {
-        for (spans, expected) in [
-            ([(0, 10), (10, 20), (21, 30)], 3),
-            ([(0, 10), (1, 11), (2, 12)], 1),
-            ([(0, 30), (1, 10), (11, 20)], 2),
-        ] {
-            let failures = spans.map(|(begun_ms, failed_ms)| Failure {
-                failed_ms,
-                begun_ms,
-                cause: String::new(),
-            });
-            assert_eq!(successive(&failures.into()).len(), expected, "{spans:?}");
-        }
     }
 }

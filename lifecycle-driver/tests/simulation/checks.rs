@@ -46,6 +46,7 @@ checks! {
     MaxParallel:         3, Pools | Clusters,        "restarts and repairs keep max_parallel";
     ParallelDrains:      3, Pools,                   "drains keep max_parallel";
     Availability:        3, Pools,                   "an update keeps enough machines available";
+    Serving:             3, Pools,                   "an update keeps enough machines serving";
     MaxLost:             3, Pools | Clusters | Sets, "max_lost holds";
     SavedPlan:           3, Pools | Clusters | Sets, "a saved plan holds";
     Pause:               3, Pools,                   "a pause holds";
@@ -57,6 +58,7 @@ checks! {
     OneVerdict:          5, Sets,                    "a refused document stops the whole set";
     FeasiblePlan:        5, Pools | Clusters | Sets, "a feasible plan succeeds";
     PlannedLosses:       5, Pools | Clusters | Sets, "a run takes down exactly the planned machines";
+    PlannedReleases:     5, Pools,                   "a healthy machine is released only as planned";
     PlannedAllocations:  5, Pools,                   "a run allocates exactly the planned machines";
     PlannedSettings:     5, Clusters,                "the plan names each setting that changes";
     NamedNodesLeave:     5, Clusters,                "a scale-down removes the nodes in remove_first";

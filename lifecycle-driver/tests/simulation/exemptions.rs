@@ -39,7 +39,7 @@ exemptions! {
         "Direct API calls ignore maintenance mode, and do not check a machine's state before each request.";
     FailedOrRemoved: [MaxLost],
         "`max_lost` does not count machines that have failed, or machines that you have removed from their pool.";
-    Deletion: [Availability, ParallelDrains, Pause],
+    Deletion: [Availability, Serving, ParallelDrains, Pause],
         "`delete` ignores `max_parallel`, `max_lost` and a pause.";
     ApprovalByCall: [Approval],
         "Calling the SDK method `update` or `install_gateway` counts as your approval to replace nodes. Accepting a \
@@ -90,7 +90,7 @@ exemptions! {
     ChangeBeforeRequest: [
         KeptDisksSurvive, OtherMachines, Locked, Maintenance, MaxParallel, ParallelDrains, Availability, MaxLost,
         SavedPlan, Pause, Approval, Drained, NamedNodesLeave, NamedChanges, UsersCordons, ProfileInUse, Overrides,
-        Window, FencedIsOff,
+        Window, FencedIsOff, Serving,
     ],
         "palette-maas reads a machine again directly before it changes the machine, but cannot see a change between \
          that read and its request.";
@@ -98,7 +98,7 @@ exemptions! {
         "If another user allocates and deploys the machine between these two steps, MAAS wipes the disk.";
     DeletedRecord: [KeptDisksSurvive, Pause, ScaledSize],
         "If you delete a MAAS tag that palette-maas created, you lose the information that only this tag recorded";
-    OldPowerState: [MaxParallel, Availability],
+    OldPowerState: [MaxParallel, Availability, Serving],
         "A machine that lost power within the last five minutes may still count as available.";
 }
 

@@ -86,24 +86,6 @@ async fn resolve_image_names<'a>(
     Ok(Cow::Owned(file))
 }
 
-pub(crate) async fn missing_images(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
-    let known = list_images(&ctx.maas).await?;
-    let pools = file.document.pools.iter().enumerate();
-    let missing = pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
-    let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
-    names.dedup();
-    let problems = missing.map(|(index, pool)| {
-        let path = format!("/pools/{index}/image");
-        let message = format!("image \"{}\" not found in MAAS", pool.image);
-        let problem = Problem::new(lifecycle_core::Code::NotFound, path, message);
-        let problem = problem
-            .with_evidence("available", names.join(", "))
-            .hint("set `image` to an available image, or import this image into MAAS");
-        problem.with_position(&file.positions)
-    });
-    Ok(problems.collect())
-}
-
 /// Returns an error at each resource pool that does not exist, if that is why MAAS has rejected a list of machines.
 /// Otherwise returns `error`.
 pub(crate) async fn blame_unknown_resource_pools(

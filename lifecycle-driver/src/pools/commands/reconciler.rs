@@ -12,12 +12,13 @@ use crate::WatchOptions;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{OTHER_CLUSTER, STUCK};
 use crate::pools::context::{Context, is_worth_retrying};
+use crate::pools::execute::join_attempts::JOIN_HINT;
 use crate::pools::execute::nodes::cordon_report::list_cordoned_nodes;
 use crate::pools::execute::release::{give_up_drain_leases, release_machines_of_deleted_pools};
 use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::execute::sync::observe_and_sync;
-use crate::pools::execute::{cancel_vetoed_drains, execute_plan, persist_state};
+use crate::pools::execute::{execute_plan, persist_state};
 use crate::pools::observe::pause::suspension_hint;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::TickPlan;
@@ -163,10 +164,8 @@ impl Reconciler for PoolsReconciler<'_> {
     type Observation = Box<Snapshot>;
     type Step = Box<TickPlan>;
 
-    async fn before_observe(&mut self, report: &Reporter) -> Result<(), Error> {
+    async fn before_observe(&mut self, _: &Reporter) -> Result<(), Error> {
         self.last_plan = None;
-        let state = &mut self.state;
-        Box::pin(cancel_vetoed_drains(self.ctx, self.desired, state, report)).await;
         Ok(())
     }
 
@@ -211,8 +210,9 @@ impl Reconciler for PoolsReconciler<'_> {
         Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
 
         // A repair would wait forever for a replacement that cannot be deployed.
-        let is_blocked =
-            plan.user_data_error.is_some() && !state.repairs.latest.is_step_in_progress();
+        let is_blocked = desired.purpose.is_repair()
+            && plan.deploy_error.is_some()
+            && !state.repairs.latest.is_step_in_progress();
         let drift = if plan.is_paused {
             None
         } else {
@@ -299,6 +299,10 @@ impl Reconciler for PoolsReconciler<'_> {
         if let Some(plan) = self.last_plan.as_ref().filter(|plan| !plan.is_progressing) {
             error = with_causes(error, plan, &self.state);
         }
+        let error = with_waits(error, &self.state);
+        if self.state.join_attempts.has_failures() {
+            return error.with_hint(message![JOIN_HINT, "; then repeat ", Retry]);
+        }
         error.with_hint(message!["repeat ", Retry, " to resume"])
     }
 }
@@ -310,9 +314,26 @@ fn with_causes(error: Error, plan: &TickPlan, state: &ReconcileState) -> Error {
         .fold(error, |error, reason| error.with_evidence("cause", reason))
 }
 
+/// Adds what only the driver knows: hooks, ready checks, pods and the machines that have failed to join.
+fn with_waits(error: Error, state: &ReconcileState) -> Error {
+    let waits = state
+        .hooks
+        .waiting_reasons()
+        .chain(state.awaited.iter().cloned());
+    let error = waits.fold(error, |error, reason| {
+        error.with_evidence("waiting", reason)
+    });
+    state
+        .join_attempts
+        .add_causes(state.repairs.actions.add_waits(error))
+}
+
 fn stuck_error(name: &str, plan: &TickPlan, state: &ReconcileState) -> Error {
     let message = format!("machine pools \"{name}\" are blocked and need intervention");
-    let mut error = with_causes(Error::refused(STUCK, message), plan, state);
+    let mut error = with_waits(
+        with_causes(Error::refused(STUCK, message), plan, state),
+        state,
+    );
     let cordoned: Vec<String> = plan
         .snapshot
         .workers

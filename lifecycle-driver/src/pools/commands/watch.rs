@@ -10,7 +10,7 @@ use sdk_transport::{Clock, Error, ErrorKind, deadline};
 
 use super::outage::restore_service_after;
 use super::preflight::{
-    blame_unknown_resource_pools, check_cluster_access, check_preconditions, missing_images,
+    blame_unknown_resource_pools, check_cluster_access, check_preconditions,
     resolve_images_and_sizes, undeclared_pools_error,
 };
 use super::preview::{assess_apply, preview_apply};
@@ -26,7 +26,9 @@ use crate::pools::execute::progress::FULL_POLL_INTERVAL;
 use crate::pools::execute::repair::state::Repairs;
 use crate::pools::execute::state::ReconcileState;
 use crate::pools::execute::sync::observe_and_sync;
-use crate::pools::execute::{cancel_vetoed_drains, execute_plan, persist_state};
+use crate::pools::execute::{execute_plan, persist_state};
+use crate::pools::observe::deploy_obstacles::{find_missing_images, find_unusable_secrets};
+use crate::pools::observe::deploy_requirements::DeployRequirements;
 use crate::pools::observe::nodes::is_kubernetes_error;
 use crate::pools::observe::pause::{paused_error, suspension_hint};
 use crate::pools::observe::snapshot::Snapshot;
@@ -171,12 +173,12 @@ struct ContinuousReconciler<'a> {
 
 impl ContinuousReconciler<'_> {
     /// Starts a tick, after validating the document if it is new or the last tick failed.
-    async fn begin_iteration(&mut self, report: &Reporter) -> Result<(), Error> {
+    async fn begin_iteration(&mut self) -> Result<(), Error> {
         let desired = match self.desired.take() {
             Some(desired) => desired,
             None => self.load_desired_state().await?,
         };
-        cancel_vetoed_drains(&self.ctx, &desired, &mut self.state, report).await;
+
         self.desired = Some(desired);
         Ok(())
     }
@@ -210,14 +212,13 @@ impl ContinuousReconciler<'_> {
         let desired = DesiredState::from_file(file, self.purpose.clone())?;
         let mut observer = Observer::new(Scope::Members);
 
-        let mut problems = missing_images(ctx, file).await?;
-        problems.extend(undeclared_pools_error(file, &snapshot));
+        let mut problems = Vec::from_iter(undeclared_pools_error(file, &snapshot));
         problems
             .extend(check_cluster_access(ctx, file, &desired, &mut observer, &mut snapshot).await?);
         if !self.state.progress.has_had_members() {
             problems.extend(snapshot.other_owner_error());
         }
-        problems.extend(user_data_blockers(ctx, file).await?);
+        problems.extend(deployment_blockers(ctx, file, &desired).await?);
 
         let mut proposal = Proposal::open_ended(&desired.spec.id);
         proposal.blockers = problems;
@@ -303,6 +304,7 @@ impl ContinuousReconciler<'_> {
                 }
                 self.state.lease.reset_controller_id();
                 self.state.observer.cache.invalidate();
+                self.state.observer.requirements = DeployRequirements::default();
                 self.ctx.known_members.forget();
                 self.state.reported.clear();
                 self.loaded = now;
@@ -390,7 +392,7 @@ impl Reconciler for ContinuousReconciler<'_> {
         if !std::mem::take(&mut self.has_pool_size_changed) {
             self.reload_document(report);
         }
-        if let Err(error) = Box::pin(self.begin_iteration(report)).await {
+        if let Err(error) = Box::pin(self.begin_iteration()).await {
             self.state.readiness.pause_clocks();
             let error = Box::pin(self.restore_service(error, report)).await;
             self.warn_and_reset_after_failure(&error, report);
@@ -514,13 +516,20 @@ impl Reconciler for ContinuousReconciler<'_> {
 }
 
 /// Returns the errors in user data that block the plan. Computes the plan only if the user data has problems.
-async fn user_data_blockers(ctx: &Context, file: &PoolsFile) -> Result<Vec<Problem>, Error> {
+async fn deployment_blockers(
+    ctx: &Context,
+    file: &PoolsFile,
+    desired: &DesiredState,
+) -> Result<Vec<Problem>, Error> {
     let texts = file.user_data()?;
     let is_valid = |text: &String| user_data_problems(text).is_empty();
-    if texts.values().all(is_valid) {
+    let has_obstacle = !find_missing_images(ctx, desired).await?.is_empty()
+        || !find_unusable_secrets(desired).is_empty();
+    if texts.values().all(is_valid) && !has_obstacle {
         return Ok(Vec::new());
     }
     let mut blockers = preview_apply(ctx, file).await?.blockers;
-    blockers.retain(|problem| problem.path.ends_with("/user_data"));
+    let fields = ["/image", "/user_data", "/user_data_secrets"];
+    blockers.retain(|problem| fields.iter().any(|field| problem.path.ends_with(field)));
     Ok(blockers)
 }

@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use super::document::{DocumentSizes, PoolsFile};
 use super::protection_settings::Settings;
 use super::purpose::Purpose;
+use super::user_data_secrets::UserDataSecrets;
 use crate::cluster_worker_access::ClusterManager;
 use crate::kubernetes::ApiServer;
 
@@ -107,6 +108,7 @@ impl DesiredState {
             let template = Template {
                 pool: pool.clone(),
                 user_data: texts.get(&pool.name).cloned(),
+                secrets: UserDataSecrets::new(pool, &file.folder),
                 revision: planned.map_or_else(String::new, |planned| planned.revision.clone()),
             };
             (pool.name.clone(), template)
@@ -144,15 +146,17 @@ pub(crate) struct Template {
     pub(crate) pool: MachinePool,
     /// The content, not the file name.
     pub(crate) user_data: Option<String>,
+    pub(crate) secrets: UserDataSecrets,
     pub(crate) revision: String,
 }
 
 impl Template {
-    pub(crate) fn deploy_options(&self) -> DeployOptions {
-        match &self.user_data {
-            Some(text) => deploy_options(self).user_data(text.as_str()),
+    /// Reads the secrets of the user data, which may have changed since the last deployment.
+    pub(crate) fn read_deploy_options(&self) -> Result<DeployOptions, Error> {
+        Ok(match &self.user_data {
+            Some(text) => deploy_options(self).user_data(self.secrets.insert_into(text)?.as_str()),
             None => deploy_options(self),
-        }
+        })
     }
 }
 

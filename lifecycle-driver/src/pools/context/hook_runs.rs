@@ -47,8 +47,8 @@ type HookResult = (HookKey, String, Result<bool, Error>);
 pub(crate) struct HookRuns {
     running: FuturesUnordered<BoxFuture<'static, HookResult>>,
     runs: BTreeMap<HookKey, HookState>,
-    /// System IDs of the machines whose `before_release` hook has failed. Their drains must be cancelled.
-    refused: Vec<String>,
+    /// The hostname of each call that has not succeeded, and its last error.
+    unfinished: BTreeMap<HookKey, (String, Option<String>)>,
 }
 
 impl HookRuns {
@@ -81,6 +81,16 @@ impl HookRuns {
             _ => 0,
         };
 
+        // Each hook undoes the other, so their order matters.
+        let opposite = if hook == Hook::BeforeRelease {
+            Hook::AfterDeploy
+        } else {
+            Hook::BeforeRelease
+        };
+        if self.is_running(opposite, &machine.uid) {
+            return false;
+        }
+
         let label = machine_label(&machine.name, &machine.pool);
         report.report_minor_step(format!("{label}: running the `{hook}` hook"));
 
@@ -88,14 +98,28 @@ impl HookRuns {
         let name = machine.name.clone();
         let running = HookState::Running { failures };
         self.runs.insert(key.clone(), running);
+        self.unfinished
+            .entry(key.clone())
+            .or_default()
+            .0
+            .clone_from(&name);
         let call = async move { (key, name, result.await) };
         self.running.push(Box::pin(call));
         false
     }
 
-    pub(crate) fn is_release_blocked(&self, system_id: &str, now: Millis) -> bool {
-        let run = self.runs.get(&(Hook::BeforeRelease, system_id.to_owned()));
-        matches!(run, Some(HookState::Failed { retry_ms, .. }) if now < *retry_ms)
+    pub(crate) fn is_any_running(&self) -> bool {
+        !self.running.is_empty()
+    }
+
+    /// Describes the calls that have not succeeded.
+    pub(crate) fn waiting_reasons(&self) -> impl Iterator<Item = String> {
+        self.unfinished
+            .iter()
+            .map(|((hook, _), (hostname, error))| match error {
+                Some(error) => format!("the `{hook}` hook failed for {hostname}: {error}"),
+                None => format!("the `{hook}` hook of {hostname} has not ended"),
+            })
     }
 
     pub(crate) fn is_running(&self, hook: Hook, system_id: &str) -> bool {
@@ -118,17 +142,15 @@ impl HookRuns {
     }
 
     pub(crate) fn clear_machine_results(&mut self, system_id: &str) {
-        self.runs.retain(|(_, id), _| id != system_id);
+        self.forget_unless(|_, id| id != system_id);
     }
 
-    pub(crate) fn forget_former_members(&mut self, is_member: impl Fn(&str) -> bool) {
-        self.runs.retain(|(_, system_id), run| {
-            is_member(system_id) || matches!(run, HookState::Running { .. })
+    /// Forgets the results that are no longer wanted. A running call stays until it ends.
+    pub(crate) fn forget_unless(&mut self, is_wanted: impl Fn(Hook, &str) -> bool) {
+        self.runs.retain(|(hook, system_id), run| {
+            is_wanted(*hook, system_id) || matches!(run, HookState::Running { .. })
         });
-    }
-
-    pub(crate) fn take_releases_vetoed_by_hooks(&mut self) -> Vec<String> {
-        std::mem::take(&mut self.refused)
+        self.unfinished.retain(|key, _| self.runs.contains_key(key));
     }
 
     pub(crate) async fn run_hooks_during_sleep(
@@ -158,6 +180,7 @@ impl HookRuns {
             _ => 0,
         };
         let Err(error) = outcome else {
+            self.unfinished.remove(&key);
             self.runs.insert(key, HookState::Done);
             return;
         };
@@ -169,9 +192,10 @@ impl HookRuns {
         let problem = problem.with_evidence("retry in", duration_text(seconds));
         report.warn(problem.with_arg(arg::MACHINE, name));
 
-        if key.0 == Hook::BeforeRelease {
-            self.refused.push(key.1.clone());
-        }
+        self.unfinished.insert(
+            key.clone(),
+            (name.to_owned(), Some(error.message().to_owned())),
+        );
         let run = HookState::Failed {
             failures: before + 1,
             retry_ms: report.now_ms() + delay,

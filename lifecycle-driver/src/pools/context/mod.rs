@@ -10,6 +10,7 @@ pub(crate) mod identity;
 pub(crate) mod known_members;
 pub(crate) mod protection_settings;
 pub(crate) mod purpose;
+pub(crate) mod user_data_secrets;
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

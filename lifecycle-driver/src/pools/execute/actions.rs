@@ -32,10 +32,9 @@ use crate::pools::store::addresses::unassigned_ips_to_reserve;
 use crate::pools::store::annotations::{DeployComment, TESTED, agent_name, pool_tag};
 use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
-use crate::pools::store::transitions;
 use crate::pools::store::user_annotations::UserAnnotations;
 use crate::pools::store::{
-    annotate_if_owned, is_lost_race, list_members, reload_if_owned, remove_annotations,
+    annotate_if_owned, is_lost_race, list_members, reload_if_owned, remove_annotations, transitions,
 };
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::decision_log::log_withheld;
@@ -472,10 +471,12 @@ impl<'a> Executor<'a> {
         let options = AllocateOptions::new()
             .system_id([system_id.clone()])
             .agent_name(&*agent_name);
+        self.state.allocations.add(self.tick, machine, pool);
         let allocated = Guard::new(ctx).allocate(&options).await;
         if let Err(error) = allocated
             && !did_allocation_succeed(ctx, system_id, agent_name.clone(), &error).await?
         {
+            self.state.allocations.remove(system_id, report);
             return Err(match &hidden {
                 Some(disks) => {
                     restore_after_failed_allocation(ctx, disks, &agent_name, error).await
@@ -540,7 +541,7 @@ impl<'a> Executor<'a> {
         };
         // If the machine has just been released, MAAS allocates it again. The agent name lets these pools find it.
         let options = template
-            .deploy_options()
+            .read_deploy_options()?
             .agent_name(agent_name(&snapshot.name))
             .comment(record.to_comment());
         Guard::new(ctx).deploy(&now, &options).await?;

@@ -9,9 +9,9 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hook_runs::HookRuns;
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::read_snapshot_with_nodes;
+use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::ownership::is_rejoining;
-use crate::pools::store::transitions;
-use crate::pools::store::{annotate_if_owned, reload_if_owned};
+use crate::pools::store::{annotate_if_owned, reload_if_owned, transitions};
 
 /// Runs `after_deploy` again for a member whose release was cancelled, which undoes `before_release`.
 pub(crate) async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id: &str) {
@@ -79,4 +79,14 @@ pub(crate) async fn call_hook_if_machine_owned(
         }
         _ => Ok(()),
     }
+}
+
+/// Whether a member is still in the state for which a hook runs. Another controller may have ended that state.
+pub(crate) fn is_hook_wanted(snapshot: &Snapshot, hook: Hook, system_id: &str) -> bool {
+    snapshot
+        .member(system_id)
+        .is_some_and(|(machine, _)| match hook {
+            Hook::BeforeRelease => machine.leaving.is_set(),
+            _ => !machine.joined.is_set() || is_rejoining(machine),
+        })
 }

@@ -3,10 +3,12 @@
 //! The order of requests matters to concurrent controllers: change it only with `make prove`.
 
 pub(crate) mod actions;
+pub(crate) mod allocations;
 pub(crate) mod auto_ips;
 pub(crate) mod guarded_requests;
 pub(crate) mod hardware_tests;
 pub(crate) mod hooks;
+pub(crate) mod join_attempts;
 pub(crate) mod lease;
 pub(crate) mod nodes;
 pub(crate) mod progress;
@@ -21,12 +23,13 @@ pub(crate) mod sync;
 #[cfg(test)]
 mod tests;
 pub(crate) mod tick;
+pub(crate) mod waits;
 
 use sdk_transport::Error;
 
 use self::actions::Executor;
 use self::records::{FormerMembers, save_member_list, save_memory, save_size_overrides};
-use self::release::cancel_vetoed_drain;
+
 use self::repair::execute_repairs;
 use self::state::ReconcileState;
 use self::tick::Tick;
@@ -34,33 +37,7 @@ use super::context::Context;
 use super::context::desired_state::DesiredState;
 use super::observe::machine_lists::Activity;
 use super::plan::TickPlan;
-use super::store::annotations::to_resource_owner;
-use crate::Resource;
-use crate::pools::store::ownership::is_released;
 use crate::reconcile::Reporter;
-
-/// Starts a tick. Cancels the drains whose `before_release` hook has failed, before the machines are read.
-pub(crate) async fn cancel_vetoed_drains(
-    ctx: &Context,
-    desired: &DesiredState,
-    state: &mut ReconcileState,
-    report: &Reporter,
-) {
-    state.lease.set_document_hash(&desired.fingerprint);
-    for system_id in state.hooks.take_releases_vetoed_by_hooks() {
-        // If this fails, the engine checks again whether the machine may be released.
-        drop(
-            Box::pin(cancel_vetoed_drain(
-                ctx,
-                desired,
-                &system_id,
-                &mut state.lease,
-                report,
-            ))
-            .await,
-        );
-    }
-}
 
 /// Stores the engine's memory, the pool sizes and the member list in MAAS, then reports the changes since the last tick.
 pub(crate) async fn persist_state(
@@ -85,33 +62,14 @@ pub(crate) async fn persist_state(
         state.has_changed_members = !plan.is_done;
     }
 
-    // A continuous operation is always interrupted eventually, so its machines are not reported as leftovers.
-    if !desired.purpose.is_continuous() {
-        let held = plan
-            .snapshot
-            .members()
-            .filter(|(machine, _)| !is_released(machine));
-        let machines = held.map(|(machine, owner)| {
-            let id = Some(machine.system_id.clone());
-            Resource::machine(&machine.hostname, id).with_owner(to_resource_owner(owner))
-        });
-        let previous = state.progress.last_status().machines.iter();
-        let departed = previous.filter(|machine| {
-            plan.snapshot
-                .member_or_replaced(&machine.system_id)
-                .is_none_or(is_released)
-        });
-        report.update_created_resources(|created| {
-            for machine in departed {
-                created.remove(&Resource::machine(&machine.hostname, None));
-            }
-            created.put_all(machines.collect());
-        });
-    }
-
+    state.allocations.observe(&plan.snapshot, report);
     let progress = &mut state.progress;
     Box::pin(progress.report_changes(&ctx.maas, &plan.status, &plan.decision, report)).await;
-    Ok(())
+
+    state.awaited = waits::describe_waits(&plan.snapshot, &state.drains);
+    state.join_attempts.observe(plan);
+    let fails_fast = ctx.limits.fails_fast && !desired.purpose.is_continuous();
+    state.join_attempts.check(fails_fast, report)
 }
 
 /// The `execute` phase: runs repairs and the engine's actions, and drains Kubernetes Nodes.
@@ -136,7 +94,13 @@ pub(crate) async fn execute_plan(
     .await?;
 
     let own = state.lease.controller_id(report);
-    Box::pin(state.drains.keep_nodes_in_service(tick, &plan.nodes, own)).await?;
+    Box::pin(state.drains.keep_nodes_in_service(
+        tick,
+        &plan.nodes,
+        own,
+        &state.releases.node_settings,
+    ))
+    .await?;
 
     let mut executor = Executor::new(tick, state);
     plan.is_progressing |= Box::pin(executor.execute_actions(&plan.actions)).await?;

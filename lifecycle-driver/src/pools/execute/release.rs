@@ -21,7 +21,6 @@ use crate::pools::context::hook_runs::HookRuns;
 use crate::pools::context::hooks::Hook;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::observe::members::read_snapshot;
-use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::store::annotations::{adoption_tag, encode_event_comment, pool_tag};
 use crate::pools::store::lease::{RENEW_INTERVAL_MS, other_lease_holder};
 use crate::pools::store::member::Member;
@@ -31,9 +30,8 @@ use crate::pools::store::ownership::is_same_allocation;
 use crate::pools::store::protection::erasure::erase_conflict_error;
 use crate::pools::store::repair_history::encode_repair_history_comment;
 use crate::pools::store::retirement::Intent;
-use crate::pools::store::transitions;
 use crate::pools::store::user_annotations::UserAnnotations;
-use crate::pools::store::{read_member, reload_if_owned, remove_from_tag};
+use crate::pools::store::{read_member, reload_if_owned, remove_from_tag, transitions};
 use crate::reconcile::Reporter;
 
 /// The delay after the first failure. It doubles with each further failure.
@@ -51,6 +49,8 @@ pub(crate) struct Releases {
     pending: BTreeMap<String, PendingRelease>,
     /// The annotations that released machines get back, by system ID. Unlike the event log, it has the secret ones.
     pub(crate) user_annotations: BTreeMap<String, UserAnnotations>,
+    /// The same for their Nodes.
+    pub(crate) node_settings: BTreeMap<String, UserSettings>,
 }
 
 impl Releases {
@@ -322,9 +322,12 @@ pub(crate) async fn release_machine(
     }
 
     let mut comment = lease.holder(report).to_annotations().to_vec();
-    comment.extend(
-        node_settings_to_keep(tick, machine, departure).map(|settings| settings.to_comment_entry()),
-    );
+    if let Some(settings) = node_settings_to_keep(tick, machine, departure) {
+        comment.push(settings.to_comment_entry());
+        releases
+            .node_settings
+            .insert(machine.system_id.clone(), settings);
+    }
     if let Some(annotations) = annotations_to_keep(tick.desired, machine) {
         releases
             .user_annotations
@@ -344,7 +347,7 @@ fn annotations_to_keep(desired: &DesiredState, machine: &Member) -> Option<UserA
     may_return.then(|| UserAnnotations::of(machine))
 }
 
-/// Returns the labels and taints for the next installation of a worker. `None` keeps those of an earlier release.
+/// Returns the Node settings for the next installation of a worker. `None` keeps those of an earlier release.
 fn node_settings_to_keep(
     tick: Tick<'_>,
     machine: &Member,
@@ -441,30 +444,6 @@ async fn send_release_request(
         drop(remove_from_tag(ctx, &adoption_tag(name), vec![machine.system_id.clone()]).await);
     }
     Ok(true)
-}
-
-/// Cancels this controller's drain of a machine whose `before_release` hook has failed.
-pub(crate) async fn cancel_vetoed_drain(
-    ctx: &Context,
-    desired: &DesiredState,
-    system_id: &str,
-    lease: &mut Lease,
-    report: &Reporter,
-) -> Result<(), Error> {
-    let own = lease.controller_id(report).to_string();
-    let now = read_member(ctx, system_id).await?;
-    if now.controller.as_ref() != Some(&own) {
-        return Ok(());
-    }
-    // The annotation shows whose cordon it is, so the cordon is removed first.
-    if desired.kubernetes.is_some() {
-        let snapshot = read_snapshot_with_nodes(ctx, desired).await?;
-        if let Some(workers) = &snapshot.workers {
-            uncordon(workers, &now, Cordon::ForRelease, snapshot.at_ms).await?;
-        }
-    }
-    ctx.annotate_machine(system_id, transitions::cancel_drain(&now))
-        .await
 }
 
 /// Whether MAAS is releasing the machine. A failed release needs a new request.

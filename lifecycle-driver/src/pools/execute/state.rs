@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 use lifecycle_core::{Decision, Millis, Verdict};
 use sdk_transport::Error;
 
+use super::allocations::Allocations;
+use super::join_attempts::JoinAttempts;
 use super::lease::Lease;
 use super::nodes::drain::Drains;
 use super::progress::RolloutProgress;
@@ -53,6 +55,10 @@ pub(crate) struct ReconcileState {
     pub(crate) drift: SavedPlanDrift,
     pub(crate) limiter: ReleaseLimiter,
     pub(crate) reported: ReportOnce,
+    pub(crate) allocations: Allocations,
+    pub(crate) join_attempts: JoinAttempts,
+    /// What the members were waiting for at the last tick.
+    pub(crate) awaited: Vec<String>,
 }
 
 impl ReconcileState {
@@ -120,7 +126,7 @@ impl ReconcileState {
         let held = (!held.is_empty()).then(|| problems_to_error(held));
         self.limiter
             .take_blocking_error()
-            .or(plan.user_data_error.take())
+            .or(plan.deploy_error.take())
             .or(held)
     }
 

@@ -4,6 +4,7 @@
 
 use sdk_transport::Error;
 
+use super::hooks::is_hook_wanted;
 use super::lease::find_releases_by_other_controllers;
 use super::protection::{finish_all_releases, save_protections};
 use super::records::{restore_member_records, save_recovered_annotations};
@@ -28,6 +29,7 @@ pub(crate) async fn observe_and_sync(
     state: &mut ReconcileState,
     report: &Reporter,
 ) -> Result<Box<Snapshot>, Error> {
+    state.lease.set_document_hash(&desired.fingerprint);
     state.drains.clock.begin_tick();
     let mut sync = Sync {
         ctx,
@@ -94,7 +96,9 @@ impl Sync<'_> {
         snapshot.require_nodes()?;
 
         let is_member = |id: &str| snapshot.owners.contains_key(id);
-        self.state.hooks.forget_former_members(is_member);
+        self.state
+            .hooks
+            .forget_unless(|hook, id| is_hook_wanted(&snapshot, hook, id));
         self.state.candidates.forget_former_members(is_member);
         self.state.releases.forget_former_members(is_member);
         self.state.memory.load_provisioned_time(&snapshot);

@@ -7,12 +7,14 @@ use lifecycle_core::spec::MachinePool;
 use maas_client::{DeployFacts, Machine, NodeStatus};
 use sdk_transport::Error;
 
+use super::deploy_obstacles::{DeployObstacles, find_missing_images, find_unusable_secrets};
 use super::hardware_tests::list_test_scripts;
 use super::revision::has_desired_revision;
 use super::snapshot::Snapshot;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::store::member::Member;
+use crate::problem::Problem;
 
 const FACTS_TTL_MS: Millis = 300_000;
 
@@ -22,6 +24,9 @@ pub(crate) struct DeployRequirements {
     pub(crate) facts: Option<(Millis, DeployFacts)>,
     /// The pools whose `tests` include a script that erases disks.
     pub(crate) destructively_tested: BTreeSet<String>,
+    missing_images: DeployObstacles,
+    images_read_ms: Option<Millis>,
+    unusable_secrets: DeployObstacles,
 }
 
 impl DeployRequirements {
@@ -58,7 +63,32 @@ impl DeployRequirements {
             let all: Vec<&Machine> = machines.iter().map(|(machine, _)| &***machine).collect();
             self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
         }
+
+        self.unusable_secrets = find_unusable_secrets(desired);
+        let facts = self.facts.as_ref().filter(|facts| !is_stale(facts));
+        let are_images_stale = self
+            .images_read_ms
+            .is_none_or(|at_ms| snapshot.at_ms - at_ms > FACTS_TTL_MS);
+        if facts.is_some_and(|(_, facts)| {
+            document
+                .pools
+                .iter()
+                .all(|pool| facts.has_image(&pool.image))
+        }) {
+            self.missing_images.clear();
+        } else if is_short && are_images_stale {
+            self.missing_images = find_missing_images(ctx, desired).await?;
+            self.images_read_ms = Some(snapshot.at_ms);
+        }
         Ok(())
+    }
+
+    /// Returns what prevents a deployment in the pool.
+    pub(crate) fn obstacle(&self, pool: &str) -> Option<&Problem> {
+        let mut obstacles = self.missing_images.iter().chain(&self.unusable_secrets);
+        obstacles
+            .find(|(name, _)| name == pool)
+            .map(|(_, problem)| problem)
     }
 }
 

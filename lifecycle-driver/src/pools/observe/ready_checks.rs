@@ -83,7 +83,7 @@ pub(crate) fn record_check_results(
         let node_failure = || {
             Some((
                 CheckOutcome::Failed,
-                snapshot.workers.as_ref()?.not_ready_reason(id)?,
+                snapshot.workers.as_ref()?.not_ready_reason(machine)?,
             ))
         };
 

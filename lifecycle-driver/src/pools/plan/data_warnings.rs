@@ -14,6 +14,7 @@ use crate::pools::context::error_codes::{
 use crate::pools::observe::protections::Protections;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::member::Member;
+use crate::pools::store::node::user_settings::possibly_secret_keys;
 use crate::pools::store::ownership::RELEASE_STATUSES;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disks::{DiskSelection, format_disk_names};
@@ -237,10 +238,15 @@ pub(crate) fn removal_warnings(
 }
 
 /// Warns about the user's annotations that only this process could restore after a redeployment.
-pub(crate) fn secret_annotation_warning(machine: &Member) -> Option<Problem> {
+pub(crate) fn secret_annotation_warning(snapshot: &Snapshot, machine: &Member) -> Option<Problem> {
     let annotations = UserAnnotations::of(machine);
     let keys = annotations.possibly_secret_keys();
-    if keys.is_empty() {
+    let nodes = snapshot
+        .workers
+        .iter()
+        .flat_map(|workers| workers.possible_nodes(&machine.system_id));
+    let node_keys: Vec<String> = nodes.flat_map(possibly_secret_keys).collect();
+    if keys.is_empty() && node_keys.is_empty() {
         return None;
     }
 
@@ -249,6 +255,7 @@ pub(crate) fn secret_annotation_warning(machine: &Member) -> Option<Problem> {
         format!("annotations of {hostname} cannot be restored if its redeployment is interrupted");
     let warning = Problem::warning(ANNOTATION_AT_RISK, message)
         .with_evidence("annotations", keys.join(", "))
+        .with_evidence("node annotations", node_keys.join(", "))
         .with_evidence(
             "cause",
             "their values may be secret, so they are not written to the MAAS event log",

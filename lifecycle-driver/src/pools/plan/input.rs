@@ -11,6 +11,7 @@ use super::node_input::NodeInput;
 use crate::inventory::to_engine_machine;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::hooks::Hook;
 use crate::pools::observe::Observer;
 use crate::pools::observe::nodes::workers::Workers;
 use crate::pools::observe::pause::is_paused;
@@ -50,6 +51,7 @@ pub(crate) fn build_planning_input(
             history,
             horizon,
             machine,
+            has_release_hook: ctx.hooks.is_registered(Hook::BeforeRelease),
         }
         .to_node(owner)
     });

@@ -5,6 +5,7 @@
 pub(crate) mod candidate_machines;
 pub(crate) mod data_warnings;
 pub(crate) mod deadlines;
+pub(crate) mod deployability;
 pub(crate) mod drains;
 pub(crate) mod exclusions;
 pub(crate) mod history;
@@ -24,13 +25,14 @@ use lifecycle_core::{Action, ConditionCode, Decision, State, World, decide, guar
 use maas_client::NodeStatus;
 use sdk_transport::Error;
 
+use self::deployability::withhold_undeployable_actions;
 use self::drains::NodePlan;
 use self::history::{History, Horizon};
 use self::input::{PlanningInput, Restrictions, build_planning_input};
 use self::release_limit::ReleaseLimiter;
 use self::repairs::{RepairPlan, count_missing_machines};
 use self::saved_plan::{SavedPlanDrift, ids_to_release};
-use self::user_data::skip_bad_user_data_actions;
+use self::user_data::find_user_data_error;
 use self::windows::{AwaitedWindow, end_of_wait};
 use super::context::Context;
 use super::context::desired_state::DesiredState;
@@ -57,8 +59,8 @@ pub(crate) struct TickPlan {
     pub(crate) is_progressing: bool,
     /// Whether pods are leaving a node. MAAS has no events for that.
     pub(crate) is_draining: bool,
-    /// The reason why a repair could not replace a machine in this tick.
-    pub(crate) user_data_error: Option<Error>,
+    /// The reason why a pool could not add or replace a machine in this tick.
+    pub(crate) deploy_error: Option<Error>,
     pub(crate) awaited_window: Option<AwaitedWindow>,
 }
 
@@ -145,7 +147,7 @@ pub(crate) fn plan_tick(
         !is_blocked && !awaits_claim && is_purpose_met(desired, &snapshot, state, repairs, history);
     let has_changed = !status.changes(history.last_status).is_empty();
     let is_progressing = if is_paused {
-        repairs.is_step_in_progress()
+        repairs.is_step_in_progress() || history.hooks.is_any_running()
     } else {
         has_changed || !is_done && (awaits_claim || is_busy(desired, &snapshot, repairs, history))
     };
@@ -159,11 +161,10 @@ pub(crate) fn plan_tick(
         &desired.spec,
     );
     let approved = actions.clone();
-    let user_data_error = desired
-        .purpose
-        .is_repair()
-        .then(|| skip_bad_user_data_actions(desired, &mut actions))
-        .flatten();
+    let deploy_error = withhold_undeployable_actions(&world, &snapshot, &mut actions, |pool| {
+        let obstacle = history.observer.requirements.obstacle(pool).cloned();
+        obstacle.or_else(|| find_user_data_error(desired, pool))
+    });
     actions.retain(|action| !is_done && guard_holds(&world, action).is_ok());
 
     let withheld = decision
@@ -175,7 +176,7 @@ pub(crate) fn plan_tick(
             _ if !approved.contains(action) => "the saved plan does not allow it".to_owned(),
             _ if is_done => "the operation has reached its goal".to_owned(),
             Err(guard) => format!("its guard does not hold: {guard}"),
-            Ok(()) => "the pool's user data is invalid".to_owned(),
+            Ok(()) => "the pool cannot deploy a machine".to_owned(),
         };
         (action.clone(), reason)
     });
@@ -200,7 +201,7 @@ pub(crate) fn plan_tick(
         is_paused,
         is_progressing,
         is_draining: false,
-        user_data_error,
+        deploy_error,
         awaited_window,
     };
     (Box::new(plan), changes)

@@ -24,6 +24,8 @@ pub(crate) struct NodeInput<'a> {
     pub(crate) history: History<'a>,
     pub(crate) horizon: Horizon<'a>,
     pub(crate) machine: &'a Member,
+    /// Whether the caller has a `before_release` hook.
+    pub(crate) has_release_hook: bool,
 }
 
 impl NodeInput<'_> {
@@ -111,12 +113,6 @@ impl NodeInput<'_> {
         } else if self.is_new() && self.machine.is_out_of_service() {
             // The engine respects the tag only after a node has joined.
             Some("tagged for maintenance in MAAS".to_owned())
-        } else if self
-            .history
-            .hooks
-            .is_release_blocked(id, self.snapshot.at_ms)
-        {
-            Some("kept for now, because before_release has failed".to_owned())
         } else {
             None
         }
@@ -136,6 +132,14 @@ impl NodeInput<'_> {
         }
     }
 
+    /// Whether `before_release` may have run for a machine whose lock now prevents both its release and its return.
+    fn is_locked_out_of_service(&self) -> bool {
+        let machine = self.machine;
+        machine.locked
+            && self.has_release_hook
+            && (machine.leaving.is_set() || machine.has_cancelled_release)
+    }
+
     fn add_readiness(&self, node: &mut Node) {
         let machine = self.machine;
         let unready = self.unready();
@@ -151,7 +155,7 @@ impl NodeInput<'_> {
         node.created_ms = since.at_ms().unwrap_or(self.snapshot.at_ms);
 
         node.rejoining = is_healthy && self.snapshot.has_ready_results && is_rejoining(machine);
-        node.ready = Tri::from(is_healthy && !node.rejoining);
+        node.ready = Tri::from(is_healthy && !node.rejoining && !self.is_locked_out_of_service());
         node.unready = self.reason_to_wait(node);
         let changed_ms = unready.map(|unready| unready.since_ms).or(node.joined_ms);
         node.ready_since_ms = Some(changed_ms.unwrap_or(node.created_ms));
@@ -171,6 +175,8 @@ impl NodeInput<'_> {
             "its deployment has not begun".to_owned()
         } else if machine.has_failed_repair_tests() {
             "it has failed its hardware tests".to_owned()
+        } else if self.is_locked_out_of_service() {
+            "it was locked after its release had begun".to_owned()
         } else if node.rejoining {
             AWAITS_HOOK.to_owned()
         } else if is_off && let Some(obstacle) = obstacle {

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::spec::MachinePool;
 use lifecycle_core::spec::change_rules::user_data_finding;
-use lifecycle_core::{Action, Plan, Verb, World};
+use lifecycle_core::{Plan, World};
 use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
-use crate::plan::steps::plan_has_action;
+use super::deployability::may_deploy;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::{PoolsFile, is_inline_user_data};
 use crate::problem::{Problem, problems_to_error};
@@ -26,10 +26,7 @@ pub(crate) fn check_user_data(
             continue;
         };
 
-        let deploys = |verb: &Verb| matches!(verb, Verb::Deploy { .. });
-        let may_deploy = plan_has_action(plan, deploys, &pool.name)
-            || lacks_up_to_date_machines(world, &pool.name);
-        let is_fatal = may_deploy && user_data_error(text).is_some();
+        let is_fatal = may_deploy(plan, world, &pool.name) && user_data_error(text).is_some();
         problems.extend(user_data_problems(text).iter().map(|detail| {
             if is_fatal {
                 user_data_error_with_file_position(file, index, detail)
@@ -61,36 +58,17 @@ pub(crate) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
     }
 }
 
-/// Removes the actions that would replace a machine with one that has unusable user data, and returns the reason.
-///
-/// This is for repairs, which make no plan first and can still restart machines.
-pub(crate) fn skip_bad_user_data_actions(
-    desired: &DesiredState,
-    actions: &mut Vec<Action>,
-) -> Option<Error> {
-    let mut problems = Vec::new();
-    for (index, pool) in desired.document.as_ref()?.pools.iter().enumerate() {
-        let replaces = |action: &Action| {
-            action.pool() == Some(&pool.name)
-                && matches!(
-                    action.verb,
-                    Verb::Allocate { .. }
-                        | Verb::Deploy { .. }
-                        | Verb::Drain { .. }
-                        | Verb::Release { .. }
-                )
-        };
-
-        let template = desired.templates.get(&pool.name);
-        let text = template.and_then(|template| template.user_data.as_deref());
-        let needs_user_data = text.is_some() && pool.size > 0 && actions.iter().any(replaces);
-        if needs_user_data && let Some(detail) = text.and_then(user_data_error) {
-            actions.retain(|action| !replaces(action));
-            problems.push(user_data_problem(pool, index, &detail));
-        }
-    }
-
-    (!problems.is_empty()).then(|| problems_to_error(&problems))
+/// Returns the error in a pool's user data, if it is unusable.
+pub(crate) fn find_user_data_error(desired: &DesiredState, pool: &str) -> Option<Problem> {
+    let template = desired.templates.get(pool)?;
+    let detail = user_data_error(template.user_data.as_deref()?)?;
+    let index = desired
+        .document
+        .as_ref()?
+        .pools
+        .iter()
+        .position(|listed| listed.name == pool)?;
+    Some(user_data_problem(template, index, &detail))
 }
 
 fn user_data_error_with_file_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {
@@ -104,18 +82,4 @@ fn user_data_problem(pool: &MachinePool, index: usize, detail: &str) -> Problem 
         .filter(|user_data| !is_inline_user_data(user_data));
     Problem::from(user_data_finding(pool, index, detail))
         .with_evidence("file", file.unwrap_or_default().trim())
-}
-
-/// Whether a pool lacks up-to-date machines. A watch deploys them later, even if no plan can do so now.
-fn lacks_up_to_date_machines(world: &World, pool: &str) -> bool {
-    let mut specs = world
-        .desired
-        .clusters
-        .iter()
-        .filter_map(|cluster| cluster.pool(pool));
-    specs.any(|spec| {
-        let nodes = world.observed.nodes.iter().filter(|node| node.pool == pool);
-        let up_to_date = nodes.filter(|node| node.revision.as_ref() == Some(&spec.revision));
-        up_to_date.count() < spec.size as usize
-    })
 }

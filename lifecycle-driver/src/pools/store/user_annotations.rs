@@ -82,7 +82,7 @@ impl UserAnnotations {
 }
 
 /// Only short, plain text under an ordinary key counts as harmless.
-fn may_be_secret(key: &str, value: &str) -> bool {
+pub(super) fn may_be_secret(key: &str, value: &str) -> bool {
     let has_secret_key = classify(key) >= Secrecy::Possible;
 
     let is_plain =

@@ -5,6 +5,7 @@ mod adoption;
 mod continuous_reconcile;
 mod controller_conflicts;
 mod deadlines;
+mod deploy_obstacles;
 mod disruption;
 mod failure_reports;
 mod hooks;

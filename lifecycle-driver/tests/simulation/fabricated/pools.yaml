@@ -62,6 +62,17 @@ parallel_drains:
 availability:
   - start: {}
     steps: [{do: {forge: &release {command: apply, sends: ["POST machines/<machine0>/?op=release"]}}}]
+serving:
+  - start: *kubernetes
+    steps:
+      - do:
+          forge:
+            command: apply
+            sends: ["POST machines/<machine0>/?op=set_workload_annotations palette-maas.leaving=1", *cordon]
+planned_releases:
+  # A failing hook excuses nothing.
+  - start: {hook_seconds: 0}
+    steps: [{do: fail_next_hook}, {do: {forge: *release}}]
 max_lost:
   # Another member's failure excuses nothing.
   - start: {document: [{field: max_lost, to: 0}]}

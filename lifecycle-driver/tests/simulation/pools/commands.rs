@@ -2,16 +2,16 @@
 
 use std::sync::Arc;
 
-use futures_util::FutureExt;
 use lifecycle_core::{MachineSet, Pct, Verb};
 use lifecycle_driver::pools::{AdoptOptions, PoolDriver, PoolsFile, RepairOptions, ServiceOptions};
-use lifecycle_driver::{ObservedNode, Operation, SavedPlan, WatchOptions};
+use lifecycle_driver::{Operation, SavedPlan, WatchOptions};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::Value;
 
 use super::checker::run::{Disturbance, Expectation, ReviewedPlan, Run};
 use super::document::{Document, NAME};
 use super::faults::TEST_SCRIPT;
+use super::hooks::with_hooks;
 use super::host::Host;
 use super::hosts::Hosts;
 use super::lab::Lab;
@@ -149,6 +149,9 @@ impl Session {
         if neighbours::is_palette_busy(&lab) {
             run.disturbances.insert(Disturbance::Command);
         }
+        if lab.faults.lock().unwrap().hook.is_some() {
+            run.disturbances.insert(Disturbance::Hook);
+        }
         checker.start_run(process, run, lab.faults.lock().unwrap().any());
         drop(checker);
 
@@ -282,12 +285,15 @@ impl Session {
     async fn plan(&self, purpose: Purpose, service: Service) -> Result<Expectation, Error> {
         let Self { driver, file, .. } = self;
         let mut allocations = Vec::new();
+        let mut releases = Vec::new();
         let (text, is_feasible, agreement) = match purpose {
             Purpose::Apply => {
                 let plan = driver.preview(file).await?;
                 for action in plan.plan.steps.iter().flat_map(|it| &it.actions) {
-                    if let Verb::Allocate { system_id, .. } = &action.verb {
-                        allocations.push(system_id.clone());
+                    match &action.verb {
+                        Verb::Allocate { system_id, .. } => allocations.push(system_id.clone()),
+                        Verb::Release { system_id, .. } => releases.push(system_id.clone()),
+                        _ => {}
                     }
                 }
                 (
@@ -321,6 +327,7 @@ impl Session {
             agreement: agreement.filter(|_| is_feasible),
             members: hosts.members().cloned().collect(),
             allocations,
+            releases,
             text,
         })
     }
@@ -368,8 +375,8 @@ impl Session {
 
     /// Runs a command. While nothing interferes, it gets the plan first, which the checker compares with the run.
     async fn plan_and_run(&self, purpose: Purpose, service: Service) -> Result<(), Error> {
-        let is_undisturbed = self.lab.checker().is_undisturbed(self.process);
-        if is_undisturbed && let Ok(expectation) = self.plan(purpose, service).await {
+        let is_predictable = self.lab.checker().has_no_outside_failure(self.process);
+        if is_predictable && let Ok(expectation) = self.plan(purpose, service).await {
             self.lab.checker().expect(self.process, expectation);
         }
 
@@ -445,35 +452,7 @@ fn new_driver(lab: &Arc<Lab>, connection: &Arc<Connection>, url: String) -> Pool
             .interval(MINUTE)
             .timeout(connection.timeout_or(COMMAND_TIMEOUT)),
     );
-    let Some(hook_time) = lab.hook_time else {
-        return driver;
-    };
-    let slow_hook = || {
-        let lab = lab.clone();
-        move |_: ObservedNode| {
-            let fails = std::mem::take(&mut lab.faults.lock().unwrap().fails_next_hook);
-            tokio::time::sleep(hook_time).map(move |()| {
-                if fails {
-                    Err(Error::new(ErrorKind::Internal, "the hook failed"))
-                } else {
-                    Ok(())
-                }
-            })
-        }
-    };
-    let (checked, stopped) = (lab.clone(), lab.clone());
-    driver
-        .before_release(slow_hook())
-        .after_deploy(slow_hook())
-        .before_service(slow_hook())
-        .after_service(slow_hook())
-        .is_ready(move |node| {
-            std::future::ready(Ok(checked.checker().hosts.get(&node.uid).is_serving()))
-        })
-        .shut_down(move |node| {
-            stopped.shut_down(process, &node.uid);
-            std::future::ready(Ok(()))
-        })
+    with_hooks(driver, lab, process)
 }
 
 /// Returns a plan's text, and the codes of the warnings that it shows. The text omits those that are errors' codes.

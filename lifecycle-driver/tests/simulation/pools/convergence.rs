@@ -5,12 +5,11 @@ use std::time::Duration;
 use sdk_transport::{Error, ErrorKind};
 
 use super::commands::Users;
-use super::faults;
 use super::host::{Holder, Host};
 use super::lab::Lab;
-use super::neighbours;
 use super::other_people::try_action;
 use super::steps::{Command, OtherAction, Purpose};
+use super::{faults, neighbours};
 use crate::checks::Check;
 use crate::exemptions::Exemption;
 use crate::processes::MINUTE;
@@ -47,6 +46,7 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     let document = lab.checker().document();
     lab.trace
         .record_all(lab.checker().check_pools_match(&document));
+    lab.checker().check_members_are_in_balancer();
     match users.run(Command::SavePlan(Purpose::Apply)).await.unwrap() {
         Ok(()) => lab.checker().check_last_plan_is_empty(),
         Err(error) => lab

@@ -11,6 +11,8 @@ use crate::requests::Write;
 
 pub(super) const NAME: &str = "lab";
 pub(super) const KUBECONFIG: &str = "workers.kubeconfig";
+/// Files whose content is their own name.
+pub(super) const TOKENS: [&str; 2] = ["old.token", "new.token"];
 pub(super) const RESTART_LABEL: &str = "nke.nvidia.com/reboot";
 pub(super) const REPLACE_LABEL: &str = "nke.nvidia.com/terminate";
 pub(super) const LABEL_VALUE: &str = "requested-by-nvsentinel";
@@ -38,7 +40,12 @@ impl Revision {
             series: series
                 .map_or("", |it| it.trim_start_matches("ubuntu/"))
                 .replace("22.04", "jammy"),
-            user_data: deployment.form.get("user_data").map(decode),
+            user_data: deployment
+                .form
+                .get("user_data")
+                .map(decode)
+                // Both tokens belong to one revision.
+                .map(|text| text.replace(TOKENS[1], TOKENS[0])),
             is_in_memory: deployment.sets("ephemeral_deploy"),
         }
     }
@@ -146,6 +153,11 @@ pub(super) fn fields() -> Vec<Field> {
                 null
             ]),
         ),
+        (
+            "/pools/*/user_data_secrets",
+            2,
+            json!([{"TOKEN": {"file": TOKENS[0]}}, {"TOKEN": {"file": TOKENS[1]}}]),
+        ),
     ];
     fields
         .map(|(path, weight, values)| (path.to_owned(), weight, values))
@@ -225,6 +237,7 @@ impl Document {
         let normalize = |pool: Pool<'_>| {
             let mut json = pool.0.clone();
             json["image"] = pool.series().into();
+            json["user_data_secrets"] = Value::Null;
             ignore(&mut json);
             json
         };
@@ -309,7 +322,9 @@ impl<'a> Pool<'a> {
     pub(super) fn revision(self) -> Revision {
         Revision {
             series: self.series().to_owned(),
-            user_data: self.0["user_data"].as_str().map(str::to_owned),
+            user_data: self.0["user_data"]
+                .as_str()
+                .map(|text| text.replace("${TOKEN}", TOKENS[0])),
             is_in_memory: self.0["in_memory"] == true,
         }
     }
@@ -367,6 +382,10 @@ fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
         ["max_parallel"] if value.is_null() && pool["rolling_update"].is_object() => {
             required.push((&["rolling_update"], Value::Null));
         }
+        ["user_data_secrets"] => {
+            required.push((&["user_data"], json!("#!/bin/sh\njoin ${TOKEN} ${HOME}\n")))
+        }
+        ["user_data"] => required.push((&["user_data_secrets"], Value::Null)),
         ["same_machine"] => required.push((&["keep_disks"], Value::Null)),
         ["min_size"] => required.push((&["max_size"], or_null(or_default("max_size", 3)))),
         ["max_size"] => required.push((&["min_size"], or_null(or_default("min_size", 1)))),

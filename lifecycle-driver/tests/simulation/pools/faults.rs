@@ -4,7 +4,7 @@ use super::checker::run::Disturbance;
 use super::host::{Ailment, Host};
 use super::hosts::Hosts;
 use super::lab::{Lab, StandingFaults};
-use super::steps::Fault;
+use super::steps::{Fault, HookFault};
 use crate::history::name_of;
 
 pub(super) const TEST_SCRIPT: &str = "memtester";
@@ -13,14 +13,15 @@ pub(super) fn inject(lab: &Lab, fault: Fault) {
     lab.trace.came_up(&name_of(&fault));
     if try_inject(lab, fault).is_some() {
         lab.trace.took_effect(&name_of(&fault));
-        // An outage disturbs only the runs that meet it.
-        if !matches!(fault, Fault::KubernetesOutage(_)) {
-            lab.checker().disturb(Disturbance::Health);
+        match fault {
+            // An outage disturbs only the runs that meet it.
+            Fault::KubernetesOutage(_) => {}
+            Fault::FailNextHook | Fault::FailHook(_) => lab.checker().disturb(Disturbance::Hook),
+            _ => lab.checker().disturb(Disturbance::Health),
         }
     }
 }
 
-/// Returns `None` if the fault has nothing to affect.
 fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
     let hosts = &mut lab.checker().hosts;
     let mut faults = lab.faults.lock().unwrap();
@@ -73,7 +74,15 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
         Fault::BreakApplication(more) => hosts.broken_applications = more + 1,
         Fault::FailNextHook => {
             lab.hook_time?;
-            faults.fails_next_hook = true;
+            faults.hook = Some((HookFault::default(), None));
+        }
+        Fault::FailHook(fault) => {
+            lab.hook_time?;
+            faults.hook = Some((fault, None));
+        }
+        Fault::BreakNetwork(more) => {
+            hosts.has_kubernetes().then_some(())?;
+            hosts.broken_networks = more + 1;
         }
         Fault::StaleNode(index) => {
             let host = hosts.pick(index, |it| it.has_status(&["Ready"]))?;
@@ -105,6 +114,7 @@ pub(super) fn heal(lab: &Lab) {
     let hosts = &mut lab.checker().hosts;
     restore_bmcs(lab, hosts);
     hosts.broken_applications = 0;
+    hosts.repair_networks();
     for host in hosts.all.clone() {
         lab.region.pass_tests(host.name());
         hosts.cure(host.id());

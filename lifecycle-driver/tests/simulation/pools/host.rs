@@ -48,6 +48,10 @@ pub(super) struct Host {
     /// Whether it was running before the pools existed, and has not been released since.
     pub(super) is_preexisting: bool,
     pub(super) ailment: Option<Ailment>,
+    /// Whether its Node can run no pod, although it is Ready.
+    pub(super) lacks_network: bool,
+    /// Whether only a hook can add it to the load balancer.
+    pub(super) is_out_of_balancer: bool,
     /// Whether the operating system has booted and responds.
     pub(super) is_up: bool,
     /// When it last stopped serving.

@@ -14,6 +14,7 @@ use super::steps::{Kubernetes, Start};
 
 /// Kubernetes notices after this time that a kubelet has stopped.
 const NODE_GRACE_MS: i64 = 40_000;
+const STARTUP_TAINT: &str = "node.cilium.io/agent-not-ready";
 
 pub(super) struct Hosts {
     region: Region,
@@ -29,6 +30,9 @@ pub(super) struct Hosts {
     terminating: BTreeMap<String, i64>,
     /// The number of future installations whose application does not start.
     pub(super) broken_applications: usize,
+    /// The number of coming deployments whose network plugin fails.
+    pub(super) broken_networks: usize,
+    has_balancer: bool,
     /// The system ID of the machine that the current step prefers.
     pub(super) aim: Option<String>,
 }
@@ -48,6 +52,8 @@ impl Hosts {
             termination_ms: start.termination_seconds * 1000,
             terminating: BTreeMap::new(),
             broken_applications: 0,
+            broken_networks: 0,
+            has_balancer: start.hook_seconds.is_some(),
             aim: None,
             region,
             clock,
@@ -180,6 +186,9 @@ impl Hosts {
             if host.installation != installation {
                 host.ailment = (self.broken_applications > 0).then_some(Ailment::ApplicationBroken);
                 self.broken_applications = self.broken_applications.saturating_sub(1);
+                host.lacks_network = self.broken_networks > 0;
+                self.broken_networks = self.broken_networks.saturating_sub(1);
+                host.is_out_of_balancer = self.has_balancer && host.holder == Holder::Pools;
                 // The node of the earlier installation stays behind.
                 host.registered_boot
                     .take()
@@ -222,6 +231,13 @@ impl Hosts {
             node["status"]["conditions"][0] =
                 json!({"type": "Ready", "status": "False", "reason": "KubeletNotReady"});
         }
+        // Network plugins report their failure in one of two ways.
+        if host.lacks_network && index.is_multiple_of(2) {
+            node["spec"]["taints"] = json!([{"key": STARTUP_TAINT, "effect": "NoSchedule"}]);
+        } else if host.lacks_network {
+            let conditions = node["status"]["conditions"].as_array_mut().unwrap();
+            conditions.push(json!({"type": "NetworkUnavailable", "status": "True"}));
+        }
         host.registered_ms = now_ms;
         if self.kubernetes == Kubernetes::WithAddresses {
             node["spec"].as_object_mut().unwrap().remove("providerID");
@@ -234,9 +250,38 @@ impl Hosts {
         let empty = self
             .all
             .iter()
+            .filter(|it| !it.lacks_network)
             .filter(|it| self.node(it).is_some_and(takes_pods) && self.web_pods_on(it) == 0);
         for _ in 0..empty.count() {
             self.cluster.add_web_pod();
+        }
+
+        // The fake scheduler ignores taints and conditions, so return such pods to Pending.
+        for host in self.all.iter().filter(|it| it.lacks_network) {
+            let pods = self
+                .cluster
+                .pods
+                .values_mut()
+                .filter(|it| it["metadata"]["namespace"] == "shop");
+            for pod in pods.filter(|it| it["spec"]["nodeName"] == *host.node_name) {
+                pod["spec"]["nodeName"] = Value::Null;
+            }
+        }
+    }
+
+    pub(super) fn repair_networks(&mut self) {
+        self.broken_networks = 0;
+        for host in &mut self.all {
+            host.lacks_network = false;
+        }
+        for node in self.cluster.nodes.values_mut() {
+            if let Some(Value::Array(taints)) = node.pointer_mut("/spec/taints") {
+                taints.retain(|it| it["key"] != STARTUP_TAINT);
+            }
+            node["status"]["conditions"]
+                .as_array_mut()
+                .unwrap()
+                .truncate(1);
         }
     }
 

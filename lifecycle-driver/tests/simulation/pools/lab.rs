@@ -14,10 +14,10 @@ use tempfile::TempDir;
 use testbed::{InProcessServer, Region, Testbed};
 
 use super::checker::Checker;
-use super::document::{Document, KUBECONFIG};
+use super::document::{Document, KUBECONFIG, TOKENS};
 use super::hosts::Hosts;
 use super::inventory::{prepare_machines, start_testbed};
-use super::steps::{Command, Kubernetes, Start};
+use super::steps::{Command, HookFault, Kubernetes, Start};
 use crate::checks::Check;
 use crate::edits::Edit;
 use crate::forgery::Forgery;
@@ -37,16 +37,15 @@ pub(super) struct StandingFaults {
     pub(super) deployments: BTreeSet<String>,
     pub(super) has_failing_tests: bool,
     pub(super) has_dead_bmc: bool,
-    pub(super) fails_next_hook: bool,
+    /// With the system ID of the machine that it is limited to.
+    pub(super) hook: Option<(HookFault, Option<String>)>,
     pub(super) kubernetes_returns_ms: i64,
 }
 
 impl StandingFaults {
+    /// Whether any machine has a fault.
     pub(super) fn any(&self) -> bool {
-        !self.deployments.is_empty()
-            || self.has_failing_tests
-            || self.has_dead_bmc
-            || self.fails_next_hook
+        !self.deployments.is_empty() || self.has_failing_tests || self.has_dead_bmc
     }
 }
 
@@ -83,6 +82,9 @@ impl Lab {
             "users": [{"name": "lab", "user": {"token": "unused"}}],
         });
         std::fs::write(folder.path().join(KUBECONFIG), kubeconfig.to_string()).unwrap();
+        for token in TOKENS {
+            std::fs::write(folder.path().join(token), token).unwrap();
+        }
         let document = Document::new(start.kubernetes != Kubernetes::None);
         let hosts = Hosts::new(testbed.region(), testbed.clock(), start);
         let lab = Self {

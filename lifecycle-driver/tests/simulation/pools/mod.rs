@@ -6,6 +6,7 @@ mod convergence;
 mod document;
 mod examples;
 mod faults;
+mod hooks;
 mod host;
 mod hosts;
 mod inventory;
@@ -39,7 +40,7 @@ impl Scenario for MachinePools {
 
     const NAME: &str = "pools";
     const SCOPE: Scope = Scope::Pools;
-    const COUNTS: (u64, u64) = (140, 1200);
+    const COUNTS: (u64, u64) = (147, 1200);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()

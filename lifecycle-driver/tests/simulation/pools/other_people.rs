@@ -45,8 +45,9 @@ pub(super) fn has_taint(node: &Value, key: &str) -> bool {
 }
 
 /// Returns whether a Node has the label, and whether it has the taint, that other people add.
-pub(super) fn own_settings(node: &Value) -> [bool; 2] {
+pub(super) fn own_settings(node: &Value) -> [bool; 3] {
     [
+        node["metadata"]["annotations"][OWN_KEY].is_string(),
         node["metadata"]["labels"][OWN_KEY].is_string(),
         has_taint(node, OWN_KEY),
     ]
@@ -147,7 +148,7 @@ async fn perform(lab: &Lab, action: OtherAction, host: Option<&Host>) -> Option<
         Label(_) => patch_node(
             lab,
             host?,
-            |_| json!({"metadata": {"labels": {OWN_KEY: OWN_TEXT}}}),
+            |_| json!({"metadata": {"labels": {OWN_KEY: OWN_TEXT}, "annotations": {OWN_KEY: OWN_TEXT}}}),
         ),
         Taint(_) => patch_node(lab, host?, |node| add_taint(node, OWN_KEY)),
         RequestRestart(_) => patch_node(lab, host?, |_| label(RESTART_LABEL)),

@@ -224,12 +224,53 @@ pub(crate) enum Fault {
     /// A member stops responding. After each boot its node reports the boot, and is not Ready.
     BreakKubelet(usize),
     FailNextHook,
+    FailHook(HookFault),
+    /// The next deployment, and this many more, give a Node that is Ready and has no pod network.
+    BreakNetwork(usize),
     /// The API server responds with 503 for this many seconds.
     KubernetesOutage(i64),
     /// An unreachable Node from an earlier installation has the name of a free machine.
     StaleNode(usize),
     /// An unreachable Node of a retired machine has the address of a member.
     ReuseAddress(usize),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Hook {
+    BeforeRelease,
+    AfterDeploy,
+    BeforeService,
+    AfterService,
+}
+
+/// By default, the next call of any hook fails before it has changed the load balancer.
+#[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub(crate) struct HookFault {
+    pub(super) hook: Option<Hook>,
+    pub(super) after_effect: bool,
+    pub(super) always: bool,
+    /// Whether it fails only for the first machine that it is called for.
+    pub(super) one_machine: bool,
+}
+
+fn hook_faults() -> impl Strategy<Value = HookFault> {
+    use Hook::*;
+    let hook = proptest::option::of(select(&[
+        BeforeRelease,
+        AfterDeploy,
+        BeforeService,
+        AfterService,
+    ]));
+    (hook, [proptest::bool::ANY; 3]).prop_map(|(hook, [after_effect, always, one_machine])| {
+        HookFault {
+            hook,
+            after_effect,
+            always,
+            one_machine,
+        }
+    })
 }
 
 pub(super) fn starts() -> impl Strategy<Value = Start> {
@@ -415,7 +456,9 @@ fn faults() -> Vec<Source<Fault>> {
                 BreakApplication(0)
             }],
         ),
-        one_of(2, &[FailNextHook]),
+        one_of(1, &[FailNextHook]),
+        (2, hook_faults().prop_map(FailHook).boxed()),
+        on_machine(1, &[BreakNetwork]),
         one_of(2, &[20, 400, 2000].map(KubernetesOutage)),
         on_machine(2, &[StaleNode, ReuseAddress]),
     ]

@@ -18,7 +18,7 @@ use self::details::allow_partial_plan;
 use self::report::PreviewReport;
 use self::view::PoolsPreview;
 use super::preflight::{
-    blame_unknown_resource_pools, check_cluster_access, missing_images, resolve_images_and_sizes,
+    blame_unknown_resource_pools, check_cluster_access, resolve_images_and_sizes,
     unsupported_maas_feature_error,
 };
 use super::recovery::is_refusal;
@@ -32,6 +32,7 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::deploy_obstacles::{find_missing_images, find_unusable_secrets};
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::history::Horizon;
@@ -78,6 +79,9 @@ pub(crate) fn assess_with_options<'a>(
         let ctx = &ctx.for_command();
         let file = &*resolve_images_and_sizes(ctx, file).await?;
         let desired = &DesiredState::from_file(file, purpose)?;
+
+        let mut obstacles = find_missing_images(ctx, desired).await?;
+        obstacles.extend(find_unusable_secrets(desired));
 
         let mut state = Box::<ReconcileState>::default();
         state.observer = *Observer::new(Scope::Preview);
@@ -153,7 +157,7 @@ pub(crate) fn assess_with_options<'a>(
             world: &world,
             state,
         };
-        Box::pin(report.build(plan, blockers)).await
+        Box::pin(report.build(plan, blockers, obstacles)).await
     })
 }
 
@@ -165,8 +169,7 @@ async fn observe_for_preview(
     observer: &mut Observer,
     adopted: &[Member],
 ) -> Result<(Snapshot, Vec<Problem>), Error> {
-    let mut blockers = missing_images(ctx, file).await?;
-    blockers.extend(unsupported_maas_feature_error(ctx, file).await?);
+    let mut blockers = Vec::from_iter(unsupported_maas_feature_error(ctx, file).await?);
 
     let mut snapshot = match observer.read_machines(ctx, desired).await {
         Ok(snapshot) => snapshot,

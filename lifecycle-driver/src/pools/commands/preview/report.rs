@@ -27,11 +27,13 @@ use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::LEFT_ALONE;
 use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::deploy_obstacles::DeployObstacles;
 use crate::pools::observe::nodes::ambiguity::ambiguity_warnings;
 use crate::pools::observe::pause::{pause_warning, suspension_hint};
 use crate::pools::observe::size_overrides::changed_bounds;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::data_warnings::{reallocation_race_risk, secret_annotation_warning};
+use crate::pools::plan::deployability::rate_obstacles;
 use crate::pools::plan::saved_plan::{add_allocations, effect_on_members, ids_to_release, propose};
 use crate::pools::plan::skipped_machines::{
     exclusion_warnings, pending_step_warning, skipped_machine_warnings,
@@ -58,6 +60,7 @@ impl PreviewReport<'_> {
         self,
         mut plan: Plan,
         mut blockers: Vec<Problem>,
+        obstacles: DeployObstacles,
     ) -> Result<Assessment<PoolsPreview>, Error> {
         let Self {
             ctx,
@@ -76,7 +79,8 @@ impl PreviewReport<'_> {
         let effect = self.to_effect(&plan, &released);
 
         let has_other_work = plan.feasible && !plan.steps.is_empty();
-        let mut problems = check_user_data(file, &texts, &plan, self.world);
+        let mut problems = rate_obstacles(file, obstacles, &plan, self.world);
+        problems.extend(check_user_data(file, &texts, &plan, self.world));
         problems.extend(undeclared_pools_error(file, snapshot));
         problems.extend(protection_problems(
             file,
@@ -97,7 +101,8 @@ impl PreviewReport<'_> {
         let redeployed = snapshot.member_machines().filter(|machine| {
             released.contains(&*machine.system_id) && self.state.holds.will_be_redeployed(machine)
         });
-        warnings.extend(redeployed.filter_map(secret_annotation_warning));
+        warnings
+            .extend(redeployed.filter_map(|machine| secret_annotation_warning(snapshot, machine)));
         warnings.extend(drain_permission_warnings(snapshot, &releases).await?);
 
         let steps = self.describe(&mut plan, &texts);

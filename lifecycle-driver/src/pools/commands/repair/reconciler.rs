@@ -93,7 +93,10 @@ impl Reconciler for RepairReconciler<'_> {
     fn timeout_error(&self) -> Error {
         let name = &self.desired.spec.id;
         let message = format!("timed out waiting for the repair of \"{name}\"");
-        Error::new(ErrorKind::Timeout, message).with_hint(message!["repeat ", Retry, " to resume"])
+        self.repairs
+            .actions
+            .add_waits(Error::new(ErrorKind::Timeout, message))
+            .with_hint(message!["repeat ", Retry, " to resume"])
     }
 }
 

@@ -481,11 +481,9 @@ impl Reconciler for ServiceRun<'_> {
         let jobs = self.jobs.iter().filter(|job| job.has_step);
         let resumed = self.queue.iter().filter(|pending| pending.is_resumed);
         let machines = jobs.map(|job| &job.machine).chain(resumed);
-        timeout_error(
-            &self.desired.spec.id,
-            &machines
-                .map(|machine| &*machine.hostname)
-                .collect::<Vec<_>>(),
-        )
+        let hostnames: Vec<_> = machines.map(|machine| &*machine.hostname).collect();
+        self.repairs
+            .actions
+            .add_waits(timeout_error(&self.desired.spec.id, &hostnames))
     }
 }

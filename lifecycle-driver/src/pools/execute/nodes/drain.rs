@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use lifecycle_core::Owner;
+use lifecycle_core::{Owner, arg};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -22,7 +22,8 @@ use crate::pools::store::node::cordon::Cordon;
 use crate::pools::store::node::owner::{node_path_of, with_node_path};
 use crate::pools::store::node::user_settings::UserSettings;
 use crate::pools::store::reload_if_owned;
-use crate::problem::ignore_error_kinds;
+use crate::problem::{Problem, ignore_error_kinds};
+use crate::warning_codes::ANNOTATION_AT_RISK;
 
 #[derive(Default)]
 pub(crate) struct Drains {
@@ -88,6 +89,7 @@ impl Drains {
         tick: Tick<'_>,
         plan: &NodePlan,
         own: &ControllerId,
+        remembered: &BTreeMap<String, UserSettings>,
     ) -> Result<(), Error> {
         let snapshot = tick.snapshot;
         let report = tick.report;
@@ -103,7 +105,7 @@ impl Drains {
                 continue;
             };
 
-            annotate_node(tick, workers, worker, machine, owner).await?;
+            annotate_node(tick, workers, worker, machine, owner, remembered.get(id)).await?;
             if plan.staying.contains(id) && worker.cordon == Some(Cordon::ForRelease) {
                 // Only the holder of a drain may cancel it. The drain may have begun after the snapshot.
                 let now = reload_if_owned(tick.ctx, &snapshot.name, machine).await?;
@@ -222,7 +224,7 @@ impl Drains {
     }
 }
 
-/// Writes the owner annotation. The same patch restores the labels and taints of a redeployed machine, so that they are
+/// Writes the owner annotation. The same patch restores the Node settings of a redeployed machine, so that they are
 /// restored exactly once.
 async fn annotate_node(
     tick: Tick<'_>,
@@ -230,6 +232,7 @@ async fn annotate_node(
     worker: &Worker,
     machine: &Member,
     owner: &Owner,
+    remembered: Option<&UserSettings>,
 ) -> Result<(), Error> {
     let (Some(pool), Some(name)) = (&owner.pool, &owner.node) else {
         return Ok(());
@@ -246,25 +249,31 @@ async fn annotate_node(
         .pool_template(owner)
         .is_some_and(|template| template.same_machine);
     let mut restored = None;
+    let mut lost = Vec::new();
     let is_redeployed = is_same_machine
         && annotated.is_none()
         && !machine.joined.is_set()
         && !machine.is_new_to_pool;
     if is_redeployed {
-        restored = UserSettings::read(tick.ctx, &machine.system_id)
-            .await?
-            .into_patch(&worker.node);
+        let mut settings = UserSettings::read(tick.ctx, &machine.system_id).await?;
+        lost = settings.complete_for(&worker.node, remembered);
+        restored = settings.into_patch(&worker.node);
     }
 
     if restored.is_some() {
         let label = tick.snapshot.label(machine);
         tick.report
-            .announce_step(format!("{label}: restoring node labels and taints"))
+            .announce_step(format!(
+                "{label}: restoring node labels, annotations and taints"
+            ))
             .await;
     }
 
     let patch = with_node_path(restored.unwrap_or_else(|| json!({})), &path);
     workers.api.patch_node(&worker.node, &patch).await?;
+    if !lost.is_empty() {
+        tick.report.warn(lost_annotations_warning(machine, &lost));
+    }
 
     if is_redeployed {
         NodeEvent::BackInService
@@ -276,4 +285,19 @@ async fn annotate_node(
             .await;
     }
     Ok(())
+}
+
+fn lost_annotations_warning(machine: &Member, keys: &[String]) -> Problem {
+    let hostname = &*machine.hostname;
+    Problem::warning(
+        ANNOTATION_AT_RISK,
+        format!("cannot restore all annotations on the node of {hostname}"),
+    )
+    .with_evidence("annotations", keys.join(", "))
+    .with_evidence(
+        "cause",
+        "their values are too large, or only the interrupted run had them",
+    )
+    .hint("set them again with `kubectl annotate node`")
+    .with_arg(arg::MACHINE, hostname)
 }

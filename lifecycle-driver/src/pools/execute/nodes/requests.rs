@@ -9,18 +9,14 @@ use crate::kubernetes::core_v1::{self, Metadata};
 use crate::kubernetes::drain::PodAction;
 use crate::pools::observe::nodes::workers::{DrainBlocker, Worker, Workers};
 use crate::pools::store::member::Member;
-use crate::pools::store::node::cordon::{Cordon, stale_marker_patch};
+use crate::pools::store::node::cordon::{
+    Cordon, PREVIOUS_SCALE_DOWN, SCALE_DOWN_DISABLED, stale_marker_patch,
+};
 use crate::pools::store::node::owner::{node_path_of, with_node_path};
 
 /// The progress line for `on_drain_deadline: force`.
 pub(crate) const FORCED_DRAIN: &str =
     "the drain deadline has passed; deleting the remaining pods, whatever their disruption budgets";
-
-/// If `true`, the cluster autoscaler does not remove the Node.
-const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
-
-/// The previous value of [`SCALE_DOWN_DISABLED`], possibly empty. If this annotation is absent, a user set that one.
-const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
 
 pub(crate) async fn delete_node(workers: &Workers, id: &str) -> Result<(), Error> {
     match workers.find_node(id) {

@@ -60,6 +60,8 @@ pub(crate) const DRAIN_TIMED_OUT: &str = "the drain timed out";
 /// The state that one action of an attempt passes to the next.
 #[derive(Default)]
 pub(crate) struct ActionMemory {
+    /// What the last round of a drain was waiting for.
+    pub(crate) drain_wait: Option<String>,
     pub(crate) transient_errors: u32,
     /// The error that has made the step fail.
     pub(crate) error: Option<Error>,
@@ -78,7 +80,7 @@ pub(crate) struct ActionMemory {
 
 /// A machine, with all that an action needs in order to outlive the tick.
 pub(crate) struct ActionTarget {
-    ctx: Context,
+    pub(crate) ctx: Context,
     desired: DesiredState,
     pub(crate) report: Reporter,
     pub(crate) machine: Member,
@@ -359,6 +361,7 @@ impl ActionTarget {
             None => Ok(Outcome::Done),
             Some(wait) if wait.is_late => Err(self.drain_timeout_error(wait)),
             Some(wait) => {
+                self.memory.drain_wait = Some(wait.reason.clone());
                 if wait.is_blocked && !std::mem::replace(&mut self.memory.is_drain_blocked, true) {
                     NodeEvent::DrainBlocked
                         .create(snapshot, id, &wait.reason)

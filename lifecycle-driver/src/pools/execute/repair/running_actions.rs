@@ -12,6 +12,7 @@ use sdk_transport::{Error, ErrorKind};
 use super::actions::{ActionMemory, ActionTarget};
 use crate::Problem;
 use crate::pools::context::error_codes::STUCK;
+use crate::pools::context::hooks::Hook;
 use crate::pools::context::is_worth_retrying;
 use crate::pools::observe::nodes::pods::InitialPods;
 use crate::reconcile::denials::is_missing_right;
@@ -30,6 +31,8 @@ type FinishedAction = (Box<ActionTarget>, Result<Outcome, Error>);
 pub(crate) struct Actions {
     running: FuturesUnordered<BoxFuture<'static, FinishedAction>>,
     last: BTreeMap<String, (ActionReport, ActionMemory)>,
+    /// The hook or the pods that an unfinished action is waiting for, by hostname.
+    waits: BTreeMap<String, String>,
     has_started: bool,
     has_new_outcome: bool,
     /// An error that no later decision resolves.
@@ -39,6 +42,13 @@ pub(crate) struct Actions {
 }
 
 impl Actions {
+    /// Adds what the unfinished actions are waiting for.
+    pub(crate) fn add_waits(&self, error: Error) -> Error {
+        self.waits.iter().fold(error, |error, (hostname, reason)| {
+            error.with_evidence("waiting", format!("{hostname}: {reason}"))
+        })
+    }
+
     pub(crate) fn last_action_result(&self, system_id: &str) -> Option<ActionReport> {
         self.last.get(system_id).map(|(report, _)| report.clone())
     }
@@ -101,6 +111,18 @@ impl Actions {
             target.memory.error = None;
         }
 
+        let hook = match action {
+            Action::TakeOutOfService { .. } => Some(Hook::BeforeService),
+            Action::ShutDown => Some(Hook::ShutDown),
+            Action::ReturnToService { .. } => Some(Hook::AfterService),
+            _ => None,
+        };
+        if let Some(hook) = hook.filter(|hook| target.ctx.hooks.is_registered(*hook)) {
+            self.waits
+                .entry(target.name().to_owned())
+                .or_insert_with(|| format!("the step with the `{hook}` hook has not ended"));
+        }
+
         self.has_started = true;
         self.running.push(Box::pin(async move {
             let result = Box::pin(target.run(action)).await;
@@ -143,6 +165,15 @@ impl Actions {
     fn store_action_result(&mut self, (mut target, result): FinishedAction) {
         let Some((report, memory)) = self.last.get_mut(&target.machine.system_id) else {
             return;
+        };
+
+        let failure = result
+            .as_ref()
+            .err()
+            .map(|error| error.message().to_owned());
+        match target.memory.drain_wait.take().or(failure) {
+            Some(reason) => self.waits.insert(target.name().to_owned(), reason),
+            None => self.waits.remove(target.name()),
         };
 
         let errors = &mut target.memory.transient_errors;

@@ -24,6 +24,7 @@ use self::matching::{Match, describe_identity, is_named_after, match_nodes};
 use self::workers::{Worker, Workers};
 use super::snapshot::Snapshot;
 use crate::kubernetes::ApiServer;
+use crate::kubernetes::conventions::is_control_plane;
 use crate::kubernetes::core_v1::{Node, Pod};
 use crate::kubernetes::drain::{PodRules, count_volumes_to_detach};
 use crate::pools::context::error_codes::OTHER_CLUSTER;
@@ -44,11 +45,6 @@ const REQUIRED_PERMISSIONS: [(&str, &str); 6] = [
 ];
 pub(crate) const GRANT_HINT: &str =
     "bind a ClusterRole with these permissions to the kubeconfig's user";
-
-const CONTROL_PLANE_LABELS: [&str; 2] = [
-    "node-role.kubernetes.io/control-plane",
-    "node-role.kubernetes.io/master",
-];
 
 fn find_pool_in_document<'d>(
     document: Option<&'d PoolsDocument>,
@@ -88,9 +84,7 @@ pub(crate) async fn read_worker_nodes(
             continue;
         };
 
-        let labels = &node.metadata.labels;
-        let mut roles = CONTROL_PLANE_LABELS.iter();
-        if roles.any(|label| labels.contains_key(*label)) {
+        if is_control_plane(&node) {
             let message = format!(
                 "{} is a control plane node, but machine pools support only worker nodes",
                 machine.hostname

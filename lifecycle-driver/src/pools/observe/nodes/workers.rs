@@ -7,8 +7,10 @@ use sdk_transport::Error;
 
 use super::ambiguous_match::Ambiguity;
 use crate::kubernetes::ApiServer;
+use crate::kubernetes::conventions::startup_obstacle;
 use crate::kubernetes::core_v1::{self, Pod};
 use crate::kubernetes::drain::PodRules;
+use crate::pools::store::member::Member;
 use crate::pools::store::node::cordon::Cordon;
 use crate::pools::store::node::fence_marker::has_foreign_taint;
 
@@ -84,7 +86,8 @@ impl Workers {
         }
     }
 
-    pub(crate) fn not_ready_reason(&self, system_id: &str) -> Option<String> {
+    pub(crate) fn not_ready_reason(&self, machine: &Member) -> Option<String> {
+        let system_id = &machine.system_id;
         if let Some(ambiguity) = self.ambiguous.get(system_id) {
             return (!ambiguity.is_serving).then(|| ambiguity.state());
         }
@@ -92,7 +95,8 @@ impl Workers {
             return Some("not registered as a Kubernetes node".to_owned());
         };
         if worker.node.is_ready().is_true() {
-            return None;
+            // Network plugins taint running nodes too while they restart, which is no reason for a repair.
+            return startup_obstacle(&worker.node).filter(|_| !machine.joined.is_set());
         }
         let text = not_ready_text(&worker.node.metadata.name);
         Some(match worker.node.ready_condition() {

@@ -12,6 +12,12 @@ use crate::pools::store::annotations::{LEAVING, parse_timestamp};
 use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::SERVICE;
 
+/// If `true`, the cluster autoscaler does not remove the Node.
+pub(crate) const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+
+/// The previous value of [`SCALE_DOWN_DISABLED`], possibly empty. If this annotation is absent, a user set that one.
+pub(crate) const PREVIOUS_SCALE_DOWN: &str = "palette-maas.scale-down-disabled";
+
 /// A marker of this age needs no record in MAAS, because MAAS and Kubernetes are not read at the same time.
 const RECENT_MARKER_MS: Millis = 15 * 60_000;
 

@@ -12,6 +12,6 @@ pub(crate) fn node_path_of(node: &Node) -> Option<&String> {
 
 /// Adds the annotation to a merge patch.
 pub(crate) fn with_node_path(mut patch: Value, path: &str) -> Value {
-    patch["metadata"]["annotations"] = json!({NODE_ANNOTATION: path});
+    patch["metadata"]["annotations"][NODE_ANNOTATION] = json!(path);
     patch
 }

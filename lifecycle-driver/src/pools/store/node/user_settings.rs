@@ -1,4 +1,4 @@
-//! The labels and taints that users gave a Node, which a `same_machine` redeployment restores.
+//! The labels, annotations and taints that users gave a Node, which a `same_machine` redeployment restores.
 //!
 //! A release clears the machine's annotations and its Node is deleted, so the comment of the release carries them.
 
@@ -9,11 +9,14 @@ use sdk_transport::Error;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
+use super::cordon::{PREVIOUS_SCALE_DOWN, SCALE_DOWN_DISABLED};
 use crate::inventory::events::list_machine_events;
+use crate::kubernetes::conventions::{is_controller, is_startup_taint, value_before_gpu_pause};
 use crate::kubernetes::core_v1::{Field, Node, Taint};
 use crate::pools::context::Context;
 use crate::pools::store::RELEASE_EVENTS;
-use crate::pools::store::annotations::{NODE_ANNOTATION, parse_event_comment};
+use crate::pools::store::annotations::{NODE_ANNOTATION, PREFIX, parse_event_comment};
+use crate::pools::store::user_annotations::may_be_secret;
 
 /// The key in the comment of a release.
 const NODE_SETTINGS: &str = "palette-maas.node-settings";
@@ -38,16 +41,25 @@ const TOPOLOGY_PREFIX: &str = "topology.kubernetes.io/";
 const TEMPORARY_TAINTS: [&str; 3] = [
     "ToBeDeletedByClusterAutoscaler",
     "DeletionCandidateOfClusterAutoscaler",
-    "node.cilium.io/agent-not-ready",
+    "weave.works/kured-node-reboot",
 ];
+/// It describes the deleted object.
+const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+/// The API server's limit for all annotations of an object, less room for those of the driver.
+const MAX_ANNOTATION_BYTES: usize = 255 << 10;
 
-#[derive(Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct UserSettings {
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     labels: BTreeMap<String, String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     taints: Vec<Taint>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    annotations: BTreeMap<String, String>,
+    /// The keys of the annotations whose values may be secret. Only the process that released the machine has them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    omitted: Vec<String>,
 }
 
 impl UserSettings {
@@ -65,18 +77,66 @@ impl UserSettings {
             requests.any(|(request, _)| request == key)
         };
         let mut labels = node.metadata.labels.clone();
-        labels.retain(|key, _| is_user_label(node, key) && !is_request(key));
+        labels.retain(|key, value| match value_before_gpu_pause(key, value) {
+            Some(earlier) => {
+                *value = earlier.to_owned();
+                !value.is_empty()
+            }
+            None => is_user_label(node, key) && !is_request(key),
+        });
         let mut taints = node.spec.taints.clone();
-        taints.retain(|taint| !is_reserved(&taint.key) && !TEMPORARY_TAINTS.contains(&&*taint.key));
-        Self { labels, taints }
+        taints.retain(|taint| {
+            !is_reserved(&taint.key)
+                && !is_startup_taint(taint)
+                && !TEMPORARY_TAINTS.contains(&&*taint.key)
+        });
+        Self {
+            labels,
+            taints,
+            annotations: user_annotations(node),
+            omitted: possibly_secret_keys(node),
+        }
     }
 
     /// Returns the entry for the comment of a release. Empty settings are stored too, to supersede earlier ones.
     pub(crate) fn to_comment_entry(&self) -> (&'static str, String) {
-        (
-            NODE_SETTINGS,
-            serde_json::to_string(self).unwrap_or_default(),
-        )
+        let mut plain = self.clone();
+        plain
+            .annotations
+            .retain(|key, _| !self.omitted.contains(key));
+        // In a comment, `@` stands for a space.
+        let json = serde_json::to_string(&plain).unwrap_or_default();
+        (NODE_SETTINGS, json.replace('@', "\\u0040"))
+    }
+
+    /// Adds the omitted values that this process remembers, and drops the annotations for which the Node has no room.
+    /// Returns the keys of the annotations that are lost.
+    pub(crate) fn complete_for(&mut self, node: &Node, remembered: Option<&Self>) -> Vec<String> {
+        let mut lost = Vec::new();
+        for key in std::mem::take(&mut self.omitted) {
+            match remembered.and_then(|settings| settings.annotations.get(&key)) {
+                Some(value) => drop(self.annotations.insert(key, value.clone())),
+                None => lost.push(key),
+            }
+        }
+
+        let present = &node.metadata.annotations;
+        let mut size: usize = present
+            .iter()
+            .map(|(key, value)| key.len() + value.len())
+            .sum();
+        self.annotations.retain(|key, value| {
+            let total = size + key.len() + value.len();
+            let is_added = total <= MAX_ANNOTATION_BYTES && !present.contains_key(key);
+            if is_added {
+                size = total;
+            } else {
+                lost.push(key.clone());
+            }
+            is_added
+        });
+        lost.retain(|key| !present.contains_key(key));
+        lost
     }
 
     /// Reads the settings from the caller's latest release that has any. That of a failed deployment has none.
@@ -104,6 +164,9 @@ impl UserSettings {
             return None;
         }
         let mut patch = json!({"metadata": {"labels": self.labels}});
+        if !self.annotations.is_empty() {
+            patch["metadata"]["annotations"] = json!(self.annotations);
+        }
         if self.taints.is_empty() {
             return Some(patch);
         }
@@ -115,13 +178,48 @@ impl UserSettings {
 
 fn is_user_label(node: &Node, key: &str) -> bool {
     let managers = node.metadata.managers_of(Field::Label(key));
-    if managers
-        .iter()
-        .any(|manager| SYSTEM_MANAGERS.contains(manager))
-    {
+    if is_controller_state(&managers) {
         return false;
     }
     !is_reserved(key) || key.starts_with(TOPOLOGY_PREFIX) && !managers.is_empty()
+}
+
+/// Returns the keys of the user's annotations that the comment of a release omits.
+pub(crate) fn possibly_secret_keys(node: &Node) -> Vec<String> {
+    let annotations = user_annotations(node).into_iter();
+    annotations
+        .filter(|(key, value)| may_be_secret(key, value))
+        .map(|(key, _)| key)
+        .collect()
+}
+
+fn user_annotations(node: &Node) -> BTreeMap<String, String> {
+    let mut annotations = node.metadata.annotations.clone();
+    // An interrupted restart has overwritten the user's value.
+    match annotations.remove(PREVIOUS_SCALE_DOWN) {
+        Some(value) if value.is_empty() => drop(annotations.remove(SCALE_DOWN_DISABLED)),
+        Some(value) => drop(annotations.insert(SCALE_DOWN_DISABLED.to_owned(), value)),
+        None => {}
+    }
+
+    annotations.retain(|key, _| is_user_annotation(node, key));
+    annotations
+}
+
+fn is_user_annotation(node: &Node, key: &str) -> bool {
+    let managers = node.metadata.managers_of(Field::Annotation(key));
+    let is_bookkeeping = key.starts_with(PREFIX) || key == LAST_APPLIED;
+    // Users do set reserved annotations. Without field managers, the domain is the only evidence.
+    let looks_like_state = managers.is_empty() && is_reserved(key) && key != SCALE_DOWN_DISABLED;
+    !is_bookkeeping && !looks_like_state && !is_controller_state(&managers)
+}
+
+/// Whether the field managers show that no user has chosen a value.
+fn is_controller_state(managers: &[&str]) -> bool {
+    managers
+        .iter()
+        .any(|manager| SYSTEM_MANAGERS.contains(manager))
+        || !managers.is_empty() && managers.iter().all(|manager| is_controller(manager))
 }
 
 fn is_reserved(key: &str) -> bool {

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::event_collection::pause_at_event;
+use crate::support::event_collection::{format_events, pause_at_event, run_with_events};
 use crate::support::workers_fixture::WorkersFixture;
 
 const SAME_MACHINE: &str = "same_machine: true, rolling_update: contract_first";
@@ -68,4 +68,75 @@ async fn settings_survive_a_failed_deployment() {
         .fail_next_deploy(&lab.names[0], "curtin failed");
     lab.driver().apply(&lab.edited(1, "noble")).await.unwrap();
     assert_eq!(settings_of(&lab), user_settings());
+}
+
+const DISKS: &str = "node.longhorn.io/default-disks-config";
+
+async fn start_annotated_worker() -> WorkersFixture {
+    let lab = WorkersFixture::start(1, SAME_MACHINE).await;
+    for (manager, metadata) in [
+        (
+            "kubectl-annotate",
+            json!({"annotations": {DISKS: r#"[{"path":"/srv"}]"#}}),
+        ),
+        (
+            "unknown-tool",
+            json!({"annotations": {"contact": "ops@lab.test, room 4"}, "labels": {"team": "db"}}),
+        ),
+        (
+            "flanneld",
+            json!({"annotations": {"flannel.alpha.coreos.com/public-ip": "10.0.0.9"}}),
+        ),
+        (
+            "gpu-operator",
+            json!({"labels": {"nvidia.com/gpu-driver-upgrade-state": "upgrade-failed"}}),
+        ),
+        (
+            "kubectl-label",
+            json!({"labels": {"nvidia.com/gpu.deploy.dcgm": "paused-for-driver-upgrade"}}),
+        ),
+    ] {
+        lab.kubernetes
+            .state()
+            .patch_node(&lab.names[0], manager, &json!({"metadata": metadata}))
+            .unwrap();
+    }
+    lab
+}
+
+#[tokio::test]
+async fn annotations_return_and_the_state_of_controllers_does_not() {
+    let lab = start_annotated_worker().await;
+    let mut expected = lab.node(&lab.names[0])["metadata"]["annotations"].clone();
+    expected
+        .as_object_mut()
+        .unwrap()
+        .remove("flannel.alpha.coreos.com/public-ip");
+    lab.driver().apply(&lab.edited(1, "noble")).await.unwrap();
+
+    let metadata = &lab.node(&lab.names[0])["metadata"];
+    assert_eq!(metadata["annotations"], expected);
+    assert_eq!(metadata["labels"], json!({"team": "db"}));
+}
+
+#[tokio::test]
+async fn interrupted_update_names_the_annotation_that_it_could_not_store() {
+    let lab = start_annotated_worker().await;
+    let updated = lab.edited(1, "noble");
+    assert!(
+        lab.driver()
+            .preview(&updated)
+            .await
+            .unwrap()
+            .to_string()
+            .contains(DISKS)
+    );
+    pause_at_event(&mut lab.driver().apply(&updated), "deploying").await;
+    let (result, events) = run_with_events(lab.driver().apply(&updated)).await;
+    result.unwrap();
+
+    assert!(format_events(&events).contains(DISKS));
+    let annotations = &lab.node(&lab.names[0])["metadata"]["annotations"];
+    assert_eq!(annotations["contact"], "ops@lab.test, room 4");
+    assert!(annotations[DISKS].is_null());
 }

@@ -104,6 +104,13 @@ fn document_edits() -> Vec<Edit> {
         ),
         set_field("/pools/*/user_data", "removed", Value::Null),
         set_field(
+            "/pools/*/user_data_secrets",
+            "other source",
+            json!({"TOKEN": {"file": "/no/such/token"}}),
+        )
+        .created_with(json!({"/pools/0/user_data": "#cloud-config\na: ${TOKEN}\n"}))
+        .expect_no_change(),
+        set_field(
             "/pools/*/user_data",
             "written otherwise",
             json!("#cloud-config\r\na: 1\r\n"),

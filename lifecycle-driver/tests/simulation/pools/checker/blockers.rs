@@ -93,7 +93,7 @@ impl Checker {
             {
                 true
             }
-            _ if text.contains("suspended") && self.failure_ms.is_some() => true,
+            _ if text.contains("suspended") && self.setback_ms.is_some() => true,
             _ => {
                 self.names_a_blocking_budget(&text)
                     || self.names_a_member_that_needs_a_person(&text)

@@ -28,7 +28,7 @@ impl Attempt<'_> {
     }
 
     /// Whether the machine does not serve, in a way that the process can notice.
-    fn is_down(&self, host: &Host) -> bool {
+    pub(super) fn is_down(&self, host: &Host) -> bool {
         let is_stopped =
             !host.has_status(&["Deployed"]) || !host.is_powered() && !host.has_manual_power();
         is_stopped || !host.is_serving() && self.has_health_check(host)
@@ -68,6 +68,8 @@ impl Checker {
     /// Returns why the process may still believe that an unavailable machine is available.
     fn excuse_for_overlooking(&self, host: &Host, write: &Write) -> Option<Exemption> {
         let has_failed_by_itself = host.is_in_use()
+            && (!host.is_working()
+                || !host.is_out_of_balancer && !host.lacks_network && !host.is_cordoned_by_us)
             && !self.shutdowns.is_ours(host)
             && !host.has_status(&["Allocated", "Deploying"]);
         if self.has_just_changed(write, host) && !self.shutdowns.is_ours(host) {
@@ -134,17 +136,28 @@ impl Checker {
     }
 
     /// Whether a release is a step of a repair, which has the limit of a restart.
-    fn is_repair(&self, host: &Host) -> bool {
+    pub(super) fn is_repair(&self, host: &Host) -> bool {
         self.has_replace_label(host) || host.has_annotation("broken")
     }
 
     pub(super) fn check_availability(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
-        let Attempt {
-            write, host, run, ..
-        } = attempt;
+        let Attempt { write, host, .. } = attempt;
         if write.kind != Kind::Release || !host.is_working() || self.is_repair(host) {
             return None;
         }
+        self.check_minimum(Check::Availability, attempt, |it| attempt.is_down(it))
+    }
+
+    /// Checks that the pool keeps its strategy's minimum without the attempt's machine.
+    pub(super) fn check_minimum(
+        &self,
+        check: Check,
+        attempt: &Attempt<'_>,
+        is_down: impl Fn(&Host) -> bool,
+    ) -> Option<Verdict> {
+        let Attempt {
+            write, host, run, ..
+        } = attempt;
 
         let has_just_left = |it: &&Host| {
             !it.is_member()
@@ -152,7 +165,7 @@ impl Checker {
                 && self.has_just_changed(write, it)
         };
         let left = Vec::from_iter(self.hosts.all.iter().filter(has_just_left));
-        let down = Vec::from_iter(self.peers(host).filter(|it| attempt.is_down(it)));
+        let down = Vec::from_iter(self.peers(host).filter(|it| is_down(it)));
 
         // A pool does not replace the members that are out of service, so they lower its minimum.
         let absent = down.iter().filter(|it| self.is_out_of_service(it)).count() as u64;
@@ -166,12 +179,7 @@ impl Checker {
         let tolerated =
             (self.peers(host).count() + left.len()).checked_sub(minimums.min()? as usize);
 
-        let verdict = self.judge_limit(
-            Check::Availability,
-            attempt,
-            &[down, left].concat(),
-            tolerated,
-        );
+        let verdict = self.judge_limit(check, attempt, &[down, left].concat(), tolerated);
         Some(
             verdict
                 .unless(run.is_deletion(), Exemption::Deletion)

@@ -14,6 +14,7 @@ mod plans;
 mod power;
 mod results;
 pub(super) mod run;
+mod serving;
 pub(super) mod settings;
 mod windows;
 
@@ -63,6 +64,8 @@ pub(super) struct Checker {
     ready_nodes: BTreeSet<String>,
     /// When a machine last failed or was powered off by a person.
     failure_ms: Option<i64>,
+    /// When a machine or a hook last failed, either of which can suspend an update.
+    setback_ms: Option<i64>,
     erases_on_release: bool,
     /// When the last command that created the cluster started.
     cluster_applied_ms: Option<i64>,
@@ -117,6 +120,7 @@ impl Checker {
             lookups: Lookups::default(),
             ready_nodes: BTreeSet::new(),
             failure_ms: None,
+            setback_ms: None,
             erases_on_release: false,
             cluster_applied_ms: None,
             disks: KeptDisks::default(),
@@ -205,8 +209,11 @@ impl Checker {
     }
 
     pub(super) fn disturb(&mut self, disturbance: Disturbance) {
+        if matches!(disturbance, Disturbance::Health | Disturbance::Hook) {
+            self.setback_ms = Some(self.trace.now_ms());
+        }
         if disturbance == Disturbance::Health {
-            self.failure_ms = Some(self.trace.now_ms());
+            self.failure_ms = self.setback_ms;
         }
         self.runs
             .values_mut()
@@ -235,8 +242,11 @@ impl Checker {
         }
     }
 
-    pub(super) fn is_undisturbed(&self, process: usize) -> bool {
-        self.runs[&process].disturbances.is_empty()
+    pub(super) fn has_no_outside_failure(&self, process: usize) -> bool {
+        self.runs[&process]
+            .disturbances
+            .iter()
+            .all(|it| *it == Disturbance::Hook)
     }
 
     pub(super) fn expect(&mut self, process: usize, expectation: Expectation) {
@@ -329,12 +339,14 @@ impl Checker {
             .is_some_and(|at_ms| run.started_ms - at_ms < STALE_POWER_MS);
         let is_unhealthy = |it: &Host| {
             it.ailment.is_some()
+                || it.lacks_network
                 || it.has_status(&["Deployed"]) && !it.is_powered()
                 || it.lacks_address()
                 || it.is_in_use() && (!it.is_serving() || it.is_under_repair())
         };
         if has_standing_faults
             || self.hosts.broken_applications > 0
+            || self.hosts.broken_networks > 0
             || has_recent_failure
             || self.hosts.members().any(is_unhealthy)
         {
@@ -467,6 +479,8 @@ impl Checker {
             self.check_read_before_write(attempt),
             self.check_pause(attempt),
             self.check_availability(attempt),
+            self.check_serving(attempt),
+            self.check_release_is_planned(attempt),
             self.check_max_parallel(attempt),
             self.check_parallel_drains(attempt),
             self.check_max_lost(attempt),

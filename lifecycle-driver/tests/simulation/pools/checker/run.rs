@@ -21,6 +21,8 @@ pub(crate) enum Disturbance {
     KubernetesOutage,
     /// A machine, a BMC, a test, a deployment or a hook fails.
     Health,
+    /// A hook fails. It is part of the run, so it excuses no further release.
+    Hook,
     /// Another person changes MAAS or Kubernetes.
     People,
     /// Another command runs at the same time.
@@ -154,6 +156,8 @@ pub(crate) struct Expectation {
     pub(crate) text: String,
     /// The system IDs of the machines that it allocates.
     pub(crate) allocations: Vec<String>,
+    /// The system ID of each release.
+    pub(crate) releases: Vec<String>,
     pub(crate) members: Vec<Host>,
     /// The Nodes by name.
     pub(crate) nodes: BTreeMap<String, Value>,

@@ -1,0 +1,57 @@
+//! Reads the secrets that documents refer to.
+
+use std::path::Path;
+
+use lifecycle_core::spec::SecretSource;
+use sdk_transport::{Error, Secret, environment, file};
+
+use super::referenced_files::{decode, looks_like_path};
+
+/// Reads a secret from the source that a document names. `name` is the field name for error messages.
+///
+/// # Errors
+/// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if the secret is missing or empty. [`SecretSource::Prompt`]
+/// always fails, because only the caller can prompt the user.
+pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
+    let (text, origin) = match source {
+        SecretSource::Env(variable) => (
+            environment::text(variable).ok_or_else(|| "the variable is not set".to_owned()),
+            // Do not print a name that may be the secret itself, given by mistake.
+            if variable
+                .chars()
+                .all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_'))
+            {
+                format!("environment variable {variable}")
+            } else {
+                "the given environment variable".to_owned()
+            },
+        ),
+        SecretSource::File(path) => (
+            file::read(path)
+                .map_err(|error| error.to_string())
+                .and_then(|text| decode(&text, path).map_err(|error| error.message().to_owned())),
+            if looks_like_path(path) || Path::new(path).exists() {
+                format!("file {path}")
+            } else {
+                "the given file".to_owned()
+            },
+        ),
+        SecretSource::Prompt => {
+            return Err(Error::invalid_input(format!("cannot prompt for {name}"))
+                .with_hint("set its source to `env: VARIABLE` or `file: PATH` in the document"));
+        }
+    };
+
+    // A value that a shell read from a file may start with an invisible byte order mark.
+    let text = text.as_deref();
+    match text.map(|text| text.trim_start_matches('\u{feff}').trim()) {
+        Ok("") => Err(Error::invalid_input(format!(
+            "cannot read {name}: {origin} is empty"
+        ))),
+        Ok(text) => Ok(text.to_owned().into()),
+        Err(reason) => Err(
+            Error::invalid_input(format!("cannot read {name} from {origin}"))
+                .with_evidence("cause", reason),
+        ),
+    }
+}

@@ -1,0 +1,57 @@
+//! What prevents every deployment in a pool: a missing image, or a secret that cannot be read.
+
+use lifecycle_core::Code;
+use sdk_transport::Error;
+
+use crate::inventory::list_images;
+use crate::pools::context::Context;
+use crate::pools::context::desired_state::DesiredState;
+use crate::problem::Problem;
+
+/// Each problem with the name of its pool.
+pub(crate) type DeployObstacles = Vec<(String, Problem)>;
+
+pub(crate) async fn find_missing_images(
+    ctx: &Context,
+    desired: &DesiredState,
+) -> Result<DeployObstacles, Error> {
+    let known = list_images(&ctx.maas).await?;
+    let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
+    names.dedup();
+
+    let pools = desired
+        .document
+        .iter()
+        .flat_map(|document| &document.pools)
+        .enumerate();
+    let missing = pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
+    let obstacles = missing.map(|(index, pool)| {
+        let message = format!("image \"{}\" not found in MAAS", pool.image);
+        let problem = Problem::new(Code::NotFound, format!("/pools/{index}/image"), message)
+            .with_evidence("available", names.join(", "))
+            .hint("set `image` to an available image, or import this image into MAAS");
+        (pool.name.clone(), problem)
+    });
+    Ok(obstacles.collect())
+}
+
+pub(crate) fn find_unusable_secrets(desired: &DesiredState) -> DeployObstacles {
+    let pools = desired
+        .document
+        .iter()
+        .flat_map(|document| &document.pools)
+        .enumerate();
+    let with_secrets = pools.filter(|(_, pool)| !pool.user_data_secrets.is_empty());
+    let obstacles = with_secrets.filter_map(|(index, pool)| {
+        let error = desired
+            .templates
+            .get(&pool.name)?
+            .read_deploy_options()
+            .err()?;
+        let mut problem =
+            Problem::from_error(&error).with_path(format!("/pools/{index}/user_data_secrets"));
+        Code::Invalid.as_str().clone_into(&mut problem.code);
+        Some((pool.name.clone(), problem))
+    });
+    obstacles.collect()
+}
