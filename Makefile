@@ -65,7 +65,7 @@ rust-quick: lint
 
 rust-long: export TEST_TIME_LIMIT ?= 2400
 rust-long: lint
-	tools/build/targets.sh & $(cargo_test) --tests -- $(long); tests=$$?; wait $$! && exit $$tests
+	{ tools/build/targets.sh && tools/build/features.sh; } & $(cargo_test) --tests -- $(long); tests=$$?; wait $$! && exit $$tests
 
 python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh

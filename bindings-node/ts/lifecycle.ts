@@ -22,10 +22,11 @@ import { written } from './documents.js';
 import { invalidInput } from './error.js';
 import { lifecycle, lifecycleAsync } from './native.js';
 import type {
-  Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Erase, OnNoSpare, Finding, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
+  Admission, ClusterDocument, ClusterSpec, Decision, Desired, Eligibility, Erase, OnNoSpare, Finding, Machine, ManagedBy, NetworkInput, NetworkPlan, Plan, PoolRole, PoolsDocument,
   PreviewOptions, Rebuild, Request, Role, SetPreview, State, Strategy, World,
 } from './lifecycle-types.js';
-import type { ClusterState } from './palette/cluster.js';
+import type { Machine as MaasMachine } from './maas/machine.js';
+import type { Cluster, ClusterState, ClusterSummary } from './palette/cluster.js';
 import { knownOptions } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
 import { inWordsToo } from './words.js';
@@ -181,7 +182,7 @@ export function runningWorld(document: WorldSource, options?: { spareMachines?: 
 }
 
 /** Returns whether a cluster in this state can be deleted. `action` is `delete`, or `abort` during provisioning. */
-export function canDelete(state: State | Capitalize<State> | ClusterState | Lowercase<ClusterState>): Eligibility {
+export function canDelete(state: State | Capitalize<State> | ClusterState | Lowercase<ClusterState> | Cluster | ClusterSummary): Eligibility {
   return callEngine('can_delete', 'Eligibility', { state });
 }
 
@@ -190,7 +191,7 @@ export interface ForceDeleteQuery {
   /** Time since the deletion or abort began, in milliseconds. */
   deletingForMs: number;
   /** The cluster's state. Default: `deleting`. */
-  state?: State | Capitalize<State> | ClusterState | Lowercase<ClusterState> | undefined;
+  state?: State | Capitalize<State> | ClusterState | Lowercase<ClusterState> | Cluster | ClusterSummary | undefined;
   /** The user's Palette role. Default: `project_admin`. */
   role?: Role | undefined;
 }
@@ -203,7 +204,10 @@ export function canForceDelete(query: ForceDeleteQuery): Eligibility {
 /** Returns whether a gateway can be deleted, given the number or the list of the clusters that use it. */
 export function canDeleteGateway(clusters: number | readonly unknown[] | { clusters: number | readonly unknown[] }): Eligibility {
   if (typeof clusters === 'object' && clusters !== null && 'clusters' in clusters) return canDeleteGateway(clusters.clusters);
-  return callEngine('can_delete_gateway', 'Eligibility', { clusters: Array.isArray(clusters) ? clusters.length : clusters });
+  if (Symbol.asyncIterator in Object(clusters)) throw invalidInput('`clusters`: the list has not been read yet', 'pass `await client.clusters.list()`');
+  // A cluster that the client could not decode still uses the gateway.
+  const { unreadable = [] } = Object(clusters) as { unreadable?: unknown[] };
+  return callEngine('can_delete_gateway', 'Eligibility', { clusters: Array.isArray(clusters) ? clusters.length + unreadable.length : clusters });
 }
 
 /** Returns whether a healthy gateway of `size` nodes can be resized to `to` nodes, given enough free machines. */
@@ -294,4 +298,13 @@ export function rebuilds(before: ClusterDocument, after: ClusterDocument): Rebui
 /** Reports whether a change replaces nodes as {@link rebuilds} does, but takes and returns JSON text. */
 export function rebuildsJson(before: string, after: string): string {
   return run('rebuilds', [before, after]);
+}
+
+/**
+ * Converts a machine of the MAAS client to the engine's input.
+ *
+ * MAAS does not know which node uses the machine, so set `owner` on each machine that you have allocated.
+ */
+export function machineFromMaas(machine: MaasMachine): Machine {
+  return JSON.parse(run('machine_from_maas', [JSON.stringify({ machine })])) as Machine;
 }

@@ -4,8 +4,8 @@ use core::fmt;
 use core::str::FromStr;
 
 use crate::model::{
-    Erase, Etcd, ManagedBy, OnDrainDeadline, OnNoSpare, Planner, PoolRole, Repave, Role, Severity,
-    Strategy, ValueError,
+    Erase, Etcd, MachineStatus, ManagedBy, OnDrainDeadline, OnNoSpare, Planner, PoolRole, Power,
+    Repave, Role, Severity, Strategy, ValueError,
 };
 use crate::prelude::*;
 use crate::spec::{
@@ -84,8 +84,22 @@ from_str_and_display! {
 }
 
 from_str! {
+    Power { On = "on", Off = "off", Error = "error", Unknown = "unknown" }
     ProfileScope { Project = "project", Tenant = "tenant", System = "system" }
     ProfileType { Cluster = "cluster", Infra = "infra", AddOn = "add_on" }
+    // The last three are the labels that MAAS shows.
+    MachineStatus {
+        New = "new", Commissioning = "commissioning", FailedCommissioning = "failed_commissioning",
+        Missing = "missing", Ready = "ready", Reserved = "reserved", Deployed = "deployed", Retired = "retired",
+        Broken = "broken", Deploying = "deploying", Allocated = "allocated", FailedDeployment = "failed_deployment",
+        Releasing = "releasing", FailedReleasing = "failed_releasing", DiskErasing = "disk_erasing",
+        FailedDiskErasing = "failed_disk_erasing", RescueMode = "rescue_mode",
+        EnteringRescueMode = "entering_rescue_mode", FailedEnteringRescueMode = "failed_entering_rescue_mode",
+        ExitingRescueMode = "exiting_rescue_mode", FailedExitingRescueMode = "failed_exiting_rescue_mode",
+        Testing = "testing", FailedTesting = "failed_testing", Unknown = "unknown",
+        FailedReleasing = "releasing_failed", FailedEnteringRescueMode = "failed_to_enter_rescue_mode",
+        FailedExitingRescueMode = "failed_to_exit_rescue_mode"
+    }
     State {
         Pending = "pending", Provisioning = "provisioning", Running = "running", Updating = "updating",
         Aborting = "aborting", Deleting = "deleting", Deleted = "deleted", Installing = "installing",

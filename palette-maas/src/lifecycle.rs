@@ -17,14 +17,17 @@
 pub use lifecycle_core::*;
 #[doc(inline)]
 pub use lifecycle_core::{
-    Admission, Alternative, ClusterSpec, Code, Decision, DeleteAction, Desired, Eligibility, Erase,
-    Finding, ForceDeleteQuery, Machine, MachineSet, ManagedBy, Observed, OnDrainDeadline,
-    OnNoSpare, Pct, Plan, Policy, PoolFigures, PoolRole, PoolSpec, PreviewOptions, Refusal,
-    Request, Role, RolloutOptions, Severity, State, Step, Strategy, Taint, ValueError, Version,
-    World, WorldSource, admit, can_delete, can_delete_gateway, can_force_delete,
-    can_resize_gateway, check_pool, decide, plan_change, plan_resize, plan_rollout, preview,
-    running_world, spec,
+    Action, Admission, Alternative, ClusterObs, ClusterSpec, Code, Decision, DeleteAction, Desired,
+    Diagnostic, Drain, Eligibility, Erase, Finding, ForceDeleteQuery, Machine, MachineSet,
+    ManagedBy, Memory, Node, Observed, OnDrainDeadline, OnNoSpare, Owner, Pct, Plan, Policy,
+    PoolFigures, PoolRole, PoolSpec, PreviewOptions, Refusal, Request, Role, RolloutOptions,
+    Severity, State, Step, Strategy, Taint, ValueError, Verb, Version, World, WorldSource, admit,
+    can_delete, can_delete_gateway, can_force_delete, can_resize_gateway, check_pool, decide,
+    guard_holds, plan_change, plan_resize, plan_rollout, preview, running_world, spec,
 };
 #[doc(inline)]
 #[cfg(feature = "driver-api")]
 pub use lifecycle_driver::refusal_to_error;
+#[doc(inline)]
+#[cfg(feature = "maas-api")]
+pub use machine_conversion::machine_from_maas;

@@ -43,6 +43,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "json-input",
             "lifecycle-core",
             "maas-client",
+            "machine-conversion",
             "pack-values",
             "palette-client",
             "sdk-transport",
@@ -59,6 +60,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "testbed",
         ],
     ),
+    ("machine-conversion", &["lifecycle-core", "maas-client"]),
     ("testbed-maas", &[]),
     ("testbed", &["lifecycle-core", "testbed-maas"]),
     (
@@ -68,6 +70,7 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
             "lifecycle-core",
             "lifecycle-driver",
             "maas-client",
+            "machine-conversion",
             "palette-client",
             "sdk-transport",
             "testbed",

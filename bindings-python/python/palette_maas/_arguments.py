@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
+from numbers import Real
 from typing import Any
 
 from . import errors
@@ -19,9 +20,9 @@ Agreed = SavedPlan | _Preview | Mapping[str, Any] | str | os.PathLike[str]
 
 def _milliseconds(name: str, value: float | timedelta) -> int:
     seconds = value.total_seconds() if isinstance(value, timedelta) else value
-    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not 0 < seconds < 1e12:
+    if isinstance(seconds, bool) or not isinstance(seconds, (int, float, Real)) or not 0 < float(seconds) < 1e12:
         raise errors.InvalidInputError(f"`{name}`: expected a positive number of seconds or a timedelta, not {value!r}")
-    return round(seconds * 1000)
+    return round(float(seconds) * 1000)
 
 
 class _DefaultSeconds(int):

@@ -150,6 +150,14 @@ class Data(dict[str, Any]):
         return words and f'<pre style="font-family: monospace">{html.escape(words)}</pre>'
 
 
+class WorldDict(dict[str, Any]):
+    """A `World` with the `to_dict()` of other results. A `TypedDict` cannot have methods."""
+
+    def to_dict(self) -> dict[str, Any]:
+        """Returns a copy that consists of plain dicts and lists."""
+        return cast("dict[str, Any]", plain(self))
+
+
 METHODS = (types.FunctionType, classmethod, staticmethod, property, types.MemberDescriptorType)
 
 

@@ -29,7 +29,7 @@ from . import _native, errors, maas, palette
 from ._arguments import _ALL, Agreed as Agreed
 from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _service, _watch_options
 from ._calls import checked, decisive
-from ._data import given
+from ._data import WorldDict, given
 from ._deprecated import deprecated
 from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _kind, _target, _written
@@ -888,7 +888,7 @@ class Driver(_Driver):
         Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
         or the document of a cluster that may not exist yet.
         """
-        return cast(World, self._native.ask("observe", _target(cluster), timeout))
+        return cast(World, WorldDict(self._native.ask("observe", _target(cluster), timeout)))
 
     def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""
@@ -1103,7 +1103,7 @@ class AsyncDriver(_Driver):
         Pass the result to `lifecycle.preview(world, request)` to plan a request. Accepts the name of a running cluster,
         or the document of a cluster that may not exist yet.
         """
-        return cast(World, await self._native.ask("observe", _target(cluster), timeout))
+        return cast(World, WorldDict(await self._native.ask("observe", _target(cluster), timeout)))
 
     async def describe_profile(self, profile: str | ProfileDocument, *, timeout: float | timedelta | None = None) -> ProfileDocument:
         """Exports a cluster profile, such as `"base@1.2.0"`, as a document. Without a version, exports the highest."""

@@ -17,9 +17,10 @@ identical bytes in every language.
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import AsyncIterable, Iterable, Mapping, Sequence
 from datetime import timedelta
-from typing import Any, overload
+from numbers import Real
+from typing import TYPE_CHECKING, Any, overload
 
 from . import _native, errors
 from ._calls import checked
@@ -35,6 +36,7 @@ from .lifecycle_types import (
     Eligibility,
     Erase,
     Finding,
+    Machine,
     ManagedBy,
     NetworkInput,
     NetworkPlan,
@@ -51,6 +53,9 @@ from .lifecycle_types import (
     World,
 )
 
+if TYPE_CHECKING:
+    from . import maas, palette
+
 __all__ = [
     "Eligibility",
     "Plan",
@@ -63,6 +68,7 @@ __all__ = [
     "check_pool",
     "decide",
     "decide_json",
+    "machine_from_maas",
     "plan_change",
     "plan_network",
     "plan_network_json",
@@ -190,13 +196,13 @@ def running_world(document: Mapping[str, Any], spare_machines: int = 0) -> World
 
 
 @checked
-def can_delete(state: State | str) -> Eligibility:
+def can_delete(state: State | str | palette.Cluster | palette.ClusterSummary) -> Eligibility:
     """Returns whether a cluster in this state can be deleted. `action` is `"delete"`, or `"abort"` during provisioning."""
     return given(Eligibility, _call("can_delete", state=state))
 
 
 @checked
-def can_force_delete(deleting_for: float | timedelta, *, state: State | str = "deleting", role: Role = "project_admin") -> Eligibility:
+def can_force_delete(deleting_for: float | timedelta, *, state: State | str | palette.Cluster | palette.ClusterSummary = "deleting", role: Role = "project_admin") -> Eligibility:
     """Returns whether a cluster can be force deleted.
 
     Args:
@@ -205,15 +211,20 @@ def can_force_delete(deleting_for: float | timedelta, *, state: State | str = "d
         role: The user's Palette role: `"tenant_admin"`, `"project_admin"` or `"other"`.
     """
     seconds = deleting_for.total_seconds() if isinstance(deleting_for, timedelta) else deleting_for
-    if isinstance(seconds, bool) or not isinstance(seconds, (int, float)) or not 0 <= seconds < 1e15:
+    if isinstance(seconds, bool) or not isinstance(seconds, (int, float, Real)) or not 0 <= float(seconds) < 1e15:
         raise errors.InvalidInputError(f"`deleting_for`: expected a timedelta or a number of seconds that is not negative, not {deleting_for!r}")
-    return given(Eligibility, _call("can_force_delete", deleting_for_ms=int(seconds * 1000), state=state, role=role))
+    return given(Eligibility, _call("can_force_delete", deleting_for_ms=int(float(seconds) * 1000), state=state, role=role))
 
 
 @checked
-def can_delete_gateway(clusters: int | Sequence[object]) -> Eligibility:
+def can_delete_gateway(clusters: int | Iterable[object]) -> Eligibility:
     """Returns whether a gateway can be deleted, given the number or the list of the clusters that use it."""
-    return given(Eligibility, _call("can_delete_gateway", clusters=len(clusters) if isinstance(clusters, (list, tuple)) else clusters))
+    if isinstance(clusters, AsyncIterable):
+        raise errors.InvalidInputError("`clusters`: the list has not been read yet; pass `[it async for it in clusters]`")
+    if isinstance(clusters, Iterable) and not isinstance(clusters, (str, bytes, Mapping)):
+        # A cluster that the client could not decode still uses the gateway.
+        clusters = sum(1 for _ in clusters) + len(getattr(clusters, "unreadable", ()))
+    return given(Eligibility, _call("can_delete_gateway", clusters=clusters))
 
 
 @checked
@@ -226,6 +237,14 @@ def can_resize_gateway(size: int, to: int) -> Eligibility:
 def check_pool(role: PoolRole, size: int, strategy: Strategy | Mapping[str, Any] = "expand_first") -> Eligibility:
     """Returns whether Palette's rules allow a pool with this role, size and rolling update strategy."""
     return given(Eligibility, _call("check_pool", role=role, size=size, strategy=strategy))
+
+
+def machine_from_maas(machine: maas.Machine) -> Machine:
+    """Converts a machine of the MAAS client to the engine's input.
+
+    MAAS does not know which node uses the machine, so set `owner` on each machine that you have allocated.
+    """
+    return given(Machine, _call("machine_from_maas", machine=machine))
 
 
 def validate(desired: Desired | Mapping[str, Any]) -> list[Finding]:

@@ -10,6 +10,8 @@ mod maas_live;
 mod palette_live;
 
 // The sample programs contain their own tests.
+#[path = "../../rust/controller.rs"]
+mod controller;
 #[path = "../../rust/recorded_answers.rs"]
 mod recorded_answers;
 #[allow(dead_code)]

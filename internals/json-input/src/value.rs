@@ -19,13 +19,40 @@ pub struct ValueError {
     pub message: String,
 }
 
-/// Deserializes a value.
+/// Deserializes a value. An integer may be written as `1.0`, as in JSON Schema.
 ///
 /// # Errors
 /// Fails if the value is not a valid `T`.
 pub fn from_value<T: DeserializeOwned>(value: &Value) -> Result<T, ValueError> {
     let text = value.to_string();
-    serde_json::from_str(&text).map_err(|error| explain(value, &text, &error, check::<T>))
+    serde_json::from_str(&text).or_else(|error| {
+        // Only invalid input is converted, so that free-form values keep their type.
+        let mut converted = value.clone();
+        if convert_whole_numbers(&mut converted) {
+            return from_value(&converted);
+        }
+        Err(explain(value, &text, &error, check::<T>))
+    })
+}
+
+/// Replaces each float that has no fraction with an integer. Returns whether there was one.
+fn convert_whole_numbers(value: &mut Value) -> bool {
+    /// Larger floats skip integers.
+    const MAX_EXACT: f64 = 9.0e15;
+    let convert_all = |found: bool, child: &mut Value| convert_whole_numbers(child) || found;
+    match value {
+        Value::Array(items) => items.iter_mut().fold(false, convert_all),
+        Value::Object(fields) => fields.values_mut().fold(false, convert_all),
+        Value::Number(number) if number.is_f64() => {
+            let whole = number
+                .as_f64()
+                .filter(|float| float % 1.0 == 0.0 && float.abs() < MAX_EXACT);
+            whole
+                .inspect(|float| *value = Value::from(*float as i64))
+                .is_some()
+        }
+        _ => false,
+    }
 }
 
 /// Rejects every value, to get the message that any enum gives for a value of the wrong shape.

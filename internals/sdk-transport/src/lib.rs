@@ -28,7 +28,6 @@ pub mod call;
 #[cfg(feature = "client")]
 mod client_certificate;
 pub mod clock;
-#[cfg(feature = "client")]
 #[doc(hidden)]
 pub mod deadline;
 #[cfg(feature = "client")]
@@ -139,8 +138,8 @@ extern crate self as sdk_transport;
 
 /// Items that only the project's other crates need. They can change in any release.
 #[doc(hidden)]
-#[cfg(feature = "client")]
 pub mod unstable {
     pub use crate::per_process::PerProcess;
+    #[cfg(feature = "client")]
     pub use crate::read_only::read_only;
 }

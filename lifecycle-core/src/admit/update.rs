@@ -3,13 +3,14 @@
 use super::{
     AdmissionContext, AdmissionResult, refusal_if_terminating, refuse, sanitize_for_display,
 };
-use crate::ManagedBy;
 use crate::fleet::etcd::{QuorumState, member_node_name};
 use crate::fleet::node::count_nodes;
 use crate::fleet::{Cluster, NodeView, Pool};
 use crate::prelude::*;
-use crate::validate::is_skew_allowed;
-use crate::{ClusterSpec, Code, PoolSpec, Refusal, Repave, State, Version};
+use crate::validate::{CHANGE_REVISION, is_skew_allowed};
+use crate::{
+    ClusterSpec, Code, Finding, ManagedBy, PoolSpec, Refusal, Repave, Severity, State, Version,
+};
 
 impl AdmissionContext<'_> {
     pub(super) fn admit_update(&self, wanted: &ClusterSpec) -> AdmissionResult {
@@ -22,8 +23,12 @@ impl AdmissionContext<'_> {
         }
 
         let spec = merge_updated_spec(old, wanted);
+        let unapproved = (wanted.repave == Repave::Approved && spec.repave != Repave::Approved)
+            .then(kept_rejection_warning);
         if spec == *old {
-            return self.admit_unchanged();
+            let mut admission = self.admit_unchanged()?;
+            admission.warnings.extend(unapproved);
+            return Ok(admission);
         }
 
         check_immutable_fields(old, &spec, state)?;
@@ -65,6 +70,10 @@ impl AdmissionContext<'_> {
             warnings.extend(self.check_rollout_capacity(&spec, &mut supply)?);
         }
 
+        warnings.extend(unapproved);
+        if !cluster.is_palette {
+            warnings.extend(same_revision_warnings(old, &spec, &path));
+        }
         admission.warnings = warnings;
         Ok(admission)
     }
@@ -73,7 +82,13 @@ impl AdmissionContext<'_> {
 /// Merges the new spec with the fields that only other requests may change, such as timestamps and an active pause. An
 /// unapproved repave keeps each pool's last approved revision.
 fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
+    let repave = if repeats_rejected_change(old, wanted) {
+        Repave::Reverted
+    } else {
+        wanted.repave
+    };
     let mut spec = ClusterSpec {
+        repave,
         requested_ms: old.requested_ms,
         resumed_ms: old.resumed_ms,
         delete_requested_ms: old.delete_requested_ms,
@@ -89,7 +104,7 @@ fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
         let before = old.pool(&pool.id);
         pool.resumed_ms = before.and_then(|p| p.resumed_ms);
         (pool.approved_revision, pool.approved_k8s_version) = match before {
-            Some(_) | None if wanted.repave == Repave::Approved => (None, None),
+            Some(_) | None if repave == Repave::Approved => (None, None),
             Some(before) if old.repave == Repave::Approved => {
                 (Some(before.revision.clone()), before.k8s_version)
             }
@@ -112,6 +127,60 @@ fn merge_updated_spec(old: &ClusterSpec, wanted: &ClusterSpec) -> ClusterSpec {
     }
 
     spec
+}
+
+/// `Approved` is also the default of a newly built spec, where it says nothing about an earlier rejection. Only an edit of
+/// the stored spec, which has the approved revisions, is an explicit approval.
+fn repeats_rejected_change(old: &ClusterSpec, wanted: &ClusterSpec) -> bool {
+    let is_rejected = |pool: &PoolSpec| {
+        old.pool(&pool.id).is_some_and(|before| {
+            before.approved_revision.is_some()
+                && !before.is_approved()
+                && before.revision == pool.revision
+        })
+    };
+    let is_default = wanted.repave == Repave::Approved
+        && wanted.pools().all(|pool| pool.approved_revision.is_none());
+    old.repave == Repave::Reverted && is_default && wanted.pools().any(is_rejected)
+}
+
+fn kept_rejection_warning() -> Finding {
+    let mut warning = Finding::new(
+        Code::RepaveNotApproved,
+        "",
+        "the update does not approve the repave that was rejected",
+    )
+    .hint("to approve it, repeat the update with `repave: pending`, then request `approve_repave`");
+    warning.severity = Severity::Warning;
+    warning
+}
+
+fn same_revision_warnings(old: &ClusterSpec, spec: &ClusterSpec, path: &str) -> Vec<Finding> {
+    let control_plane = spec
+        .control_plane
+        .iter()
+        .map(|pool| ("control_plane".to_owned(), pool));
+    let workers = spec
+        .workers
+        .iter()
+        .enumerate()
+        .map(|(index, pool)| (format!("workers/{index}"), pool));
+    let warnings = control_plane.chain(workers).filter_map(|(place, pool)| {
+        let before = old.pool(&pool.id)?;
+        let (from, to) = before.k8s_version.zip(pool.k8s_version)?;
+        if before.revision != pool.revision || from == to {
+            return None;
+        }
+
+        let id = &pool.id;
+        let message = format!(
+            "the nodes of pool \"{id}\" stay on Kubernetes {from} instead of {to}, \
+             because `revision` is unchanged"
+        );
+        let path = format!("{path}/{place}/revision");
+        Some(Finding::new(Code::SameRevision, path, message).hint(CHANGE_REVISION))
+    });
+    warnings.collect()
 }
 
 /// Rejects changes to fields that are immutable on an existing cluster.

@@ -7,8 +7,7 @@ use crate::{
 
 use crate::fleet::etcd::NodeContext;
 use crate::fleet::node::NodeOverride;
-use crate::fleet::remediation;
-use crate::fleet::{NodeView, Phase, WorldIndex};
+use crate::fleet::{NodeView, Phase, WorldIndex, remediation};
 
 /// Returns the time at which a new node in this phase counts as failed. The step deadlines add up from its allocation.
 pub(crate) fn creation_deadline(
@@ -26,6 +25,33 @@ pub(crate) fn creation_deadline(
         s = s.saturating_add(joins);
     }
     created_ms.saturating_add(ms_of(s))
+}
+
+/// Returns the creation deadline of a node without `joined_ms`, which may be an old node that the caller has just found.
+pub(crate) fn join_deadline(
+    index: &WorldIndex<'_>,
+    node: &NodeView<'_>,
+    phase: Phase,
+) -> Option<Millis> {
+    if lacks_creation_time(index, node) {
+        return None;
+    }
+
+    let deadline = creation_deadline(index, node.created_ms, phase);
+    let changed_ms = node.observed.and_then(|observed| observed.ready_since_ms);
+    Some(match changed_ms {
+        // It has outlived that deadline, so it is restarting rather than joining for the first time.
+        Some(changed_ms) if phase == Phase::Joining && changed_ms > deadline => {
+            changed_ms.saturating_add(ms_of(index.policy.timings.join.deadline_s))
+        }
+        _ => deadline,
+    })
+}
+
+/// An omitted `created_ms` is 0, which is a real time only on the clock of a simulation.
+pub(crate) fn lacks_creation_time(index: &WorldIndex<'_>, node: &NodeView<'_>) -> bool {
+    const YEAR_2000_MS: Millis = 946_684_800_000;
+    node.created_ms == 0 && index.now > YEAR_2000_MS
 }
 
 /// Derives a node's phase and health. `view` must already have its identity, machine, etcd member and drain.
@@ -62,7 +88,14 @@ pub(crate) fn derive_phase_and_health(
         && !view.is_taken_out_of_service()
         && remediation::next_repair_step(snapshot, c, view, mem).is_none();
 
-    view.phase = compute_node_phase(snapshot, c, view, suspect, step_runs);
+    view.phase = compute_node_phase(
+        snapshot,
+        c,
+        view,
+        suspect,
+        step_runs,
+        is_ready && member_well,
+    );
     view.avail = view.phase == Phase::Active && is_ready && !view.is_taken_out_of_service();
 }
 
@@ -72,6 +105,7 @@ fn compute_node_phase(
     node: &NodeView<'_>,
     suspect: bool,
     step_runs: bool,
+    is_settling: bool,
 ) -> Phase {
     let at_rest = match (suspect, step_runs) {
         (true, true) => Phase::Recovering,
@@ -98,7 +132,8 @@ fn compute_node_phase(
             s if s.is_allocated() || s == MachineStatus::Deploying => Phase::Deploying,
             _ => Phase::Joining,
         };
-        let late = index.now >= creation_deadline(index, node.created_ms, step);
+        let late = !is_settling
+            && join_deadline(index, node, step).is_some_and(|at_ms| index.now >= at_ms);
         let failed =
             machine.status == MachineStatus::FailedDeployment || node.failure_reason().is_some();
         let is_given_up = !node.settled && (failed || late && node.not_ready_reason().is_none());

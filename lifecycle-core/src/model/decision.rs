@@ -556,6 +556,11 @@ pub enum DiagnosticCode {
     UnknownPool,
     /// The input exceeds one of the policy's `limits`, so the engine returns no actions.
     LimitExceeded,
+    /// The input seems to omit a field that the rules need. Arguments: `cluster`, `field`, `node` (the first one), `hint`.
+    MissingFact,
+    /// Nodes have the pool's `revision` but another `k8s_version`, so they are not replaced. Arguments: `cluster`, `pool`,
+    /// `hint`.
+    SameRevision,
 }
 
 impl Decision {

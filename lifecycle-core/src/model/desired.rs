@@ -351,7 +351,8 @@ pub enum Repave {
     Approved,
     /// The change is waiting for approval. Nodes stay at the last approved revision.
     Pending,
-    /// The change was rejected. Nodes stay at the last approved revision.
+    /// The change was rejected. Nodes stay at the last approved revision. To approve the change after all, set
+    /// `repave` in the stored spec, or request the change again as `pending`.
     Reverted,
 }
 
@@ -576,7 +577,7 @@ impl PoolSpec {
         self
     }
 
-    /// Sets the Kubernetes version of the nodes.
+    /// Sets the Kubernetes version of new nodes. To replace the existing nodes, also change the revision.
     #[must_use]
     pub const fn k8s_version(mut self, version: Version) -> Self {
         self.k8s_version = Some(version);

@@ -119,6 +119,7 @@ codes! {
     BindingKept "W_BINDING_KEPT" "Palette has a role binding that no document has added. `apply` never revokes such a binding."
     NamespaceKept "W_NAMESPACE_KEPT" "Palette has a namespace that the document does not list. `apply` never deletes a namespace."
     NotMentioned "E_NOT_MENTIONED" "A pool that has machines is missing from the document."
+    SameRevision "W_SAME_REVISION" "A pool has a new `k8s_version` and the same `revision`, so no node is replaced."
 }
 
 impl Code {

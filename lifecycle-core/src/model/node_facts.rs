@@ -32,6 +32,9 @@ pub struct NodeFacts {
     /// Whether pods may be running on the node. It is then drained before any release, even if it has not joined.
     #[or_default]
     pub has_workloads: bool,
+    /// Whether no pod runs on the node. Otherwise, a Ready node that has not joined is drained before its release.
+    #[or_default]
+    pub is_empty: bool,
     /// Whether an operator has cordoned the node, so that it stays cordoned if the engine cancels its own drain.
     #[or_default]
     pub cordoned_by_operator: bool,

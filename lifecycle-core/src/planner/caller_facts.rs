@@ -4,10 +4,10 @@
 //! run agrees with a preview, in which every wait has ended.
 
 use crate::fleet::phase::is_drained;
-use crate::fleet::{Cluster, Fleet, NodeView};
+use crate::fleet::{Cluster, ClusterStates, Fleet, NodeView};
 use crate::planner::{DecisionDraft, Rule, RuleContext, actions};
 use crate::prelude::*;
-use crate::{Action, MachineStatus, Power, Verb, Verdict, ms_of};
+use crate::{Action, MachineStatus, Planner, Power, Verb, Verdict, ms_of};
 
 /// Powers on the deployed machines that lost power before they were ready, unless another rule acts on them.
 pub(super) fn power_on_joining_nodes(
@@ -62,7 +62,11 @@ enum Deferral {
 }
 
 /// Applies M-5 and M-6 to the actions of all other rules.
-pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
+pub(super) fn defer_actions(
+    fleet: &Fleet<'_>,
+    states: &ClusterStates,
+    out: &mut DecisionDraft<'_>,
+) {
     let mut claimed_pools = BTreeMap::new();
     let mut deferred = Vec::new();
     out.actions.retain(|action| {
@@ -76,7 +80,7 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
                 .entry(at.pool.number)
                 .or_insert_with(has_claim)
         };
-        let deferral = find_deferral(&at, node, action, is_pool_claimed);
+        let deferral = find_deferral(&at, states, node, action, is_pool_claimed);
         deferred.extend(deferral.map(|deferral| (at, node, deferral)));
         deferral.is_none()
     });
@@ -125,12 +129,14 @@ pub(super) fn defer_actions(fleet: &Fleet<'_>, out: &mut DecisionDraft<'_>) {
 
 fn find_deferral(
     at: &RuleContext<'_, '_>,
+    states: &ClusterStates,
     node: &NodeView<'_>,
     action: &Action,
     mut is_pool_claimed: impl FnMut() -> bool,
 ) -> Option<Deferral> {
     let facts = node.facts();
-    let needs_drain = || facts.has_workloads && !is_drained(&at.fleet.index, at.pool.spec, node);
+    let needs_drain =
+        || may_run_pods(at, states, node) && !is_drained(&at.fleet.index, at.pool.spec, node);
 
     Some(match action.verb {
         Verb::Record { .. } | Verb::Notify { .. } | Verb::DeleteNodeObject { .. } => return None,
@@ -149,6 +155,15 @@ fn find_deferral(
         }
         _ => return None,
     })
+}
+
+/// The other rules drain the nodes that have joined. The pods of a cluster that is being deleted have nowhere to go.
+fn may_run_pods(at: &RuleContext<'_, '_>, states: &ClusterStates, node: &NodeView<'_>) -> bool {
+    let facts = node.facts();
+    let is_ready_early = node.ready().is_true() && !node.is_joined() && !facts.is_empty;
+    let is_kept_running = at.fleet.index.planner == Planner::Engine
+        && states.state_of(at.cluster).is_not_terminating_or_deleted();
+    facts.has_workloads || is_ready_early && is_kept_running
 }
 
 /// M-6: drains a node that has not joined or whose release has failed, or waits for that drain.

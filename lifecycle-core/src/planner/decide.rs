@@ -172,11 +172,12 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             .retain(|a| !fleet.index.pending_ids.contains(a.id.as_str()));
         quarantine::record_failed_machines(fleet, &mut self.out);
         self.out.sort_and_dedup_actions();
-        caller_facts::defer_actions(fleet, &mut self.out);
+        caller_facts::defer_actions(fleet, &self.states, &mut self.out);
         memory::remember_actions(fleet, &mut self.out);
 
         if self.explain_level == ExplainLevel::Everything {
             unexplained::explain_remaining_waits(fleet, &self.states, &mut self.out);
+            super::input_warnings::add_input_warnings(fleet, &mut self.out);
         }
 
         let status = status::fleet_status(fleet, &self.states, &mut self.out);

@@ -25,6 +25,7 @@ pub(crate) mod engine;
 pub(crate) mod explain;
 pub(crate) mod guard_check;
 pub(crate) mod housekeeping;
+mod input_warnings;
 pub(crate) mod memory;
 pub(crate) mod palette;
 pub(crate) mod permit;

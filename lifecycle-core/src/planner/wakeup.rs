@@ -2,7 +2,7 @@
 use crate::prelude::*;
 use crate::{ConditionCode, Millis, Verb, ms_of};
 
-use crate::fleet::phase::{creation_deadline, effective_drain_deadline_s};
+use crate::fleet::phase::{effective_drain_deadline_s, join_deadline};
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, remediation, returning};
 use crate::planner::{DecisionDraft, actions};
 
@@ -35,10 +35,10 @@ fn schedule_node_wakeup(
     let is_watched = view.not_ready_reason().is_some();
     let ends = match view.phase {
         Phase::Joining | Phase::Suspect if is_watched => return out.schedule_poll(),
-        Phase::Allocated | Phase::Deploying | Phase::Joining => {
-            out.schedule_wakeup(creation_deadline(index, view.created_ms, view.phase));
-            [settle_end_ms(fleet, view), None]
-        }
+        Phase::Allocated | Phase::Deploying | Phase::Joining => [
+            settle_end_ms(fleet, view),
+            join_deadline(index, view, view.phase),
+        ],
         Phase::Draining => {
             let s =
                 effective_drain_deadline_s(index, pool.spec, view).min(pool.spec.drain_deadline_s);

@@ -407,7 +407,7 @@ impl Read for Strategy {
 impl Read for Pct {
     fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
         match &node.value {
-            Value::Integer(_) => u32::read(node, path, reader).map(Self::Count),
+            _ if node.to_integer().is_some() => u32::read(node, path, reader).map(Self::Count),
             Value::String(text) => text.parse().ok().or_else(|| {
                 let what = "must be a count or a percentage";
                 reader.report_invalid_value(node, path, what, "use a value such as 5 or \"20%\"")

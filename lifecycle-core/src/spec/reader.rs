@@ -338,7 +338,7 @@ macro_rules! read_integer {
     ($($type:ty),*) => {$(
         impl Read for $type {
             fn read(node: &Node, path: &str, reader: &mut Reader) -> Option<Self> {
-                let Value::Integer(n) = node.value else {
+                let Some(n) = node.to_integer() else {
                     return reader.report_wrong_type(node, path, "an integer");
                 };
                 match Self::try_from(n) {

@@ -83,6 +83,15 @@ impl Value {
 }
 
 impl Node {
+    /// Accepts `1.0` too, as the documents' JSON Schemas do.
+    pub(super) fn to_integer(&self) -> Option<i64> {
+        match &self.value {
+            Value::Integer(integer) => Some(*integer),
+            Value::Number(text) => text.strip_suffix(".0")?.parse().ok(),
+            _ => None,
+        }
+    }
+
     /// Creates a node that has no source position.
     #[must_use]
     pub fn new(value: Value) -> Self {

@@ -257,3 +257,6 @@ fn validate_pool_role(
         findings.add(Code::Invalid, path, message, hint, facts! {});
     }
 }
+
+/// The hint for a `k8s_version` that replaces no node.
+pub(crate) const CHANGE_REVISION: &str = "change the pool's `revision` together with `k8s_version`, because only a new revision replaces nodes";

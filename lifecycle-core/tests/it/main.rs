@@ -24,6 +24,8 @@ mod laws;
 mod message_text;
 mod model;
 mod network;
+mod omitted_facts;
+mod own_controller;
 mod preview_verbs;
 mod rebuilds;
 mod rules;

@@ -18,6 +18,7 @@ use super::queries::only_reads;
 use super::sets::{order_documents, read_documents, to_set};
 use crate::any::AnyDocument;
 use crate::any::offline_preview::{plan_documents, to_world_source};
+use crate::inventory::machine_from_maas;
 use crate::maas_access::is_maas_configured;
 use crate::problem::bad_argument_to_error;
 use crate::set::plan_file::save_preview;
@@ -108,6 +109,19 @@ pub fn call_engine(
                     .build(),
             )
         }
+        "machine_from_maas" => {
+            let machine: Value = args.required("machine")?;
+            // The client's parser accepts missing fields, so it would take any object for a machine.
+            if !machine["system_id"].is_string() {
+                return Err(Error::invalid_input("`machine`: expected a MAAS machine")
+                    .with_hint("pass one of the machines that the MAAS client lists"));
+            }
+            to_json(&machine_from_maas(&input::from_value(
+                "machine",
+                &machine,
+                Quoting::Never,
+            )?))
+        }
         "can_delete" => args.respond(can_delete(args.required("state")?)),
         "can_force_delete" => {
             let query =
@@ -180,13 +194,10 @@ impl Arguments {
         let Some((key, value)) = self.find(name) else {
             return Ok(None);
         };
-        let text = match (name, value.as_str().and_then(State::from_palette)) {
-            ("state", Some(state)) => to_json(&state)?,
-            // `status` capitalizes the engine's other states too.
-            ("state", None) => value.to_string().to_lowercase(),
-            _ => value.to_string(),
-        };
-        input::from_json(key, &text, Quoting::Plain)
+        if name == "state" {
+            return input::from_value(key, &to_engine_state(value), Quoting::Plain);
+        }
+        input::from_value(key, value, Quoting::Plain)
     }
 
     fn required<T: DeserializeOwned>(&self, name: &str) -> Result<T, Error> {
@@ -235,12 +246,24 @@ impl Arguments {
         let mut document: DocumentArg = self.required(name)?;
         // Only a spec has an `id`.
         if document.fields.get("id").is_some() {
-            let spec: ClusterSpec =
-                input::from_json(name, &document.fields.to_string(), Quoting::Plain)?;
+            let spec: ClusterSpec = input::from_value(name, &document.fields, Quoting::Plain)?;
             return Ok(Source::Spec(Box::new(spec)));
         }
         document.file.get_or_insert_with(|| name.to_owned());
         let kind = document.detect_kind();
         Ok(Source::Document(Box::new(document.parse_as_kind(kind)?)))
     }
+}
+
+/// Accepts a state as the engine or Palette writes it, or a cluster that the Palette client has returned.
+fn to_engine_state(value: &Value) -> Value {
+    let value = value.pointer("/status/state").unwrap_or(value);
+    let Some(text) = value.as_str() else {
+        return value.clone();
+    };
+    // `status` capitalizes the engine's other states too.
+    State::from_palette(text).map_or_else(
+        || text.to_lowercase().into(),
+        |state| serde_json::json!(state),
+    )
 }

@@ -10,7 +10,7 @@ use maas_client::{Client, Machine, MachineFilter, NodeStatus, RESERVING_TAG};
 use sdk_transport::{Error, ReadCache};
 
 use super::cache::restrict_filter;
-use super::conversion::to_engine_machine;
+use super::machine_from_maas;
 
 /// The statuses of the machines that are free, or soon will be.
 pub(crate) const UNHELD_STATUSES: [NodeStatus; 3] = [
@@ -191,7 +191,7 @@ impl Forecast {
             .machines
             .iter()
             .filter(|machine| system_ids.contains(&machine.system_id));
-        Ok(found.map(to_engine_machine).collect())
+        Ok(found.map(machine_from_maas).collect())
     }
 
     /// Returns the MAAS users that hold the machines of the set: the caller, and those of the clusters' back ends.
@@ -229,7 +229,7 @@ impl Forecast {
             .iter()
             .filter(|machine| is_released_by(machine, &owners));
         let unclaimed = releasing.filter(|machine| !self.is_allocated(&machine.system_id));
-        Ok(unclaimed.map(to_engine_machine).collect())
+        Ok(unclaimed.map(machine_from_maas).collect())
     }
 
     /// Lets the current document be planned again, with these machines counted as free. Returns the moves of its first

@@ -2,7 +2,7 @@
 
 pub(crate) mod cache;
 pub(crate) mod cluster_moves;
-mod conversion;
+
 pub(crate) mod events;
 pub(crate) mod forecast;
 pub(crate) mod region_erasure;
@@ -18,20 +18,19 @@ use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Powe
 use maas_client::compatibility::{Feature, ServerVersion};
 use maas_client::{
     BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState,
-    VmHost, reserved_by,
+    VmHost, reserved_by, url_batches,
 };
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
 use self::cache::MachineListCache;
-pub(crate) use self::conversion::{convert_machine_status, to_engine_machine};
 use self::forecast::{Forecast, Listing};
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
 };
 use crate::reconcile::is_transient;
-use maas_client::url_batches;
+pub(crate) use machine_conversion::{convert_machine_status, machine_from_maas};
 
 /// The MAAS resources that a cluster document can refer to. Each list holds its own read error.
 #[derive(Debug)]
@@ -130,7 +129,7 @@ impl MaasInventory {
         let listed = list_resource_pool_machines(maas, &plan, known_pools, cache, forecast).await;
         let tagged = listed.iter().flatten();
         let tagged = tagged.filter(|machine| reserved_by(&machine.tag_names, &[]).is_some());
-        let reserved = tagged.map(to_engine_machine).collect();
+        let reserved = tagged.map(machine_from_maas).collect();
 
         let undeployable = match &listed {
             Ok(machines) => find_undeployable_machines(maas, document, machines).await?,
@@ -364,7 +363,7 @@ async fn list_resource_pool_machines(
 }
 
 fn to_pool_candidate(machine: &maas_client::Machine) -> Machine {
-    let mut converted = to_engine_machine(machine);
+    let mut converted = machine_from_maas(machine);
     // With manual power control, MAAS reports "off" until the deployment and cannot tell the state afterwards.
     if machine.power_type == "manual" && machine.status == NodeStatus::Ready {
         converted.power = Power::Unknown;

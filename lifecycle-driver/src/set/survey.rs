@@ -11,7 +11,7 @@ use super::planner::SetMember;
 use super::schedule::{Capacity, Footprint, SubnetCapacity};
 use crate::any::DocumentKind;
 use crate::inventory::forecast::UNHELD_STATUSES;
-use crate::inventory::{list_resource_pools, to_engine_machine};
+use crate::inventory::{list_resource_pools, machine_from_maas};
 
 pub(super) struct Surveyor {
     maas: Client,
@@ -74,7 +74,7 @@ impl Surveyor {
         let mut capacity = Capacity::default();
         let maintenance_tag = Policy::default().maintenance_tag;
         for listed in &unheld {
-            let machine = to_engine_machine(listed);
+            let machine = machine_from_maas(listed);
             let is_kept = reserved_by(&machine.tags, &[]).is_some()
                 || machine.tags.contains(&maintenance_tag);
             if listed.status != NodeStatus::Ready {

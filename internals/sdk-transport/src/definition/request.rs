@@ -611,6 +611,12 @@ fn encode_as_type(
         | (Type::Text | Type::CommaList, value @ Value::String(_)) => return Ok(value),
         (Type::Integer, Value::Number(number)) if !number.is_f64() => return Ok(number.into()),
         (Type::Count, Value::Number(number)) if number.is_u64() => return Ok(number.into()),
+        (Type::Integer | Type::Count, Value::Number(number)) if number.is_f64() => {
+            match number.as_f64().and_then(super::normalize::to_integer) {
+                Some(integer) => return encode_as_type(kind, integer.into(), place, request),
+                None => number.into(),
+            }
+        }
         (Type::Duration, Value::Number(seconds)) if seconds.as_f64() >= Some(0.0) => {
             return Ok(seconds.into());
         }

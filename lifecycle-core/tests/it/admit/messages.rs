@@ -357,6 +357,13 @@ fn message_cases() -> Vec<(Code, &'static str, RefusalOrFinding)> {
             }));
             refusal_for(&world, &newer)
         }),
+        (Code::SameRevision, "", {
+            let world = world_with_k8s_versions();
+            let request = update_request(changed_spec(&world, |c| {
+                control_plane_mut(c).k8s_version = Some(Version::new(1, 33, 0));
+            }));
+            warning_with_code(Code::SameRevision, expect_admission(&world, &request))
+        }),
         (
             Code::VersionSkip,
             "",

@@ -16,7 +16,7 @@ use serde_json::{Map, Value, json};
 use super::MIN_DISK_GIB;
 use crate::Problem;
 use crate::document::read_and_check;
-use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, to_engine_machine};
+use crate::inventory::{list_resource_pools, list_subnet_cidrs, list_zones, machine_from_maas};
 use crate::palette::context::Context;
 use crate::palette::counted;
 use crate::palette::plan::diff::is_under_json_path;
@@ -245,7 +245,7 @@ async fn list_usable_machines(context: &Context, document: &Value) -> Result<Vec
             && zones.is_none_or(|zones| zones.is_empty() || zones.contains(&json!(machine.zone)))
             && pool.is_none_or(|pool| machine.resource_pool == pool)
     };
-    let machines = machines.iter().map(to_engine_machine);
+    let machines = machines.iter().map(machine_from_maas);
     Ok(machines.filter(fits).collect())
 }
 

@@ -11,7 +11,7 @@ use lifecycle_core::{Action, Code, Erase, Plan, PlannedAllocation, Verb, World, 
 use maas_client::{DeployFacts, DeployOptions, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::inventory::to_engine_machine;
+use crate::inventory::machine_from_maas;
 use crate::plan::join_names_truncated;
 use crate::plan::settings::pool_of_preferred_machines;
 use crate::pools::context::desired_state::{DesiredState, deploy_options};
@@ -395,7 +395,7 @@ fn exclude_machines_with_kept_disks(
         }
 
         let reason = disks.skip_reason();
-        if to_engine_machine(machine).fits(spec) {
+        if machine_from_maas(machine).fits(spec) {
             reasons
                 .entry(reason.clone())
                 .or_default()

@@ -7,7 +7,7 @@ use lifecycle_core::{Millis, Node, PoolSpec, Power, World, cluster_pool_key};
 use maas_client::NodeStatus;
 
 use crate::Problem;
-use crate::inventory::to_engine_machine;
+use crate::inventory::machine_from_maas;
 use crate::pools::observe::protections::Protections;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::store::annotations::pool_tag;
@@ -134,7 +134,7 @@ fn hold_members(
         let may_power_on =
             powered_on_ms.is_none_or(|at| snapshot.at_ms - at >= POWER_ON_INTERVAL_MS);
         let is_staying = !is_due && !has_surplus;
-        let will_power_on = to_engine_machine(machine).power == Power::Off && may_power_on;
+        let will_power_on = machine_from_maas(machine).power == Power::Off && may_power_on;
         if is_staying && will_power_on {
             continue;
         }

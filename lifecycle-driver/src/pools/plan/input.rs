@@ -8,7 +8,7 @@ use super::history::{History, Horizon};
 use super::holds::{Holds, apply_protections};
 use super::memory::EngineMemory;
 use super::node_input::NodeInput;
-use crate::inventory::to_engine_machine;
+use crate::inventory::machine_from_maas;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hooks::Hook;
@@ -128,7 +128,7 @@ fn add_machines(
     candidates: &Candidates,
 ) {
     for machine in snapshot.machines() {
-        let mut observed = to_engine_machine(machine);
+        let mut observed = machine_from_maas(machine);
         observed.planned = candidates.planned_allocation(&machine.system_id);
 
         if let Some(owner) = snapshot.owners.get(&machine.system_id) {

@@ -6,7 +6,7 @@ use maas_client::NodeStatus;
 use super::drains::has_workloads;
 use super::history::{History, Horizon};
 use super::skipped_machines::has_pending_step;
-use crate::inventory::{convert_machine_status, to_engine_machine};
+use crate::inventory::{convert_machine_status, machine_from_maas};
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::nodes::ambiguity::find_ambiguity;
@@ -37,7 +37,7 @@ impl NodeInput<'_> {
             machine,
             ..
         } = *self;
-        let observed = to_engine_machine(machine);
+        let observed = machine_from_maas(machine);
         let has_node = snapshot
             .workers
             .as_ref()
@@ -201,6 +201,7 @@ impl NodeInput<'_> {
         facts.release_held = node.must_stay.is_some();
         facts.failed_tests = machine.has_failed_repair_tests();
         facts.has_workloads = has_workloads(desired, snapshot, machine, owner);
+        facts.is_empty = !facts.has_workloads;
         facts.can_boot = Tri::from(power_on_obstacle(machine).is_none());
         // A removal is an explicit request, which overrides a cordon.
         facts.cordoned_by_operator = snapshot.is_cordoned_by_user(id) && !machine.removed.is_set();

@@ -12,7 +12,7 @@ use crate::Operation;
 use crate::any::AnyOutcome;
 use crate::deletion::awaited_release;
 use crate::inventory::forecast::is_released_by;
-use crate::inventory::to_engine_machine;
+use crate::inventory::machine_from_maas;
 use crate::reconcile::{Reporter, Supervisor, Wait, is_transient, poll_until};
 use crate::set::planned_set::AdmittedMember;
 use crate::set::planner::SetMember;
@@ -76,7 +76,7 @@ impl ErasureWait {
         let mut machines = maas.machines().list(&filter).await?.into_items();
         machines.retain(|machine| is_released_by(machine, &self.owners));
         machines.retain(|machine| {
-            let machine = to_engine_machine(machine);
+            let machine = machine_from_maas(machine);
             self.pools.iter().any(|pool| machine.fits(pool))
         });
         let Some(machine) = machines.first() else {

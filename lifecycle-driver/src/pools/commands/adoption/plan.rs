@@ -9,7 +9,7 @@ use super::candidates::{check_holders, not_adoptable, select_machines};
 use super::options::{AdoptOptions, AdoptionPreview};
 use crate::Problem;
 use crate::holders::provider_evidence::has_provider_swap_size;
-use crate::inventory::to_engine_machine;
+use crate::inventory::machine_from_maas;
 use crate::plan::text::format_names;
 use crate::pools::commands::preflight::{
     check_cluster_access, resolve_images_and_sizes, undeclared_pools_error,
@@ -298,7 +298,7 @@ impl<'a> TargetPool<'a> {
         }
 
         let spec = self.desired.spec.pool(&self.template.name)?;
-        let mut observed = to_engine_machine(machine);
+        let mut observed = machine_from_maas(machine);
         // A machine that was enlisted as deployed has no hardware in MAAS until it reports it.
         if observed.cpu == 0 {
             observed.cpu = spec.min_cpu;

@@ -7,7 +7,7 @@ use lifecycle_core::spec::{Repair, label_of};
 use maas_client::{NodeStatus, PowerState};
 use sdk_transport::Error;
 
-use crate::inventory::to_engine_machine;
+use crate::inventory::machine_from_maas;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hooks::Hook;
@@ -185,7 +185,7 @@ impl<'a> MemberObserver<'a> {
         Ok(repair::Machine {
             system_id: machine.system_id.clone(),
             membership: Membership::Retiring(retiring.stage),
-            power: to_engine_machine(machine).power,
+            power: machine_from_maas(machine).power,
             protection: machine
                 .locked
                 .then_some(Blocker::Locked)
@@ -270,7 +270,7 @@ impl<'a> MemberObserver<'a> {
                 .get(id)
                 .is_some_and(|unready| unready.check == CheckOutcome::Unknown),
             has_readiness_check,
-            power: to_engine_machine(machine).power,
+            power: machine_from_maas(machine).power,
             tests: match machine.status {
                 NodeStatus::Testing => Tests::Running,
                 NodeStatus::FailedTesting => Tests::Failed,

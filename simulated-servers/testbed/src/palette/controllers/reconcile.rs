@@ -407,7 +407,7 @@ impl State {
             machines: machines
                 .iter()
                 .map(|machine| {
-                    self.to_engine_machine(machine, nodes.get(machine.system_id.as_str()).copied())
+                    self.machine_from_maas(machine, nodes.get(machine.system_id.as_str()).copied())
                 })
                 .collect(),
             nodes: self
@@ -432,7 +432,7 @@ impl State {
     }
 
     /// Converts a machine and its latest node to the engine's type.
-    fn to_engine_machine(&self, machine: &MachineSummary, node: Option<&Node>) -> Machine {
+    fn machine_from_maas(&self, machine: &MachineSummary, node: Option<&Node>) -> Machine {
         let uid = machine.annotations.get(CLUSTER_ANNOTATION);
         let uid = uid.filter(|uid| {
             self.clusters

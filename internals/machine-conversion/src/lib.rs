@@ -1,10 +1,16 @@
-//! Converts MAAS machines for the engine.
+//! Converts MAAS machines for the engine. Neither the engine nor the MAAS client depends on the other.
+//!
+//! Cargo cannot add a dependency for a pair of features, so this crate is empty without its feature `maas`.
+#![cfg(feature = "maas")]
 
 use lifecycle_core::{Machine, MachineStatus, Power};
 use maas_client::{NodeStatus, PowerState};
 
-/// Converts a machine for the engine, without its owner.
-pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
+/// Converts a machine of the MAAS client to the engine's input.
+///
+/// MAAS does not know which node uses the machine, so set `owner` on each machine that you have allocated.
+#[must_use]
+pub fn machine_from_maas(machine: &maas_client::Machine) -> Machine {
     let gb = |bytes: u64| u32::try_from(bytes / 1_000_000_000).unwrap_or(u32::MAX);
     let boot = machine.boot_disk.as_ref().map(|disk| disk.id);
     let mut disks: Vec<&maas_client::BlockDevice> =
@@ -36,6 +42,8 @@ pub(crate) fn to_engine_machine(machine: &maas_client::Machine) -> Machine {
     }
 }
 
-pub(crate) fn convert_machine_status(status: NodeStatus) -> MachineStatus {
+/// Converts a status of the MAAS client to that of the engine.
+#[must_use]
+pub fn convert_machine_status(status: NodeStatus) -> MachineStatus {
     serde_json::from_value(status.name().into()).unwrap_or_default()
 }
