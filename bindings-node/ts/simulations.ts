@@ -21,7 +21,10 @@ export function simulatedServers(): object | undefined {
 /** @internal Points the environment to a testbed. Returns a function that restores the variables. */
 export function simulate(servers: object, variables: Record<string, string>): () => void {
   const simulation = { servers, before: new Map(Object.keys(variables).map((name) => [name, process.env[name]])) };
-  Object.assign(process.env, variables);
+  for (const [name, value] of Object.entries(variables)) {
+    if (value === '') delete process.env[name];
+    else process.env[name] = value;
+  }
   running.push(simulation);
   return () => {
     const index = running.indexOf(simulation);

@@ -44,6 +44,7 @@ export interface TestbedOptions {
    *
    * - `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
    * - `PALETTE_MAAS_SIMULATED_CLOCK`, which shares the simulated clock with child processes.
+   * - Variables that could select other servers, such as `PALETTE_MAAS_PROFILE`, which are unset.
    * - `SSL_CERT_FILE`, if `tls` is set.
    */
   environment?: boolean;

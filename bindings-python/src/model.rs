@@ -389,6 +389,15 @@ impl Model {
         }
     }
 
+    /// The names of the fields that may grant access.
+    fn _sensitive_names(&self) -> Vec<&'static str> {
+        let fields = (self.record)().fields.iter();
+        fields
+            .filter(|field| field.sensitive)
+            .map(|field| field.name)
+            .collect()
+    }
+
     /// The names of all fields.
     fn _names(&self) -> Vec<&'static str> {
         (self.record)()

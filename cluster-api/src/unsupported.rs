@@ -325,11 +325,11 @@ fn check_machines(pool: &CommonPoolFields<'_>, findings: &mut Vec<Finding>) {
     // For VM hosts, the provider compares all tags itself.
     if machines.tags.len() > 1 && !pool.on_vm_hosts {
         let message = format!(
-            "pool \"{name}\" requires {} tags, but the MAAS provider supports only one",
+            "pool \"{name}\" requires {} tags, but a MAAS provider before version 0.8 requests only the last one",
             machines.tags.len()
         );
-        let hint = "add a new MAAS tag to the machines that have all of these tags, and list only that tag";
-        findings.push(Finding::new(Code::Unsupported, format!("{path}/tags"), message).hint(hint));
+        let hint = "use a newer provider, or add a new MAAS tag to the machines that have all of these tags, and list only that tag";
+        findings.push(Finding::new(Code::LeftOut, format!("{path}/tags"), message).hint(hint));
     }
 
     for (index, zone) in machines.availability_zones.iter().enumerate() {

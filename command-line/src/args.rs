@@ -48,13 +48,21 @@ pub(crate) struct Arguments {
     pub(crate) command: Command,
 }
 
+/// Returns the variable of `--profile`, unless a simulator has emptied it. Any other empty value is a mistake.
+fn profile_variable() -> Option<&'static str> {
+    const NAME: &str = "PALETTE_MAAS_PROFILE";
+    let is_simulated = std::env::var_os(sdk_transport::SIMULATED_CLOCK).is_some();
+    let is_empty = std::env::var_os(NAME).is_some_and(|value| value.is_empty());
+    (!is_simulated || !is_empty).then_some(NAME)
+}
+
 #[derive(Args, Clone, Debug, Default)]
 pub(crate) struct GlobalArgs {
     /// Login profile: use the URLs and API keys that `login` saved as NAME
     #[arg(
         long,
         global = true,
-        env = "PALETTE_MAAS_PROFILE",
+        env = profile_variable(),
         hide_env_values = true,
         value_name = "NAME",
         value_parser = NonEmptyStringValueParser::new()

@@ -1,7 +1,7 @@
 //! Checks that a cluster's machines belong to the MAAS region that the driver is connected to.
 //!
 //! Regions that were built alike share hostnames and private addresses, so neither identifies a region. The evidence is
-//! the API server's DNS record, the system IDs, and the swap size that the Cluster API provider sets on its machines.
+//! the API server's DNS record, the system IDs, and the marks that the Cluster API provider leaves on its machines.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -13,7 +13,7 @@ use crate::ObservedNode;
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::inventory::{MachineSummary, list_machines_by_filter};
 use crate::plan::endpoints::Endpoints;
-use crate::status::node_machines::{MachineIdentity, PROVIDER_SWAP_SIZE, match_nodes};
+use crate::status::node_machines::{MachineIdentity, match_nodes};
 
 /// The code of the error that an operation returns if a cluster's machines are in another MAAS region.
 pub const OTHER_REGION: &str = "E_OTHER_REGION";
@@ -165,7 +165,7 @@ fn locate(nodes: &[ObservedNode], machines: &[MachineSummary], record: DnsRecord
     });
     let pairs: Vec<_> = pairs.collect();
 
-    let is_providers = |machine: &MachineSummary| machine.swap_size == Some(PROVIDER_SWAP_SIZE);
+    let is_providers = |machine: &MachineSummary| MachineIdentity::from(machine).has_provider_mark;
     let has_known_id = pairs.iter().any(|(node, machine)| {
         // System IDs are random, but a region that was restored from a copy of another has the same ones.
         let is_plausible =

@@ -151,7 +151,7 @@ pub struct BootResourceFilter {
 }
 
 /// Optional settings for a new image.
-#[options(finish = strip_custom_prefix)]
+#[options(finish = adapt_new_image)]
 pub struct CreateBootResource {
     /// The display title of the image.
     pub title: Option<String>,
@@ -168,18 +168,25 @@ pub struct CreateBootResource {
     /// The image content, up to 10 MiB. Use `upload` to send a larger image in chunks.
     #[until("3.7")]
     pub content: Option<UserData>,
+    /// Keep the earlier versions of an image of this name. Default: `false`, so MAAS deletes them at once.
+    pub keep_old: Option<bool>,
 }
 
 /// Strips `custom/`, because MAAS stores custom images without it. MAAS 3.7 and earlier strip the prefix themselves.
 /// Later versions cannot deploy an image whose stored name has it.
-fn strip_custom_prefix(
-    _: &Map<String, Value>,
+///
+/// Also omits a false `keep_old`, because MAAS reads `0` as true.
+fn adapt_new_image(
+    given: &Map<String, Value>,
     body: &mut Map<String, Value>,
 ) -> Result<(), Problem> {
     if let Some(Value::String(name)) = body.get_mut("name")
         && let Some(short) = name.strip_prefix("custom/")
     {
         *name = short.to_owned();
+    }
+    if given.get("keep_old") == Some(&Value::Bool(false)) {
+        body.remove("keep_old");
     }
     Ok(())
 }

@@ -17,6 +17,7 @@ pub struct BootSource {
     /// The name of the boot source. Empty before MAAS 3.8.
     pub name: String,
     /// The URL of the image mirror.
+    #[sensitive]
     pub url: String,
     /// The priority that decides which boot source MAAS tries first. Not set before MAAS 3.8.
     pub priority: Option<i64>,
@@ -61,6 +62,7 @@ pub struct CreateBootSource {
 #[options]
 pub struct UpdateBootSource {
     /// The URL of the image mirror.
+    #[sensitive]
     pub url: Option<String>,
     /// The path, on the region controller, of the GPG keyring that verifies the images.
     pub keyring_filename: Option<String>,

@@ -58,11 +58,11 @@ impl Feature {
             Self::EphemeralDeployField => &[[3, 3, 7], [3, 4, 2]],
             Self::ErrorDescriptionField
             | Self::BaseImageField
-            | Self::UploadProgressCountsCopies
-            | Self::RegionOverridesErasure => &[[3, 5, 0]],
+            | Self::UploadProgressCountsCopies => &[[3, 5, 0]],
+            Self::RegionOverridesErasure => &[[3, 5, 4]],
             Self::InMemoryDeployment => &[[3, 5, 10], [3, 6, 3], [3, 7, 1]],
             Self::BrokenMachineKeepsOwner => &[[3, 6, 0]],
-            Self::SubnetInUseCheck => &[[3, 7, 0]],
+            Self::SubnetInUseCheck => &[[3, 7, 3]],
             Self::Entitlements | Self::EfiPartitionCheck => &[[3, 8, 0]],
         }
     }
@@ -319,6 +319,18 @@ mod tests {
         }
         for version in ["2.9.2", "3.4.9", "3.5.9", "3.6.2", "3.7.0"] {
             assert!(!has(version), "{version}");
+        }
+    }
+
+    #[test]
+    fn feature_of_a_patch_release_is_absent_before_it() {
+        for (feature, before, first, next_series) in [
+            (Feature::SubnetInUseCheck, "3.7.2", "3.7.3", "3.8.0"),
+            (Feature::RegionOverridesErasure, "3.5.3", "3.5.4", "3.6.0"),
+        ] {
+            let found =
+                [before, first, next_series].map(|it| ServerVersion::parse(it).has(feature));
+            assert_eq!(found, [false, true, true], "{feature:?}");
         }
     }
 }

@@ -14,8 +14,10 @@ pub struct File {
     /// The file name. May contain slashes.
     pub filename: String,
     /// A URI from which anyone can download the file without an API key.
+    #[sensitive]
     pub anon_resource_uri: String,
     /// The file content, base64-encoded. Not included in list results.
+    #[sensitive]
     pub content: Option<String>,
     /// The API path of the file.
     pub resource_uri: String,

@@ -15,6 +15,7 @@ pub struct PackageRepository {
     /// The name of the package repository.
     pub name: String,
     /// The URL of the repository.
+    #[sensitive]
     pub url: String,
     /// The distributions (releases) to use. Empty means the machine's own release.
     pub distributions: Vec<String>,
@@ -63,6 +64,7 @@ pub struct UpdatePackageRepository {
     /// The new name of the package repository.
     pub name: Option<String>,
     /// The URL of the repository.
+    #[sensitive]
     pub url: Option<String>,
     /// The distributions (releases) to use from the repository.
     pub distributions: Patch<CommaList>,

@@ -5,6 +5,7 @@ use std::{
     fs::File,
     io::{Read, Seek, SeekFrom},
     path::Path,
+    time::Duration,
 };
 
 use ring::digest::{Context, Digest, SHA256};
@@ -25,6 +26,10 @@ const CHUNK_BYTES: usize = 4 * 1024 * 1024;
 /// Maximum number of attempts that make no progress.
 const MAX_STALLED_ATTEMPTS: u32 = 3;
 
+/// How long the copying between region controllers may make no progress.
+const MAX_SYNC_STALL: Duration = Duration::from_secs(600);
+const SYNC_POLL_INTERVAL: Duration = Duration::from_secs(5);
+
 /// Optional settings for uploading a custom image.
 #[options]
 pub struct UploadOptions {
@@ -38,6 +43,9 @@ pub struct UploadOptions {
     pub base_image: Option<String>,
     /// The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded.
     pub sha256: Option<String>,
+    /// Keep the earlier versions of an image of this name, so that it stays usable if the upload is interrupted. They
+    /// use disk space until you delete the image. With `false`, MAAS deletes them before the upload. Default: `true`.
+    pub keep_old: Option<bool>,
 }
 
 impl UploadOptions {
@@ -122,12 +130,19 @@ pub(crate) fn digest_to_hex(hash: &Digest) -> String {
     })
 }
 
-/// Returns the image's partly uploaded file that has this SHA-256, if any.
+/// Returns the file of the image's newest version, if it has this SHA-256. MAAS deploys an older version only while the
+/// newer ones are incomplete.
+fn newest_file<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a BootResourceFile> {
+    // The versions of one day are `20260131`, `20260131.1` and so on.
+    let (_, newest) = image.sets.iter().max_by_key(|(version, _)| {
+        let (date, number) = version.split_once('.').unwrap_or((version, "0"));
+        (date, number.parse::<u64>().ok())
+    })?;
+    newest.files.values().find(|file| file.sha256 == sha256)
+}
+
 fn incomplete_file<'a>(image: &'a BootResource, sha256: &str) -> Option<&'a BootResourceFile> {
-    let files = image.sets.values().flat_map(|set| set.files.values());
-    files
-        .into_iter()
-        .find(|file| !file.complete && file.sha256 == sha256)
+    newest_file(image, sha256).filter(|file| !file.complete)
 }
 
 /// Whether MAAS's `BootResourceFileUploadHandler` reported that the stored file differs from the uploaded data.
@@ -170,7 +185,8 @@ impl BootResources {
     /// Uploads a custom image from a file. Requires admin permissions.
     ///
     /// For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
-    /// resumed. If MAAS already has the image with the same content, that image is returned unchanged.
+    /// resumed. If MAAS already has the image with the same content, that image is returned unchanged. Other
+    /// content becomes a new version of the image. The call returns once every region controller has a complete copy.
     ///
     /// # Errors
     /// [`InvalidInput`](ErrorKind::InvalidInput) if the file cannot be read. [`BadRequest`](ErrorKind::BadRequest) if
@@ -238,13 +254,15 @@ impl BootResources {
             .with_operation("boot_resource.upload"));
         }
 
-        let image = match self.find_uploaded(name, architecture, &sha256).await? {
-            Some(image) => image,
-            None => {
+        let image = match self.find_uploaded(name, architecture).await? {
+            Some(image) if newest_file(&image, &sha256).is_some() => image,
+            existing => {
                 let mut wanted = CreateBootResource::new().sha256(&sha256).size(size);
-                wanted.title.clone_from(&options.title);
                 wanted.filetype.clone_from(&options.filetype);
                 wanted.base_image.clone_from(&options.base_image);
+                wanted.keep_old = existing.as_ref().map(|_| options.keep_old.unwrap_or(true));
+                // MAAS would clear an omitted title.
+                wanted.title = options.title.clone().or(existing.map(|image| image.title));
                 self.create(name, architecture, &wanted).await?
             }
         };
@@ -260,8 +278,7 @@ impl BootResources {
         while let Some(file) = incomplete_file(&image, &sha256) {
             let start = progress.received_bytes(file);
             if start == size && progress != ProgressFormat::Copies(1) {
-                // The other region controllers fetch their copies by themselves.
-                break;
+                return self.wait_for_copies(image, &sha256).await;
             }
             if start > 0
                 && let Some(error) = refused.take()
@@ -322,6 +339,36 @@ impl BootResources {
         Ok(image)
     }
 
+    /// Waits while the other region controllers fetch their copies.
+    ///
+    /// Chunks that have reached several controllers add up to the same progress as one copy, but never to an image.
+    async fn wait_for_copies(
+        &self,
+        mut image: BootResource,
+        sha256: &str,
+    ) -> Result<BootResource, Error> {
+        let clock = self.client.clock();
+        let (mut progress, mut changed_at) = (None, clock.now());
+        while let Some(file) = incomplete_file(&image, sha256) {
+            if file.progress != progress {
+                (progress, changed_at) = (file.progress, clock.now());
+            } else if clock.since(changed_at) >= MAX_SYNC_STALL {
+                let message = format!(
+                    "MAAS has received all of image {}, but the image is still incomplete",
+                    image.name
+                );
+                return Err(Error::new(ErrorKind::ServerError, message)
+                    .with_evidence("cause", "a region controller is offline or full, or a load balancer has split the upload between them")
+                    .with_hint("check the region controllers; if they are healthy, delete the image and upload it to the URL of one controller")
+                    .with_operation("boot_resource.upload"));
+            }
+
+            clock.sleep(SYNC_POLL_INTERVAL).await;
+            image = self.get(image.id).await?;
+        }
+        Ok(image)
+    }
+
     async fn detect_progress_format(&self) -> Result<ProgressFormat, Error> {
         if !self
             .client
@@ -335,23 +382,18 @@ impl BootResources {
         Ok(ProgressFormat::Copies(count.max(1)))
     }
 
-    /// Finds the uploaded image with this name and checksum, even if it is incomplete.
+    /// Finds the uploaded image with this name, even if it is incomplete.
     async fn find_uploaded(
         &self,
         name: &str,
         architecture: &str,
-        sha256: &str,
     ) -> Result<Option<BootResource>, Error> {
         let short = name.strip_prefix("custom/").unwrap_or(name);
         let uploaded = BootResourceFilter::new().kind("uploaded");
         for image in self.list(&uploaded).await?.into_items() {
             let is_it = image.name == short || image.name == name;
             if is_it && image.architecture == architecture {
-                let image = self.get(image.id).await?;
-                let files = image.sets.values().flat_map(|set| set.files.values());
-                if files.into_iter().any(|file| file.sha256 == sha256) {
-                    return Ok(Some(image));
-                }
+                return self.get(image.id).await.map(Some);
             }
         }
         Ok(None)

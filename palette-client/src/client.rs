@@ -514,6 +514,13 @@ impl Client {
             sdk_transport::warning::warn(&warning);
         }
 
+        let is_only_page = cursor.token.is_none() && page.next.is_none();
+        let repeated = if is_only_page {
+            Vec::new()
+        } else {
+            cursor.find_repeated(page.items.iter().map(|item| item.get()))
+        };
+
         let limits = self.http.limits();
         let size = &mut cursor.size;
         size.add_page(
@@ -526,7 +533,10 @@ impl Client {
 
         let mut items = Vec::with_capacity(page.items.len());
         for (index, item) in page.items.iter().enumerate() {
-            let Some(item) = local.adapt_item(item.get()) else {
+            let Some(item) = local
+                .adapt_item(item.get())
+                .filter(|_| !repeated.contains(&index))
+            else {
                 continue;
             };
             let item = read(index, item.as_bytes()).map_err(unreadable);

@@ -273,6 +273,7 @@ pub struct ClusterCoordinates {
 #[model]
 pub struct ClusterImport {
     /// The command or URL that imports the cluster.
+    #[sensitive]
     pub import_link: String,
     /// Whether the cluster was created outside Palette.
     pub is_brownfield: bool,

@@ -6,6 +6,9 @@
 use sdk_transport::{Error, ErrorKind, list_size::ListSize};
 use serde::{Deserialize, Serialize};
 
+/// The largest shift between two pages that is recognized.
+const MAX_RECENT_UIDS: usize = 200;
+
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Cursor {
     /// Palette's `continue` token for the page to request.
@@ -16,6 +19,9 @@ pub(crate) struct Cursor {
     pub(crate) returned: usize,
     /// An earlier token, replaced when the page count is a power of two, to detect any cycle (Brent's algorithm).
     checkpoint: Option<String>,
+    /// The UIDs of the last items of the earlier pages.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    recent: Vec<String>,
 }
 
 impl Cursor {
@@ -26,6 +32,34 @@ impl Cursor {
             token,
             ..Self::default()
         })
+    }
+
+    /// Returns the positions of the items that an earlier page has had too, and remembers the others.
+    ///
+    /// An object that is created between two requests can move others to the next page.
+    pub(crate) fn find_repeated<'a>(&mut self, items: impl Iterator<Item = &'a str>) -> Vec<usize> {
+        #[derive(Deserialize)]
+        struct Item {
+            metadata: Metadata,
+        }
+        #[derive(Deserialize)]
+        struct Metadata {
+            uid: String,
+        }
+
+        let earlier = self.recent.len();
+        let mut repeated = Vec::new();
+        for (index, text) in items.enumerate() {
+            let uid = serde_json::from_str::<Item>(text).map(|item| item.metadata.uid);
+            match uid.ok().filter(|uid| !uid.is_empty()) {
+                Some(uid) if self.recent[..earlier].contains(&uid) => repeated.push(index),
+                uid => self.recent.extend(uid),
+            }
+        }
+
+        let excess = self.recent.len().saturating_sub(MAX_RECENT_UIDS);
+        self.recent.drain(..excess);
+        repeated
     }
 
     /// Returns the page token that continues at Palette's token `next`.

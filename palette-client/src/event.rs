@@ -1,5 +1,6 @@
 //! Cluster events.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use sdk_transport::list_size::ListSize;
@@ -191,17 +192,25 @@ impl ClusterHandle {
         let mut new_events: Vec<Event> = Vec::new();
         let mut size = ListSize::default();
         let limits = self.client.limits();
+        let mut uids = BTreeSet::new();
+        let mut offset = 0_u32;
         loop {
-            let offset = u32::try_from(new_events.len()).unwrap_or(u32::MAX);
             let page = self.newest(NEWEST_FIRST, PAGE_SIZE, offset).await?;
             let received = page.len() + page.unreadable().len();
-            let before = new_events.len();
-            let fresh = page.into_iter().filter(|event| cursor.is_new(event));
+            let mut fresh = page.into_items();
+            fresh.retain(|event| cursor.is_new(event));
+            let is_last = received < PAGE_SIZE as usize || fresh.len() < received;
+            let body = serde_json::to_vec(&fresh).unwrap_or_default();
+
+            // An event that arrives between two requests moves others to the next page.
+            fresh.retain(|event| {
+                event.metadata.uid.is_empty() || uids.insert(event.metadata.uid.clone())
+            });
             new_events.extend(fresh);
-            if received < PAGE_SIZE as usize || new_events.len() - before < received {
+            if is_last {
                 return Ok(new_events);
             }
-            let body = serde_json::to_vec(&new_events[before..]).unwrap_or_default();
+            offset = offset.saturating_add(u32::try_from(received).unwrap_or(u32::MAX));
             size.add_page(&body, received, true, limits)?;
         }
     }

@@ -95,6 +95,7 @@ pub struct GatewayStatus {
     /// Shows whether an update is waiting for approval.
     pub notifications: Option<PendingNotifications>,
     /// The `kubectl` commands that install a self-hosted gateway on an existing cluster.
+    #[sensitive]
     pub kubectl_commands: Vec<String>,
 }
 
@@ -314,6 +315,7 @@ pub struct SelfHostedGatewayOptions {
 #[model]
 pub struct SelfHostedGateway {
     /// The `kubectl` commands that install the gateway on your cluster.
+    #[sensitive]
     pub kubectl_commands: Vec<String>,
     /// The UID of the gateway.
     #[wire("overlordUid")]

@@ -82,6 +82,7 @@ pub struct UserAccountSpec {
 #[model]
 pub struct UserAccountStatus {
     /// The link at which the user activates the account and sets a password.
+    #[sensitive]
     pub activation_link: String,
     /// Whether the user account is active.
     pub is_active: bool,

@@ -101,6 +101,8 @@ class Data(dict[str, Any]):
                 object.__setattr__(self, name, value)
             elif hasattr(dict, name):
                 raise AttributeError(f"{name!r} is a dict method; use {name}_ for the field", name=name, obj=self)
+            elif name == "$file":  # From `PoolsDocument(**document)`.
+                self[name] = value
             elif name.removesuffix("_") not in (known := _hints(type(self))):
                 near = difflib.get_close_matches(name, known, n=1)
                 hint = f"; did you mean {near[0]!r}?" if near else ""

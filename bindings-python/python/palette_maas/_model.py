@@ -52,7 +52,7 @@ class Model(_native.Model):
         titles = (within[name] for name in TITLES if name in within)
         shown = [repr(title) for title in titles if isinstance(title, str) and title][:1]
         if not shown:
-            plain = ((name, self[name]) for name in self._names())
+            plain = ((name, self[name]) for name in self._names() if name not in self._sensitive_names())
             return [f"{name}={value!r}" for name, value in plain if isinstance(value, (str, int)) and value != ""][:3]
         for name in STATES:
             if name in names:

@@ -91,6 +91,7 @@ def environment(testbed: Testbed) -> Generator[Testbed]:
     Use it to test code without modifying it. Inside the `with` block:
 
     - `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT` point to the testbed.
+    - Variables that could select other servers, such as `PALETTE_MAAS_PROFILE`, are unset.
     - `PALETTE_MAAS_SIMULATED_CLOCK` shares the simulated clock with child processes.
     - With `tls`, `SSL_CERT_FILE` points to the testbed's CA certificate.
     - A client or driver that was created earlier from the replaced variables can read, but refuses to write.
@@ -100,7 +101,11 @@ def environment(testbed: Testbed) -> Generator[Testbed]:
     ours = testbed._environment()
     before = {name: os.environ.get(name) for name in ours}
     entry = (testbed.clock, next(_block_numbers), before)
-    os.environ.update(ours)
+    for name, value in ours.items():
+        if value:
+            os.environ[name] = value
+        else:
+            os.environ.pop(name, None)
     _entered.append(entry)
     _native.set_environment_clock(*entry[:2])
     try:
@@ -111,15 +116,15 @@ def environment(testbed: Testbed) -> Generator[Testbed]:
         del _entered[index]
         clock, block = _entered[-1][:2] if _entered else (None, 0)
         _native.set_environment_clock(clock, block)
-        for name, value in before.items():
+        for name, earlier in before.items():
             # A later block saved this testbed's values, and must restore the earlier ones instead.
             following = next((found for found in later if name in found), None)
             if following is not None:
-                following[name] = value
-            elif value is None:
+                following[name] = earlier
+            elif earlier is None:
                 os.environ.pop(name, None)
             else:
-                os.environ[name] = value
+                os.environ[name] = earlier
 
 
 def _main() -> None:

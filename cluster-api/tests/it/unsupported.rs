@@ -40,11 +40,6 @@ fn invalid_or_unsupported_fields_are_rejected() {
             "E_REQUIRED /kubernetes_version",
         ),
         (
-            "/workers/0/machines/tags",
-            json!(["gpu", "nvme"]),
-            "E_UNSUPPORTED /workers/0/machines/tags",
-        ),
-        (
             "/workers/0/machines/arch",
             json!("arm64"),
             "E_UNSUPPORTED /workers/0/machines/arch",
@@ -85,11 +80,11 @@ fn invalid_or_unsupported_fields_are_rejected() {
 fn multiple_errors_are_reported_together() {
     let both = [
         ("/image", Value::Null),
-        ("/workers/0/machines/tags", json!(["a", "b"])),
+        ("/workers/0/machines/arch", json!("arm64")),
     ];
     let expected = [
         "E_REQUIRED /image",
-        "E_UNSUPPORTED /workers/0/machines/tags",
+        "E_UNSUPPORTED /workers/0/machines/arch",
     ];
     assert_eq!(
         finding_codes(&both),
@@ -111,6 +106,7 @@ fn ignored_fields_produce_warnings() {
         ("/network/pod_cidr", Value::Null),
         ("/image", json!("ubuntu/jammy")),
         ("/workers/0/erase", json!("secure")),
+        ("/workers/0/machines/tags", json!(["gpu", "nvme"])),
         ("/workers/0/remove_first", json!(["node09"])),
         ("/workers/0/machines/min_disk_gb", json!(100)),
         ("/workers/0/machines/spread_by", json!("rack-")),

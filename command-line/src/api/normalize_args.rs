@@ -79,6 +79,20 @@ const NODE_RESOURCES: [&str; 10] = [
     "region_controllers",
 ];
 
+/// Words that are never completed, because the longer call would disrupt something else than they say.
+const NEVER_COMPLETED: [&str; 10] = [
+    "add_node",
+    "apply_profile",
+    "create",
+    "create_node",
+    "delete_node",
+    "force",
+    "remove_backup",
+    "replace_namespace",
+    "scale_node",
+    "set_os",
+];
+
 /// An error in the arguments of an API command.
 pub(crate) struct UsageError {
     /// The words that name the command.
@@ -253,8 +267,8 @@ impl CallName {
             let calls = known[*name].keys().filter(|call| call.starts_with(&begin));
             calls.map(move |call| (*name, *call))
         });
-        if let (false, Some((name, call)), None) = (typed.is_empty(), longer.next(), longer.next())
-        {
+        let may_complete = !typed.is_empty() && !NEVER_COMPLETED.contains(&typed);
+        if let (true, Some((name, call)), None) = (may_complete, longer.next(), longer.next()) {
             return named(name, call, 2);
         }
 
@@ -417,6 +431,7 @@ fn option_takes_value(name: &str, arguments: &[(&'static Field, bool)]) -> bool 
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
     use std::path::Path;
 
     use serde_json::Value;
@@ -521,5 +536,47 @@ mod tests {
 
         mismatches.retain(|mismatch| !known_differences.contains(&&**mismatch));
         assert_eq!(mismatches, Vec::<String>::new());
+    }
+
+    /// Returns each resource and partial word that reaches a disruptive call, and that call.
+    fn disruptive_completions(package: &str, known: &ApiCommands) -> Vec<String> {
+        let disruptive = include_str!("../../clippy.toml");
+        let names = known.values().flat_map(BTreeMap::keys);
+        let words: BTreeSet<&str> = names
+            .flat_map(|name| name.match_indices('_').map(|(end, _)| &name[..end]))
+            .collect();
+
+        let mut found = Vec::new();
+        for resource in known.keys().filter(|resource| !resource.is_empty()) {
+            for word in &words {
+                let typed = vec![resource.into(), word.into()];
+                let Some((command, _)) = canonicalize_subcommand_names(typed, known).1 else {
+                    continue;
+                };
+                let call = command.call.function;
+                let path = format!("\"{package}::{}::{call}\"", command.class);
+                let is_named =
+                    call == *word || aliases::resolve_subcommand_alias(word) == Some(call);
+                if disruptive.contains(&path) && !is_named {
+                    found.push(format!(
+                        "{} {word}: {call}",
+                        singularize_resource_name(resource)
+                    ));
+                }
+            }
+        }
+        found.sort();
+        found.dedup();
+        found
+    }
+
+    /// Review a new entry: the call must act on the object that the words name. Otherwise, extend `NEVER_COMPLETED`.
+    #[test]
+    fn completion_reaches_only_reviewed_disruptive_calls() {
+        let maas = api::group_api_calls_by_resource::<maas_client::Client>();
+        let palette = api::group_api_calls_by_resource::<palette_client::Client>();
+        let mut found = disruptive_completions("maas_client", &maas);
+        found.extend(disruptive_completions("palette_client", &palette));
+        assert_eq!(found, [""; 0]);
     }
 }

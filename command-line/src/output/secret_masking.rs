@@ -8,6 +8,9 @@ use serde_json::{Value, json};
 
 use super::text_masking::{is_credential, mask_credentials};
 
+/// The fields with a link that grants access.
+const ACCESS_LINKS: [&str; 3] = ["activation_link", "anon_resource_uri", "import_link"];
+
 /// Masks the secrets in a response of type `kind`.
 pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
     mask_declared_secrets(kind, value);
@@ -21,8 +24,14 @@ pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
 fn mask_declared_secrets(kind: &Type, value: &mut Value) {
     let by_record = |record: &Record, value: &mut Value| {
         for field in record.fields {
-            if let Some(value) = value.get_mut(field.name) {
-                mask_declared_secrets(&field.kind, value);
+            match value.get_mut(field.name) {
+                Some(Value::String(link))
+                    if ACCESS_LINKS.contains(&field.name) && !link.is_empty() =>
+                {
+                    MASK.clone_into(link)
+                }
+                Some(value) => mask_declared_secrets(&field.kind, value),
+                None => {}
             }
         }
     };

@@ -45,7 +45,7 @@ impl Shell {
     }
 
     /// Formats one line that blanks the variables in `emptied` and unsets `removed`.
-    pub(crate) fn format_unset_variables(self, emptied: &[&str], removed: &str) -> String {
+    pub(crate) fn format_unset_variables(self, emptied: &[&str], removed: &[&str]) -> String {
         // Windows treats an empty variable as unset, which would activate the default profile. Use a space instead.
         let blank = |between: &str| {
             let blank: Vec<String> = emptied
@@ -57,17 +57,18 @@ impl Shell {
         match self {
             Self::Sh => {
                 let empty: Vec<String> = emptied.iter().map(|name| format!("{name}=")).collect();
+                let removed = removed.join(" ");
                 // fish has `set -e` for `unset`.
                 let unset =
                     format!("command -v unset >/dev/null && unset {removed} || set -e {removed}");
                 format!("export {}; {unset}", empty.join(" "))
             }
-            Self::Powershell => format!("{}; $env:{removed} = $null", blank("; ")),
-            Self::Cmd => format!(
-                "{} & {}",
-                blank(" & "),
-                self.format_variable_export(removed, "")
-            ),
+            Self::Powershell => removed.iter().fold(blank("; "), |line, name| {
+                format!("{line}; $env:{name} = $null")
+            }),
+            Self::Cmd => removed.iter().fold(blank(" & "), |line, name| {
+                format!("{line} & {}", self.format_variable_export(name, ""))
+            }),
         }
     }
 
@@ -138,7 +139,7 @@ mod tests {
         let lines = |shell: Shell| {
             [
                 shell.format_variable_export("A", "it's $x"),
-                shell.format_unset_variables(&["A"], "B"),
+                shell.format_unset_variables(&["A"], &["B"]),
             ]
         };
         assert_eq!(

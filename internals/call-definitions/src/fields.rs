@@ -20,6 +20,7 @@ pub(crate) struct FieldAttributes {
     since: Option<LitStr>,
     until: Option<LitStr>,
     is_omissible: bool,
+    is_sensitive: bool,
 }
 
 /// Generates an `Option<&str>` expression.
@@ -72,6 +73,8 @@ impl FieldAttributes {
             since: document::take_string_attribute(attributes, "since")?,
             until: document::take_string_attribute(attributes, "until")?,
             is_omissible: document::take_attribute(attributes, "omissible").is_some(),
+            // The attribute stays, for `RedactedDebug`.
+            is_sensitive: attributes.iter().any(|it| it.path().is_ident("sensitive")),
         })
     }
 
@@ -108,6 +111,9 @@ impl FieldAttributes {
         }
         if let Some(until) = &self.until {
             more.push(quote! { until: Some(#until) });
+        }
+        if self.is_sensitive {
+            more.push(quote! { sensitive: true });
         }
 
         if more.is_empty() {

@@ -58,6 +58,7 @@ static SETTINGS_DEFINITION: Definition = Definition {
         written: None,
         since: None,
         until: None,
+        sensitive: false,
     }],
     answer: Type::Nothing,
     operation: None,

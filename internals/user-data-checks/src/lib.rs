@@ -4,6 +4,7 @@
 extern crate alloc;
 
 mod cloud_config;
+mod command_lists;
 mod message_parts;
 
 use alloc::borrow::Cow;
@@ -169,6 +170,15 @@ fn known_format_problem(data: &[u8]) -> Option<&'static str> {
 
 /// Lists the mistakes in the data. Each continues the phrase "the user data", and quotes none of it.
 pub fn problems<P: Platform>(data: &[u8]) -> Vec<String> {
+    let mut problems = ignored_data_problems::<P>(data);
+    if problems.is_empty() {
+        problems = skipped_command_problems::<P>(&P::decompress(data));
+    }
+    problems
+}
+
+/// Lists the mistakes for which MAAS or cloud-init ignores all of the data, or a whole part.
+fn ignored_data_problems<P: Platform>(data: &[u8]) -> Vec<String> {
     if let Some(error) = size_error(data) {
         return vec![error];
     }
@@ -177,6 +187,33 @@ pub fn problems<P: Platform>(data: &[u8]) -> Vec<String> {
         Some(doubt) => vec![doubt.to_owned()],
         None => yaml_errors::<P>(&data),
     }
+}
+
+fn skipped_command_problems<P: Platform>(data: &[u8]) -> Vec<String> {
+    let describe = |data: &[u8], content_type: &str, part: &str| {
+        let text = core::str::from_utf8(data).unwrap_or_default();
+        if expected_root_type(text, content_type) != Some(RootType::Mapping) {
+            return Vec::new();
+        }
+        let entries = command_lists::find_invalid_entries(text).into_iter();
+        Vec::from_iter(entries.map(|(list, line)| {
+            format!(
+                "has a `{list}` entry on line {line}{part} that YAML does not read as text, so cloud-init will run \
+                 none of those commands; quote the whole entry, especially if it contains a colon"
+            )
+        }))
+    };
+
+    if !lowercase_prefix(data).contains("mime-version:") {
+        return describe(data, "", "");
+    }
+    let text = core::str::from_utf8(data).unwrap_or_default();
+    let parts = message_parts::split_mime_parts(text).into_iter().zip(1..);
+    let problems = parts.flat_map(|(part, number)| {
+        let content = P::decompress(part.content.as_deref().unwrap_or_default());
+        describe(&content, &part.content_type, &format!(" of part {number}"))
+    });
+    problems.collect()
 }
 
 /// Returns the YAML errors in a cloud-config, or in each part of a multipart message.
@@ -295,7 +332,9 @@ pub fn error<P: Platform>(data: &str) -> Option<String> {
     if !is_cloud_config {
         return None;
     }
-    problems::<P>(data.as_bytes()).into_iter().next()
+    ignored_data_problems::<P>(data.as_bytes())
+        .into_iter()
+        .next()
 }
 
 /// Returns why MAAS would reject this user data as too large, or `None` if it fits. The returned text continues the phrase "the user data".

@@ -98,3 +98,7 @@ fn canonical_name<'a>(path: &str, name: &'a str) -> &'a str {
         name
     }
 }
+
+/// The field in which Python and Node.js keep the path of a document that names other files. The reader skips it.
+#[doc(hidden)]
+pub const SOURCE_FILE_FIELD: &str = "$file";

@@ -276,6 +276,8 @@ impl<'n> Fields<'n, '_> {
                     message,
                     "remove one of the two".to_owned(),
                 )
+            } else if self.path.is_empty() && name == super::SOURCE_FILE_FIELD {
+                continue;
             } else if !self.known.contains(&name) && !self.refused.contains(&name) {
                 let near = equivalent_path(name, &self.known)
                     .or_else(|| closest_known_name(name, &self.known));

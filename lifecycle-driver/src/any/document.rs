@@ -282,7 +282,7 @@ pub(crate) fn format_heading(file: &str, kind: DocumentKind, name: &str) -> Stri
 }
 
 /// The name in errors of a document that does not record its file.
-const UNNAMED_FILE: &str = "document";
+pub(crate) const UNNAMED_FILE: &str = "document";
 
 fn file_or_unnamed(file: &str) -> String {
     if file.is_empty() { UNNAMED_FILE } else { file }.to_owned()

@@ -9,8 +9,8 @@ mod preview_and_outcome;
 pub(crate) mod run_request;
 mod subject;
 
-pub(crate) use self::document::format_heading;
 pub use self::document::{AnyDocument, Described, DocumentKind};
+pub(crate) use self::document::{UNNAMED_FILE, format_heading};
 #[doc(hidden)]
 pub use self::planned_profiles::PlannedProfiles;
 pub use self::preview_and_outcome::{AnyOutcome, AnyPreview};

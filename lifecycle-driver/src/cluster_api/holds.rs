@@ -52,6 +52,10 @@ pub(super) fn is_held_by_run(maas_machine: &Object) -> bool {
     Holds::read(maas_machine, PAUSED).is_some_and(|holds| holds.run.is_some())
 }
 
+pub(super) fn is_held_for_maintenance(maas_machine: &Object) -> bool {
+    Holds::read(maas_machine, PAUSED).is_some_and(|holds| holds.is_in_maintenance)
+}
+
 /// Edits the holds of a machine. An annotation of another tool stays as it is.
 pub(super) async fn update_holds(
     ctx: &Context,

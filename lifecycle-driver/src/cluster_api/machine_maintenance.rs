@@ -12,6 +12,7 @@ use serde_json::Value;
 
 use super::context::Context;
 use super::describe::read_kubeconfig;
+use super::hold_checks::{check_can_end_maintenance, warn_of_suspended_remediation};
 use super::holds::{Holds, PAUSED, is_held_by_run, update_holds};
 use super::machine_claims::{list_maas_machines, namespace_and_cluster};
 use super::object::{DRAIN_RULE, MACHINE_HEALTH_CHECK, Object};
@@ -142,16 +143,22 @@ async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<Strin
     Ok((rules, None))
 }
 
-/// Returns the shortest time after which a health check replaces a node that is not ready.
-async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Option<u32>, Error> {
+async fn list_health_checks(ctx: &Context, cluster: &str) -> Result<Vec<Object>, Error> {
     let path = MACHINE_HEALTH_CHECK.api_path(&ctx.namespace);
     let found = ctx.api.list("kubernetes.health_checks", &path, "").await;
     let checks = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
     let checks: Vec<Value> = checks.unwrap_or_default();
-    let checks = checks.iter();
-    let ours = checks.filter(|check| check["spec"]["clusterName"] == *cluster);
-    let conditions = ours.filter_map(|health_check| {
-        health_check["spec"]["checks"]["unhealthyNodeConditions"].as_array()
+    let ours = checks
+        .into_iter()
+        .filter(|check| check["spec"]["clusterName"] == *cluster);
+    Ok(ours.map(Object).collect())
+}
+
+/// Returns the shortest time after which a health check replaces a node that is not ready.
+async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Option<u32>, Error> {
+    let checks = list_health_checks(ctx, cluster).await?;
+    let conditions = checks.iter().filter_map(|health_check| {
+        health_check.0["spec"]["checks"]["unhealthyNodeConditions"].as_array()
     });
     let conditions = conditions
         .flatten()
@@ -234,12 +241,21 @@ impl ClusterManager for Context {
             .filter(|machine| system_ids.contains(machine.str_at("/spec/systemID")));
         let clusters: BTreeSet<_> = selected.map(namespace_and_cluster).collect();
 
+        let mut observations = Vec::new();
         for (namespace, cluster) in clusters {
             let ctx = Self {
                 namespace: namespace.to_owned(),
                 ..self.clone()
             };
             let observed = observe_cluster(&ctx, cluster).await?;
+            if !is_held {
+                check_can_end_maintenance(&ctx, &observed, system_ids).await?;
+            }
+            observations.push((ctx, cluster, observed));
+        }
+
+        for (ctx, cluster, observed) in observations {
+            let mut held = Vec::new();
             for system_id in system_ids.clone() {
                 if let Some((machine, maas_machine)) = observed.find_by_system_id(&system_id) {
                     update_holds(&ctx, machine, maas_machine, |holds| {
@@ -247,7 +263,12 @@ impl ClusterManager for Context {
                     })
                     .await?;
                     system_ids.remove(&system_id);
+                    held.push(machine);
                 }
+            }
+            if is_held {
+                let checks = list_health_checks(&ctx, cluster).await?;
+                warn_of_suspended_remediation(&checks, &observed.machines, &held);
             }
         }
 

@@ -25,6 +25,7 @@ use super::object::{
 };
 use super::observe::{ClusterState, Snapshot, machine_version, observe_cluster, pool_name};
 use super::preflight;
+use super::provider_version::check_tags;
 use super::rollout_stages::{
     StagedChanges, build_rollout_stages, is_capacity_problem, minor_upgrade_steps,
     multi_step_upgrade_warning,
@@ -144,6 +145,7 @@ pub(super) async fn plan_changes(
             .chain(check_edits(&observed, &existing, &objects))
             .partition(Problem::is_error);
     warnings.extend(more);
+    blockers.extend(Box::pin(check_tags(ctx, &document, &mut warnings)).await);
     if observed.cluster.is_none() {
         blockers.extend(cluster_api::check_endpoint_name(&document).map(Problem::from));
     }

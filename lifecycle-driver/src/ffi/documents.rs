@@ -1,8 +1,9 @@
 //! JSON arguments and results of the bindings, and conversion of documents and manifests.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use lifecycle_core::spec::GatewayDocument;
+use lifecycle_core::spec::SOURCE_FILE_FIELD;
 use lifecycle_core::spec::tree::Positions;
 use sdk_transport::{Error, ErrorKind};
 use serde::de::DeserializeOwned;
@@ -10,9 +11,11 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::argument::Argument;
+use crate::any::UNNAMED_FILE;
 use crate::any::{AnyDocument, AnyDriver, DocumentKind, Subject};
 use crate::document::{ClusterFile, read_tree, write};
 use crate::manifests::{Manifests, Options, document_of, objects_of};
+use crate::set::names_relative_file;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -31,8 +34,14 @@ impl DocumentArg {
     /// Fails if the value is of another kind.
     pub(super) fn parse_as_kind(&self, kind: DocumentKind) -> Result<AnyDocument, Error> {
         self.classify()?.check_is_document(kind)?;
-        let file = self.file.as_deref().unwrap_or("document");
-        AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), file)
+        AnyDocument::of_values(kind, &self.fields, self.text.as_deref(), self.source_file())
+    }
+
+    /// A copy of a document has only its fields, so one of them names the file.
+    fn source_file(&self) -> &str {
+        let own = self.file.as_deref().filter(|file| *file != UNNAMED_FILE);
+        own.or(self.fields[SOURCE_FILE_FIELD].as_str())
+            .unwrap_or(UNNAMED_FILE)
     }
 
     pub(super) fn classify(&self) -> Result<Argument, Error> {
@@ -118,7 +127,27 @@ pub(super) fn to_fields(document: &AnyDocument, text: &str) -> Result<Value, Err
     let mut fields = json!(document.described);
     let written = read_tree(text).map_err(|error| error.in_file(&document.file))?;
     keep_user_written_defaults(&mut fields, &written.to_json());
+    record_source_file(&mut fields, document);
     Ok(fields)
+}
+
+/// Makes relative paths survive a copy of the fields, even in another process. Those of a gateway start at the current
+/// directory.
+fn record_source_file(fields: &mut Value, document: &AnyDocument) {
+    if document.file == UNNAMED_FILE {
+        return;
+    }
+
+    let path = Path::new(&document.file);
+    let is_needed = document.kind() != DocumentKind::Gateway && names_relative_file(fields, path);
+    if let Some(fields) = fields.as_object_mut() {
+        match std::path::absolute(path).ok().filter(|_| is_needed) {
+            Some(path) => {
+                fields.insert(SOURCE_FILE_FIELD.to_owned(), path.to_string_lossy().into())
+            }
+            None => fields.remove(SOURCE_FILE_FIELD),
+        };
+    }
 }
 
 /// Serializes the values of a document as YAML. `kind` is `ClusterDocument`, `GatewayDocument` or `PoolsDocument`.
@@ -154,13 +183,12 @@ pub fn cluster_api(name: &str, arguments: Value) -> Result<String, Error> {
     match parse_request(name, arguments)? {
         ManifestsRequest::Manifests(written, arguments) => {
             let cluster = written.parse_cluster()?;
-            let file = written.file;
             let mut options = Options::new();
             options.namespace = arguments.namespace;
             if let Some(earlier) = &arguments.earlier {
                 options = options.earlier(objects_of(earlier, "earlier")?);
             }
-            let file = file.as_deref().unwrap_or("document");
+            let file = written.source_file();
             let manifests = Manifests::of(&cluster, &cluster.positions, file, &options)?;
             to_json(&manifests)
         }

@@ -249,7 +249,13 @@ impl Arguments {
             let spec: ClusterSpec = input::from_value(name, &document.fields, Quoting::Plain)?;
             return Ok(Source::Spec(Box::new(spec)));
         }
-        document.file.get_or_insert_with(|| name.to_owned());
+        if document
+            .fields
+            .get(lifecycle_core::spec::SOURCE_FILE_FIELD)
+            .is_none()
+        {
+            document.file.get_or_insert_with(|| name.to_owned());
+        }
         let kind = document.detect_kind();
         Ok(Source::Document(Box::new(document.parse_as_kind(kind)?)))
     }

@@ -1,7 +1,7 @@
 //! Recognizes cluster nodes from what the Cluster API provider for MAAS, which Palette also uses, leaves in MAAS.
 //!
-//! The provider writes no annotation. It points a DNS record at the control plane, and sets the swap size of every
-//! node to 0. The swap size outlives a release, so it is never enough evidence by itself.
+//! The provider writes no annotation. It points a DNS record at the control plane, sets the swap size of a
+//! physical node to 0, and names its VMs. The swap size outlives a release, so it is never enough evidence by itself.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
@@ -14,7 +14,7 @@ use super::claims::{Claim, Claims, HolderKind};
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::inventory::cache::restrict_filter;
 use crate::inventory::events::last_deployment_time;
-use crate::status::node_machines::{MachineIdentity, PROVIDER_SWAP_SIZE};
+use crate::status::node_machines::MachineIdentity;
 
 /// The machines behind the DNS record of an API server, if no source claims any of them.
 struct ControlPlane<'a> {
@@ -34,15 +34,13 @@ impl ControlPlane<'_> {
     }
 }
 
-pub(crate) fn has_provider_swap_size(machine: &Machine) -> bool {
-    machine.swap_size == Some(PROVIDER_SWAP_SIZE)
+pub(crate) fn has_provider_mark(machine: &Machine) -> bool {
+    MachineIdentity::from(machine).has_provider_mark
 }
 
-/// Whether the provider may have deployed the machine. Its swap size outlasts a release, so a pool's member can have it too.
+/// Whether a cluster's back end may have allocated the machine. A pool's member has its own annotations.
 pub(crate) fn may_be_cluster_node(machine: &Machine) -> bool {
-    has_provider_swap_size(machine)
-        && machine.owner.is_some()
-        && Claims::default().of(machine).is_none()
+    machine.owner.is_some() && Claims::default().of(machine).is_none()
 }
 
 /// Returns those of the machines that have this agent name, which may be empty. MAAS only filters by it.
@@ -157,7 +155,7 @@ pub(crate) async fn add_provider_claims(
 
     let workers: Vec<_> = machines
         .iter()
-        .filter(|machine| has_provider_swap_size(machine) && claims.of(machine).is_none())
+        .filter(|machine| has_provider_mark(machine) && claims.of(machine).is_none())
         .collect();
     let compared = control_planes
         .iter()

@@ -1,4 +1,6 @@
 //! Reads the event log of one machine.
+//!
+//! Before MAAS 3.6, an event's time can be local time without an offset. Only IDs say which event came first.
 
 use maas_client::{Client, Event, EventFilter};
 use sdk_transport::Error;
@@ -26,4 +28,11 @@ pub(crate) async fn last_deployment_time(
     Ok(events
         .find(|event| event.kind == DEPLOYMENT_EVENT)
         .and_then(|event| event.created))
+}
+
+/// Returns the events of a machine's allocations, newest first. Each slice ends with the allocation itself.
+pub(crate) fn by_allocation(events: &[Event]) -> impl Iterator<Item = &[Event]> {
+    let is_allocation = |event: &Event| event.kind == ALLOCATION_EVENT;
+    let periods = events.split_inclusive(is_allocation);
+    periods.filter(move |period| period.last().is_some_and(is_allocation))
 }

@@ -390,6 +390,9 @@ pub(crate) struct MachineSummary {
     pub(crate) ip_addresses: Option<Vec<String>>,
     #[serde(default)]
     pub(crate) swap_size: Option<u64>,
+    /// Present for a virtual machine.
+    #[serde(default)]
+    pub(crate) pod: Option<serde::de::IgnoredAny>,
     #[serde(default)]
     pub(crate) locked: bool,
 }

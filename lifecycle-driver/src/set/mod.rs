@@ -39,6 +39,7 @@ pub(crate) use self::calls::pool_driver_like;
 pub use self::documents::DocumentSet;
 pub(crate) use self::documents::identity;
 pub use self::files::ReadOptions;
+pub(crate) use self::files::names_relative_file;
 pub(crate) use self::offline::preview_change;
 pub use self::options::SetOptions;
 pub use self::results::{

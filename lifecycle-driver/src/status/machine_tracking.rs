@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::Timestamp;
-use lifecycle_core::{MachineStatus, Millis};
-use maas_client::{Client, Diagnosis, EventFilter};
+use lifecycle_core::MachineStatus;
+use maas_client::{Client, Diagnosis, Event};
 use sdk_transport::Error;
 use sdk_transport::text::one_line;
 
 use super::{ObservedMachine, Status};
+use crate::inventory::events::{by_allocation, list_machine_events};
+use crate::inventory::is_in_use;
 use crate::reconcile::Reporter;
 use crate::reconcile::event::SCRIPT_OUTPUT_LINE;
 use crate::{EventKind, Resource};
@@ -43,8 +44,12 @@ impl MachineFailures {
         now: &Status,
     ) -> Vec<EventKind> {
         let mut events = Vec::new();
-        for (earlier, machine, since_ms) in machines_released_while_deploying(before, now) {
-            if let Some(reason) = self.latest_error_event(&machine.system_id, since_ms).await {
+        for (earlier, machine) in machines_released_while_deploying(before, now) {
+            let is_reallocated = is_in_use(machine.status);
+            if let Some(reason) = self
+                .find_error_event(&machine.system_id, is_reallocated)
+                .await
+            {
                 self.record_failure(machine, &reason);
                 events.push(EventKind::Machine {
                     system_id: machine.system_id.clone(),
@@ -58,7 +63,7 @@ impl MachineFailures {
 
         let mut reasons = BTreeMap::new();
         for machine in newly_failed_machines(before, now) {
-            let reason = self.find_failure_reason(machine, before.at_ms).await;
+            let reason = self.find_failure_reason(machine).await;
             reasons.insert(machine.system_id.clone(), reason);
         }
 
@@ -94,7 +99,7 @@ impl MachineFailures {
         *previous = (previous.0 + 1, reason.to_owned());
     }
 
-    async fn find_failure_reason(&mut self, machine: &ObservedMachine, since_ms: Millis) -> String {
+    async fn find_failure_reason(&mut self, machine: &ObservedMachine) -> String {
         let Some(maas) = &self.maas else {
             return String::new();
         };
@@ -102,7 +107,10 @@ impl MachineFailures {
         let (reason, output) = match handle.diagnose().await {
             // The machine was released and allocated again in the meantime.
             Ok(diagnosis) if diagnosis.status_name != machine.label => {
-                let error = self.latest_error_event(&machine.system_id, since_ms).await;
+                let mut error = self.find_error_event(&machine.system_id, false).await;
+                if error.is_none() {
+                    error = self.find_error_event(&machine.system_id, true).await;
+                }
                 let reason = error.unwrap_or_else(|| "MAAS no longer reports the cause".to_owned());
                 (reason, String::new())
             }
@@ -120,15 +128,14 @@ impl MachineFailures {
         }
     }
 
-    /// Returns the machine's latest MAAS error event since `since_ms`. Also returns `None` if the query fails.
-    async fn latest_error_event(&self, system_id: &str, since_ms: Millis) -> Option<String> {
-        let latest = EventFilter::new().system_id([system_id]);
-        let latest = latest.level("ERROR").limit(1);
+    /// Returns the last error of the machine's latest allocation, or of the one before it if `is_reallocated`. Also returns
+    /// `None` if the query fails.
+    async fn find_error_event(&self, system_id: &str, is_reallocated: bool) -> Option<String> {
         let maas = self.maas.as_ref()?;
-        let found = maas.events().query(&latest).await.ok()?;
-        let event = found.events.into_iter().next()?;
-        let at_ms = event.created.map(Timestamp::as_millisecond)?;
-        (at_ms >= since_ms).then(|| maas.cleaned(&event.to_string()))
+        let events = list_machine_events(maas, system_id).await.ok()?;
+        let period = by_allocation(&events).nth(usize::from(is_reallocated))?;
+        let is_error = |event: &&Event| matches!(&*event.level, "ERROR" | "CRITICAL");
+        Some(maas.cleaned(&period.iter().find(is_error)?.to_string()))
     }
 }
 
@@ -162,11 +169,11 @@ fn newly_failed_machines<'l>(before: &Status, now: &'l Status) -> Vec<&'l Observ
 }
 
 /// Returns machines that were being deployed, have since left their node, and no longer show a failure. Each entry has
-/// the previous status, the current status and the creation time of the node.
+/// the previous status and the current status.
 fn machines_released_while_deploying<'l>(
     before: &'l Status,
     now: &'l Status,
-) -> Vec<(&'l ObservedMachine, &'l ObservedMachine, Millis)> {
+) -> Vec<(&'l ObservedMachine, &'l ObservedMachine)> {
     let removed = before.nodes.iter().filter(|node| {
         let mut nodes = now.nodes.iter();
         !nodes.any(|current| (&current.uid, &current.name) == (&node.uid, &node.name))
@@ -177,8 +184,7 @@ fn machines_released_while_deploying<'l>(
         let earlier = before.machines.iter().find(is_node_machine)?;
         let machine = now.machines.iter().find(is_node_machine)?;
         let is_hidden = is_being_deployed(earlier.status) && !is_failed_status(machine.status);
-        let since_ms = node.created_ms.unwrap_or(before.at_ms);
-        is_hidden.then_some((earlier, machine, since_ms))
+        is_hidden.then_some((earlier, machine))
     });
     machines.collect()
 }

@@ -8,6 +8,7 @@ use sdk_transport::Error;
 
 use super::failed_attempts::{FailedAttempts, Failure};
 use super::{ObservedNode, Status};
+use crate::inventory::events::{by_allocation, list_machine_events};
 use crate::reconcile::Reporter;
 
 /// A back end can retry on the same machine between two polls, which only the machine's events show.
@@ -19,6 +20,15 @@ struct Attempt {
     hostname: String,
     begun_ms: Millis,
     events_read_ms: Millis,
+    allocation: Option<Allocation>,
+}
+
+/// The event with which an attempt began. The region's time zone is unknown, so times count from this event.
+struct Allocation {
+    event_id: i64,
+    logged_ms: Millis,
+    /// On the driver's clock.
+    at_ms: Millis,
 }
 
 pub(crate) struct NodeAttempts {
@@ -65,9 +75,10 @@ impl NodeAttempts {
 
             let key = (node.uid.clone(), system_id.clone());
             let is_retry = earlier.keys().any(|(uid, _)| *uid == node.uid);
-            let mut attempt = earlier
-                .remove(&key)
-                .unwrap_or_else(|| self.begin(node, is_retry));
+            let mut attempt = match earlier.remove(&key) {
+                Some(attempt) => attempt,
+                None => Box::pin(self.begin(node, system_id, is_retry)).await,
+            };
             if status.at_ms - attempt.events_read_ms >= EVENT_INTERVAL_MS {
                 attempt.events_read_ms = status.at_ms;
                 let failures = self.read_failures(system_id, &attempt).await;
@@ -115,7 +126,7 @@ impl NodeAttempts {
         )
     }
 
-    fn begin(&self, node: &ObservedNode, is_retry: bool) -> Attempt {
+    async fn begin(&self, node: &ObservedNode, system_id: &str, is_retry: bool) -> Attempt {
         let begun_ms = node
             .created_ms
             .filter(|_| !is_retry)
@@ -124,7 +135,20 @@ impl NodeAttempts {
             hostname: node.name.clone(),
             begun_ms,
             events_read_ms: begun_ms,
+            allocation: self.read_allocation(system_id, begun_ms).await,
         }
+    }
+
+    async fn read_allocation(&self, system_id: &str, at_ms: Millis) -> Option<Allocation> {
+        let events = list_machine_events(self.maas.as_ref()?, system_id)
+            .await
+            .ok()?;
+        let event = by_allocation(&events).next()?.last()?;
+        Some(Allocation {
+            event_id: event.id,
+            logged_ms: event.created?.as_millisecond(),
+            at_ms,
+        })
     }
 
     /// Records that the node has disappeared, or has lost its machine.
@@ -147,7 +171,7 @@ impl NodeAttempts {
 
     /// Returns the machine's failed deployments since the attempt began, or none if its events cannot be read.
     async fn read_failures(&self, system_id: &str, attempt: &Attempt) -> Vec<Failure> {
-        let Some(maas) = &self.maas else {
+        let Some((maas, allocation)) = self.maas.as_ref().zip(attempt.allocation.as_ref()) else {
             return Vec::new();
         };
         let filter = EventFilter::new()
@@ -163,9 +187,10 @@ impl NodeAttempts {
             .events
             .iter()
             .rev()
-            .filter(|event| event.kind == FAILURE_EVENT);
+            .filter(|event| event.kind == FAILURE_EVENT && event.id > allocation.event_id);
         let failures = events.filter_map(|event| {
-            let failed_ms = event.created?.as_millisecond();
+            let failed_ms =
+                allocation.at_ms + (event.created?.as_millisecond() - allocation.logged_ms);
             (failed_ms > begun_ms).then(|| Failure {
                 failed_ms,
                 begun_ms: std::mem::replace(&mut begun_ms, failed_ms),

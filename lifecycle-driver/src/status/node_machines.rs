@@ -10,8 +10,12 @@ use maas_client::Machine;
 use crate::ObservedNode;
 use crate::inventory::MachineSummary;
 
-/// The swap size that the Cluster API provider for MAAS, which Palette also uses, sets on every node.
-pub(crate) const PROVIDER_SWAP_SIZE: u64 = 0;
+/// Whether a machine looks as the Cluster API provider for MAAS, which Palette also uses, leaves its nodes.
+///
+/// It sets the swap size of a machine that it allocates to 0. A VM that it composes keeps the default, and gets its name.
+fn has_provider_mark(swap_size: Option<u64>, is_vm: bool, hostname: &str) -> bool {
+    swap_size == Some(0) || is_vm && hostname.starts_with("vm-")
+}
 
 /// The fields of a machine that can identify it as a node.
 #[derive(Clone, Copy)]
@@ -19,7 +23,7 @@ pub(crate) struct MachineIdentity<'a> {
     system_id: &'a str,
     hostname: &'a str,
     addresses: &'a [String],
-    has_provider_swap_size: bool,
+    pub(crate) has_provider_mark: bool,
 }
 
 impl<'a> From<&'a Machine> for MachineIdentity<'a> {
@@ -28,7 +32,11 @@ impl<'a> From<&'a Machine> for MachineIdentity<'a> {
             system_id: &machine.system_id,
             hostname: &machine.hostname,
             addresses: &machine.ip_addresses,
-            has_provider_swap_size: machine.swap_size == Some(PROVIDER_SWAP_SIZE),
+            has_provider_mark: has_provider_mark(
+                machine.swap_size,
+                machine.pod.is_some(),
+                &machine.hostname,
+            ),
         }
     }
 }
@@ -39,7 +47,11 @@ impl<'a> From<&'a MachineSummary> for MachineIdentity<'a> {
             system_id: &machine.system_id,
             hostname: &machine.hostname,
             addresses: machine.ip_addresses.as_deref().unwrap_or_default(),
-            has_provider_swap_size: machine.swap_size == Some(PROVIDER_SWAP_SIZE),
+            has_provider_mark: has_provider_mark(
+                machine.swap_size,
+                machine.pod.is_some(),
+                &machine.hostname,
+            ),
         }
     }
 }
@@ -62,7 +74,7 @@ impl MachineIdentity<'_> {
 
     /// Whether the machine could be a node for which [`match_nodes`] found no machine.
     pub(crate) fn could_be(self, node: &ObservedNode) -> bool {
-        self.has_provider_swap_size || self.has_name_of(node) || self.has_address_of(node)
+        self.has_provider_mark || self.has_name_of(node) || self.has_address_of(node)
     }
 }
 
@@ -86,7 +98,7 @@ pub(crate) fn match_nodes(nodes: &mut [&mut ObservedNode], machines: &[MachineId
         // If its machine was redeployed, a dead node still lists an address that another machine may have by now.
         if node.ready || namesakes(node).is_none() {
             node.system_id = only_id(machines.iter().filter(|machine| {
-                machine.has_provider_swap_size
+                machine.has_provider_mark
                     && machine.has_address_of(node)
                     && !taken.contains(machine.system_id)
             }));
@@ -122,7 +134,7 @@ impl ObservedNode {
 mod tests {
     use super::*;
 
-    /// Each machine is its system ID, hostname and address. Machines named `manual` lack the provider's swap size.
+    /// Each machine is its system ID, hostname and address. Machines named `manual` lack the provider's mark.
     fn machine_of(mut node: ObservedNode, machines: &[(&str, &str, &str)]) -> Option<String> {
         let addresses = Vec::from_iter(machines.iter().map(|it| [it.2.to_owned()]));
         let machines = machines.iter().zip(&addresses);
@@ -130,7 +142,7 @@ mod tests {
             system_id,
             hostname,
             addresses,
-            has_provider_swap_size: *hostname != "manual",
+            has_provider_mark: *hostname != "manual",
         });
         match_nodes(&mut [&mut node], &Vec::from_iter(machines));
         node.system_id

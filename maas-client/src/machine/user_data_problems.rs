@@ -251,4 +251,38 @@ mod tests {
             );
         }
     }
+
+    #[test]
+    fn command_that_is_no_text_is_a_warning() {
+        for (commands, expected) in [
+            (
+                "runcmd:\n  - ls\n  - echo 'role: worker' > /etc/site\n",
+                "`runcmd` entry on line 4 ",
+            ),
+            (
+                "packages: [jq]\nbootcmd: [true]\n",
+                "`bootcmd` entry on line 3 ",
+            ),
+        ] {
+            let text = format!("#cloud-config\n{commands}");
+            let problems = user_data_problems(&text);
+            assert!(
+                problems.len() == 1 && problems[0].contains(expected),
+                "{problems:?}"
+            );
+            assert_eq!(user_data_error(&text), None);
+        }
+
+        for valid in [
+            "runcmd:\n  - \"echo 'role: worker'\"\n  - [sleep, 5]\n  -\n  - 'true'\nusers:\n  - name: pat\n",
+            "hostname: runcmd\nusers: [{name: pat}]\n",
+            "write_files:\n  - runcmd: [{a: b}]\n",
+        ] {
+            assert_eq!(
+                user_data_problems(format!("#cloud-config\n{valid}")),
+                [""; 0],
+                "{valid}"
+            );
+        }
+    }
 }

@@ -29,5 +29,6 @@ mod recordings;
 mod requests;
 mod reserved;
 mod several_values;
+mod uploads;
 mod vlans;
 mod wire;

@@ -55,3 +55,33 @@ async fn dhcp_can_be_enabled_on_a_vlan_of_a_healthy_region() {
     assert!(vlan.dhcp_on);
     testbed.stop().await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn hint_does_not_offer_the_rack_controller_that_was_refused() {
+    let testbed = Testbed::builder().healthy(true).start().await.unwrap();
+    let maas = client_with_key(&testbed, testbed.maas_api_key()).for_people();
+    let racks = maas.rack_controllers().list(&MachineFilter::new()).await;
+    let rack = racks.unwrap().into_items().remove(0);
+    let vlans = maas.vlans("fabric-lab");
+    vlans.create(77, &Default::default()).await.unwrap();
+
+    for (name, has_hint) in [
+        (&*rack.system_id, false),
+        (&rack.hostname, false),
+        ("norack", true),
+    ] {
+        let error = vlans
+            .update(77, &UpdateVlan::new().primary_rack(name))
+            .await
+            .unwrap_err();
+        assert!(
+            error.message().contains("not one of the available choices"),
+            "{error}"
+        );
+        assert_eq!(
+            error.hint().is_some_and(|it| it.contains(&rack.hostname)),
+            has_hint,
+            "{name}: {error}"
+        );
+    }
+}

@@ -459,3 +459,53 @@ fn listed_cluster_falls_back_on_its_infrastructure_profile() {
             .unwrap();
     assert_eq!(listed.kubernetes_version(), Some("1.32.8"));
 }
+
+/// Lists 120 events, newest first. Three more arrive after the first page.
+async fn start_growing_event_log() -> MockServer {
+    let count = std::sync::atomic::AtomicUsize::new(120);
+    let respond = move |request: &wiremock::Request| {
+        let mut query = request.url.query_pairs();
+        let start = query.find(|(name, _)| name == "offset" || name == "continue");
+        let start: usize = start.map_or(0, |(_, value)| value.parse().unwrap());
+        let total = count.swap(123, std::sync::atomic::Ordering::SeqCst);
+        let items = (0..total)
+            .rev()
+            .skip(start)
+            .take(50)
+            .map(|it| json!({"metadata": {"uid": format!("e{it}")}}));
+        let next = Some(start + 50)
+            .filter(|next| *next < total)
+            .map(|next| next.to_string());
+        ResponseTemplate::new(200)
+            .set_body_json(json!({"items": Vec::from_iter(items), "listmeta": {"continue": next}}))
+    };
+    let server = MockServer::start().await;
+    Mock::given(method("GET"))
+        .respond_with(respond)
+        .mount(&server)
+        .await;
+    server
+}
+
+#[tokio::test]
+async fn item_that_moves_to_the_next_page_is_returned_once() {
+    use futures_util::StreamExt;
+
+    for follows in [false, true] {
+        let server = start_growing_event_log().await;
+        let cluster = client_for_server(&server).cluster(PROJECT_UID);
+        let events = if follows {
+            cluster.follow_events()
+        } else {
+            cluster.events(&Default::default())
+        };
+        let mut uids: Vec<_> = events
+            .take(120)
+            .map(|it| it.unwrap().metadata.uid)
+            .collect()
+            .await;
+        uids.sort();
+        uids.dedup();
+        assert_eq!(uids.len(), 120, "{follows}");
+    }
+}

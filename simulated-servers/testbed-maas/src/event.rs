@@ -117,7 +117,7 @@ impl State {
         self.events.push(Event {
             id: self.last_event,
             level: level.name().into(),
-            created: format_event_time(self.now),
+            created: format_event_time(self.now + self.utc_offset),
             kind: kind.into(),
             description: description.to_owned(),
             node: machine.system_id().to_owned(),

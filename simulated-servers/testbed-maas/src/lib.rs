@@ -294,6 +294,12 @@ impl Region {
         self.state().serialized_nodes.get()
     }
 
+    /// Logs events in local time, as a Debian installation does before MAAS 3.6.
+    #[doc(hidden)]
+    pub fn set_utc_offset(&self, hours: i8) {
+        self.state().utc_offset = i64::from(hours) * 3_600_000_000;
+    }
+
     /// Returns whether the API key belongs to a user of this region.
     #[must_use]
     pub fn accepts(&self, api_key: &str) -> bool {

@@ -108,6 +108,8 @@ pub(crate) struct State {
     pub(crate) nonces: Nonces,
     pub(crate) events: Vec<Event>,
     pub(crate) last_event: u64,
+    /// How far the times of events are ahead of UTC, in microseconds.
+    pub(crate) utc_offset: i64,
     pub(crate) sequences: Sequences,
     timers: BTreeMap<(i64, u64), Timer>,
     last_timer: u64,
@@ -257,6 +259,7 @@ impl State {
                 .collect(),
             nonces: Nonces::default(),
             last_event: events.last().map_or(0, |event| event.id),
+            utc_offset: 0,
             events,
             sequences: Sequences::new(beginning.seed),
             timers: BTreeMap::new(),

@@ -12,9 +12,29 @@ use crate::{Testbed, TestbedError};
 pub(crate) struct TempFiles(OnceLock<TempDir>);
 
 impl Testbed {
+    /// The variables that [`Testbed::environment`] points to the simulated servers.
+    #[doc(hidden)]
+    pub const SERVER_VARIABLES: [&'static str; 5] = [
+        "MAAS_URL",
+        "MAAS_API_KEY",
+        "PALETTE_URL",
+        "PALETTE_API_KEY",
+        "PALETTE_PROJECT",
+    ];
+
+    /// The other variables that can select a server. [`Testbed::environment`] empties them.
+    #[doc(hidden)]
+    pub const CLEARED_VARIABLES: [&'static str; 4] = [
+        "PALETTE_MAAS_PROFILE",
+        "MAAS_API_URL",
+        "SPECTROCLOUD_HOST",
+        "SPECTROCLOUD_APIKEY",
+    ];
+
     /// Returns the environment variables that point another process to these servers and their simulated clock.
     ///
-    /// Every client that is created from the environment reads them.
+    /// Every client that is created from the environment reads them. Variables that could select another MAAS or Palette,
+    /// such as `PALETTE_MAAS_PROFILE`, are empty.
     ///
     /// ```
     /// # mod palette_maas { pub use ::testbed; }
@@ -34,19 +54,21 @@ impl Testbed {
     /// # Errors
     /// [`TestbedError::Files`] if the clock file or the certificate file cannot be written.
     pub fn environment(&self) -> Result<Vec<(&'static str, String)>, TestbedError> {
-        let mut variables = vec![
-            ("MAAS_URL", self.maas_url()),
-            ("MAAS_API_KEY", self.maas_api_key().to_owned()),
-            ("PALETTE_URL", self.palette_url()),
-            ("PALETTE_API_KEY", self.palette_api_key()),
-            ("PALETTE_PROJECT", self.palette().project_name().to_owned()),
+        let values = [
+            self.maas_url(),
+            self.maas_api_key().to_owned(),
+            self.palette_url(),
+            self.palette_api_key(),
+            self.palette().project_name().to_owned(),
         ];
+        let mut variables = Vec::from_iter(Self::SERVER_VARIABLES.into_iter().zip(values));
         let (clock, certificate) = self
             .ensure_clock_and_ca_files()
             .map_err(TestbedError::Files)?;
         let text = |path: PathBuf| path.to_string_lossy().into_owned();
         variables.push(("PALETTE_MAAS_SIMULATED_CLOCK", text(clock)));
         variables.extend(certificate.map(|file| ("SSL_CERT_FILE", text(file))));
+        variables.extend(Self::CLEARED_VARIABLES.map(|name| (name, String::new())));
         Ok(variables)
     }
 

@@ -148,7 +148,8 @@ async fn main() -> ExitCode {
         Ok(variables) => {
             // The other variables are already printed above.
             let files = ["PALETTE_MAAS_SIMULATED_CLOCK", "SSL_CERT_FILE"];
-            for (name, value) in variables.iter().filter(|(name, _)| files.contains(name)) {
+            let is_new = |(name, value): &&(&str, String)| files.contains(name) || value.is_empty();
+            for (name, value) in variables.iter().filter(is_new) {
                 println!("{name}={value}");
             }
         }

@@ -184,7 +184,7 @@ const CLUSTER_API: SupportTable = &[
     ),
     (
         "POOL/machines/tags",
-        Supported(", with at most one tag unless `on_vm_hosts` is set"),
+        Supported(", but several tags need version 0.8 of the MAAS provider, or `on_vm_hosts`"),
     ),
     (
         "POOL/on_no_spare",

@@ -16,7 +16,7 @@ use testbed::maas::SavedRegion;
 use testbed::{Testbed, TestbedError};
 use url::{Host, Url};
 
-use crate::context::api_clients::{ApiConfig, VARIABLES, non_empty_env_var};
+use crate::context::api_clients::{ApiConfig, non_empty_env_var};
 use crate::context::guarded_requests::request_simulator_stop;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::Output;
@@ -86,7 +86,9 @@ pub(crate) fn print_command_to_unset_endpoint_variables(
     output: &Output,
     shell: Shell,
 ) -> Result<(), ExitReason> {
-    output.print_text(&shell.format_unset_variables(&VARIABLES, "PALETTE_MAAS_PROFILE"))
+    let line =
+        shell.format_unset_variables(&Testbed::SERVER_VARIABLES, &Testbed::CLEARED_VARIABLES);
+    output.print_text(&line)
 }
 
 /// Whether a command line that clap has rejected was probably meant to start the simulator.
@@ -155,7 +157,10 @@ async fn start_simulator(arguments: &SimulateArguments) -> Result<(Testbed, Vari
     let failed = |error: TestbedError| Error::invalid_input(error.to_string());
     let testbed = builder.start().await.map_err(failed)?;
     let variables = testbed.environment().map_err(failed)?.into_iter();
-    let variables = variables.map(|(name, value)| (name.to_owned(), value));
+    // The first line of the output has removed the empty ones.
+    let variables = variables
+        .filter(|(_, value)| !value.is_empty())
+        .map(|(name, value)| (name.to_owned(), value));
     Ok((testbed, variables.collect()))
 }
 

@@ -141,6 +141,9 @@ pub struct Field {
     pub since: Option<&'static str>,
     /// The last server version that supports it.
     pub until: Option<&'static str>,
+    /// Whether the value may grant access, so that a summary of the object must omit it.
+    #[doc(hidden)]
+    pub sensitive: bool,
 }
 
 impl Field {
@@ -163,6 +166,7 @@ impl Field {
             written: None,
             since: None,
             until: None,
+            sensitive: false,
         }
     }
 }

@@ -88,6 +88,7 @@ const fn options_argument(kind: Type) -> Field {
         written: None,
         since: None,
         until: None,
+        sensitive: false,
     }
 }
 

@@ -10,7 +10,7 @@ use lifecycle_core::{
 use serde_json::json;
 
 use super::world::*;
-use super::{create_request, update_request};
+use super::{create_request, expect_admission, update_request};
 
 /// A refusal or a finding.
 enum RefusalOrFinding {

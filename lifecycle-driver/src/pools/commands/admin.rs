@@ -103,7 +103,7 @@ pub(crate) async fn begin_maintenance(
     let ids = found.iter().map(|machine| machine.system_id.clone());
     let options = UpdateTagNodes::new().add(ids.collect::<Vec<_>>());
     update_tag(ctx, tag, MAINTENANCE_COMMENT, &options).await?;
-    set_holds(manager, &found, true).await;
+    set_holds(manager, &found, true).await?;
     let interrupted = list_machines_in_unfinished_maintenance_setup(ctx, &found).await?;
     let free = found
         .iter()
@@ -125,7 +125,7 @@ pub(crate) async fn end_maintenance(
     let tag = &ctx.policy.maintenance_tag;
     let mut found = select_machines(ctx, machines).await?;
     // A hold outlasts the tag if maintenance mode was ended without access to the management cluster.
-    set_holds(manager, &found, false).await;
+    set_holds(manager, &found, false).await?;
     found.retain(|machine| machine.is_in_maintenance);
 
     // Remove the tag last, so that a repeated call finds the machines after an interruption.

@@ -1,19 +1,23 @@
 //! Keeps a cluster's controllers away from its machines in maintenance mode, or warns that they are not.
 
 use lifecycle_core::Code;
+use sdk_transport::Error;
 use sdk_transport::warning::warn;
 
 use crate::cluster_worker_access::ClusterManager;
-use crate::holders::provider_evidence::may_be_cluster_node;
+use crate::gate::protections::IN_MAINTENANCE;
+use crate::holders::provider_evidence::{has_provider_mark, may_be_cluster_node};
 use crate::pools::store::member::Member;
 use crate::problem::Problem;
 
-/// Sets or removes the holds of those machines that are nodes of a cluster. Sends no request if none is.
+/// Sets or removes the holds of those machines that are nodes of a cluster. Sends no request if none can be.
+///
+/// Fails, and removes no hold, if the provider would release one of the machines.
 pub(super) async fn set_holds(
     manager: Option<&dyn ClusterManager>,
     machines: &[Member],
     is_held: bool,
-) {
+) -> Result<(), Error> {
     let mut nodes: Vec<&Member> = machines
         .iter()
         .filter(|machine| may_be_cluster_node(machine))
@@ -27,9 +31,13 @@ pub(super) async fn set_holds(
         None => None,
     };
 
-    nodes.retain(|node| remaining.contains(&node.system_id));
+    if let Some(refusal) = error.clone().filter(|error| error.code() == IN_MAINTENANCE) {
+        return Err(refusal);
+    }
+
+    nodes.retain(|node| remaining.contains(&node.system_id) && has_provider_mark(node));
     if nodes.is_empty() {
-        return;
+        return Ok(());
     }
 
     let names = nodes
@@ -57,4 +65,5 @@ pub(super) async fn set_holds(
         warning = warning.with_evidence("cause", error.message());
     }
     warn(&warning.to_string());
+    Ok(())
 }

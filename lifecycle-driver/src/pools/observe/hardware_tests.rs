@@ -65,7 +65,21 @@ pub(crate) async fn has_passed_tests_since(
 pub(crate) async fn test_results(ctx: &Context, system_id: &str) -> Result<Vec<ScriptSet>, Error> {
     let filter = ScriptResultFilter::new().kind(ResultType::Testing);
     let machine = ctx.maas.machine(system_id);
-    machine.script_results(&filter).await?.complete()
+    let mut sets = machine.script_results(&filter).await?.complete()?;
+    sets.iter_mut().for_each(convert_end_times_to_utc);
+    Ok(sets)
+}
+
+/// Before MAAS 3.6, `ended` can be local time that claims to be UTC. `endtime` is always right.
+fn convert_end_times_to_utc(set: &mut ScriptSet) {
+    let offset = set.results.iter().find_map(|result| {
+        let seconds = result.ended?.as_second() - result.endtime? as i64;
+        Some(jiff::SignedDuration::from_secs(seconds))
+    });
+    let results = set.results.iter_mut().map(|result| &mut result.ended);
+    for ended in results.chain([&mut set.ended]) {
+        *ended = ended.and_then(|at| at.checked_sub(offset.unwrap_or_default()).ok());
+    }
 }
 
 pub(crate) async fn describe_test_failure(
@@ -79,5 +93,21 @@ pub(crate) async fn describe_test_failure(
             [] => error.message().to_owned(),
         }),
         other => other.map(|machine| machine.status_name),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn end_of_a_test_in_local_time_becomes_utc() {
+        let local = "Thu, 01 Jan 1970 09:01:40 -0000";
+        let set =
+            serde_json::json!({"ended": local, "results": [{"ended": local, "endtime": 100.4}]});
+        let mut set: ScriptSet = serde_json::from_value(set).unwrap();
+        convert_end_times_to_utc(&mut set);
+        let expected = jiff::Timestamp::from_second(100).ok();
+        assert_eq!((set.ended, set.results[0].ended), (expected, expected));
     }
 }

@@ -7,4 +7,5 @@ mod other_files;
 mod reader;
 
 pub use self::listing::ReadOptions;
+pub(crate) use self::named_files::names_relative_file;
 pub use self::reader::{ReadNote, SetReader};

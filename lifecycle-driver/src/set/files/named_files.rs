@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::document::{read_tree, split_documents};
+use crate::document::{looks_like_path, read_tree, split_documents};
 
 /// The fields whose value, or whose items, can be the path of a file.
 const PATH_FIELDS: [&str; 7] = [
@@ -33,6 +33,17 @@ pub(super) fn list_named_files(text: &str, path: &Path) -> Vec<PathBuf> {
     let folder = path.parent().unwrap_or(Path::new(""));
     let paths = names.iter().map(|name| folder.join(name.trim()));
     paths.filter_map(|path| path.canonicalize().ok()).collect()
+}
+
+/// Whether the meaning of a document depends on its directory.
+pub(crate) fn names_relative_file(fields: &Value, path: &Path) -> bool {
+    let mut names = Vec::new();
+    collect_names("", fields, &mut names);
+
+    let folder = path.parent().unwrap_or(Path::new(""));
+    names.iter().map(|name| name.trim()).any(|name| {
+        Path::new(name).is_relative() && (looks_like_path(name) || folder.join(name).is_file())
+    })
 }
 
 fn collect_names(field: &str, value: &Value, names: &mut Vec<String>) {

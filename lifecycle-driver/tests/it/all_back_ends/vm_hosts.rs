@@ -18,6 +18,7 @@ use crate::support::real_management_cluster::RealManagementCluster;
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::maas_client;
 use crate::support::sample_documents::{edge_cluster, small_cluster_api_cluster};
+use crate::support::virtual_network::{direct_transport, palette_builder};
 
 fn parse_cluster(text: &str) -> ClusterDocument {
     read_cluster(text)
@@ -68,6 +69,31 @@ async fn apply(fixture: &PaletteFixture, document: &ClusterDocument) {
     applied
         .0
         .unwrap_or_else(|error| panic!("{error}\n{last:#?}"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn cluster_of_virtual_machines_alone_is_found_in_its_region() {
+    let fixture = start_palette().await;
+    let mut guests = guest_cluster();
+    guests.workers.clear();
+    guests.control_plane.size = 1;
+    guests.control_plane.allow_workloads = true;
+    apply(&fixture, &vm_host_cluster()).await;
+    apply(&fixture, &guests).await;
+
+    // With another URL than the cloud account's, only the machines show the region.
+    let testbed = &fixture.testbed;
+    let url = testbed.maas_url().replace("127.0.0.1", "localhost");
+    let maas = maas_client::Client::builder(url)
+        .shared_transport(direct_transport(testbed))
+        .api_key(testbed.maas_api_key().parse().unwrap())
+        .build()
+        .unwrap();
+    let palette = palette_builder(testbed).api_key(testbed.palette_api_key());
+    let driver = lifecycle_driver::Driver::new(maas.clone(), palette.build().unwrap());
+    let node = driver.status("guests").await.unwrap().nodes.remove(0);
+    let machine = maas.machine(node.system_id.unwrap()).get().await.unwrap();
+    assert_eq!(machine.swap_size, None);
 }
 
 #[tokio::test(start_paused = true)]

@@ -1,13 +1,18 @@
 //! Maintenance mode holds a Machine, and its end removes only that hold.
 
+use std::time::Duration;
+
 use lifecycle_core::MachineSet;
 use lifecycle_driver::pools::PoolDriver;
 use maas_client::MachineUpdate;
 use sdk_transport::warning::heard;
 use serde_json::{Value, json};
 
-use crate::support::fake_management_cluster::start_one_worker_cluster_with_paused_clock;
+use crate::support::fake_management_cluster::{
+    FakeManagementCluster, start_one_worker_cluster_with_paused_clock,
+};
 use crate::support::profiles_fixture::assert_contains;
+use crate::support::sample_documents::edge_cluster;
 
 const HOLDS: [(&str, &str); 2] = [
     ("MaasMachine", "cluster.x-k8s.io/paused"),
@@ -70,4 +75,70 @@ async fn hold_of_maintenance_mode_is_independent_of_other_holds() {
         warnings.try_recv().unwrap(),
         &["can still power", "redeploy"],
     );
+}
+
+fn count_holds(management: &FakeManagementCluster) -> usize {
+    let objects = management.objects.lock().unwrap();
+    let is_held = |object: &&Value| {
+        HOLDS
+            .iter()
+            .any(|(_, name)| object["metadata"]["annotations"][name].is_string())
+    };
+    objects.all.values().filter(is_held).count()
+}
+
+/// The machine has the default swap size, like a VM that the provider has composed.
+#[tokio::test]
+async fn hold_stays_until_the_machine_is_deployed_again() {
+    let (management, _kubernetes, hostname) = start_one_worker_cluster_with_paused_clock().await;
+    let (maas, clock) = (management.maas(), management.testbed.clock());
+    let machine = maas.machine(&hostname);
+    let selected = MachineSet::Machine(hostname.clone());
+    management
+        .driver
+        .begin_maintenance(&selected)
+        .await
+        .unwrap();
+    assert_eq!(count_holds(&management), 2);
+
+    machine.rescue_mode().await.unwrap();
+    clock.advance(Duration::from_secs(900)).await;
+    let error = management
+        .driver
+        .end_maintenance(&selected)
+        .await
+        .unwrap_err();
+    assert_contains(&error, &["Rescue mode", "would replace it"]);
+    assert_eq!(count_holds(&management), 2);
+
+    machine.exit_rescue_mode().await.unwrap();
+    clock.advance(Duration::from_secs(900)).await;
+    assert_eq!(
+        management.driver.end_maintenance(&selected).await.unwrap(),
+        [hostname]
+    );
+    assert_eq!(count_holds(&management), 0);
+}
+
+#[tokio::test]
+async fn hold_warns_if_the_health_check_rounds_down_to_no_node() {
+    for (size, limit, expected) in [(3, "40%", 1), (4, "40%", 0), (3, "1", 0)] {
+        let mut document = edge_cluster();
+        document.workers[0].size = size;
+        document.workers[0].max_unhealthy = limit.parse().unwrap();
+        let management = FakeManagementCluster::start_in_region(&document, 60).await;
+        let status = management.driver.status("edge").await.unwrap();
+        let node = status.pool("workers").next().unwrap();
+        let selected = MachineSet::Machine(node.system_id.clone().unwrap());
+
+        let (sender, warnings) = std::sync::mpsc::channel();
+        let listener = move |warning: &str| sender.send(warning.to_owned()).unwrap();
+        heard(listener, management.driver.begin_maintenance(&selected))
+            .await
+            .unwrap();
+        let found = warnings
+            .try_iter()
+            .filter(|it| it.contains("rounds down to 0"));
+        assert_eq!(found.count(), expected, "{size}, {limit}");
+    }
 }

@@ -8,6 +8,7 @@ mod kubeconfig;
 mod maintenance;
 mod manifests;
 mod name_collisions;
+mod provider_version;
 mod real_controllers;
 mod repair;
 mod repave_approval;

@@ -242,3 +242,44 @@ async fn after_a_revert_only_the_canary_needs_an_edit() {
         Some("1.0.0")
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn only_this_runs_failures_count_in_any_time_zone() {
+    for hours in [9, -8] {
+        let fleet = Fleet::start(3).await;
+        let region = fleet.testbed.region();
+        region.set_utc_offset(hours);
+        fleet.create(&clusters(1, 1, "1.0.0")).await;
+
+        let mut machines = region.machines().into_iter();
+        let spare = machines
+            .find(|it| it.pool == "fleet" && it.status == "Ready")
+            .unwrap();
+        for _ in 0..3 {
+            region.fail_next_deploy(&spare.hostname, "loose cable");
+            region.allocate(&spare.system_id, "admin", "").unwrap();
+            region.deploy(&spare.system_id, "").unwrap();
+            tokio::time::sleep(Duration::from_secs(3600)).await;
+            region.release(&spare.system_id, false).unwrap();
+            tokio::time::sleep(Duration::from_secs(600)).await;
+        }
+
+        region.slow_deploy(&spare.hostname, Duration::from_secs(1200));
+        let options = SetOptions::new().approve_repave(true).fail_fast(true);
+        let grown = to_set(&clusters(1, 2, "1.0.0"));
+        fleet.driver.apply_set(&grown, &options).await.unwrap();
+
+        fleet
+            .driver
+            .apply_set(&to_set(&clusters(1, 1, "1.0.0")), &options)
+            .await
+            .unwrap();
+        inject(&fleet, Trouble::FailedDeployments);
+        let error = fleet.driver.apply_set(&grown, &options).await.unwrap_err();
+        assert_contains(
+            &error,
+            &["3 successive attempts", "does not boot from the network"],
+        );
+        assert!(!error.to_string().contains("loose cable"), "{error}");
+    }
+}

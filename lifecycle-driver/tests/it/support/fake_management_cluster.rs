@@ -36,6 +36,8 @@ pub(crate) struct Objects {
     /// The status with which listing drain rules fails: 403, or 404 if the kind does not exist.
     pub(crate) drain_rule_error: Option<u16>,
     pub(crate) is_down: bool,
+    /// The version of the MAAS provider, if `clusterctl` has installed it.
+    pub(crate) provider_version: Option<&'static str>,
     /// The workload cluster rejects the add-ons that contain this text.
     pub(crate) rejected_addon_text: Option<&'static str>,
     /// Whether the controller of the add-ons is stopped.
@@ -255,6 +257,10 @@ impl Responder {
             return ok_response(
                 &json!({"items": Vec::from_iter(items.map(|(_, it)| it)), "metadata": {}}),
             );
+        }
+        if let (["apis", _, _, "providers"], Some(version)) = (&*path, objects.provider_version) {
+            let provider = json!({"metadata": {"name": "infrastructure-maas"}, "version": version});
+            return ok_response(&json!({"items": [provider], "metadata": {}}));
         }
         let Some(at) = path.iter().position(|part| *part == "namespaces") else {
             let kinds = KINDS.map(|kind| json!({"name": format!("{}s", kind.to_lowercase())}));

@@ -383,7 +383,7 @@ fn edit_pool(pool: &mut Value, path: &[&str], value: &Value) {
             required.push((&["rolling_update"], Value::Null));
         }
         ["user_data_secrets"] => {
-            required.push((&["user_data"], json!("#!/bin/sh\njoin ${TOKEN} ${HOME}\n")))
+            required.push((&["user_data"], json!("#!/bin/sh\njoin ${TOKEN} ${HOME}\n")));
         }
         ["user_data"] => required.push((&["user_data_secrets"], Value::Null)),
         ["same_machine"] => required.push((&["keep_disks"], Value::Null)),

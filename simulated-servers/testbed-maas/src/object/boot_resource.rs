@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 
 use super::field::{EmptyValuePolicy, Field};
 use super::kind::{Kind, Permission, RenderContext, collection_op, custom_lookup_op};
-use super::{ObjectDraft, boot_source, list_response};
+use super::{ObjectDraft, boot_source, create_from_fields, list_response, render_object};
 use crate::call::{Call, last_value};
 use crate::clock::timestamp_from_micros;
 use crate::node::Kind as NodeKind;
@@ -34,6 +34,7 @@ pub(crate) static BOOT_RESOURCE: Kind = Kind {
     fixed: r#"{"type": "Uploaded", "last_deployed": null, "subarches": "generic", "sets": {}}"#,
     operations: &[
         collection_op("GET", "", Permission::AnyUser, list),
+        collection_op("POST", "", Permission::Admin, create),
         collection_op("GET", "is_importing", Permission::AnyUser, |_, _| {
             Ok(Reply::json(&false))
         }),
@@ -53,7 +54,6 @@ pub(crate) static BOOT_RESOURCE: Kind = Kind {
         custom_lookup_op("DELETE", "", Permission::Admin, remove),
     ],
     check: validate_boot_resource,
-    saved: after_save,
     render,
     ..Kind::new(
         "boot-resources/",
@@ -215,39 +215,62 @@ fn validate_boot_resource(state: &State, draft: &mut ObjectDraft) {
     });
 }
 
-/// Adds the uploaded file. Uploading an existing image again adds a version to it.
-fn after_save(state: &mut State, old: Option<&Value>, resource: &Value) {
-    if old.is_some() {
-        return;
+/// Creates an image, or adds a version to the one of that name and architecture (`BootResourceForm.save`).
+fn create(state: &mut State, call: &Call) -> HandlerResult {
+    let mut at = create_from_fields(state, &BOOT_RESOURCE, call, call.form.fields.clone())?;
+    let submitted = state.objects_of(&BOOT_RESOURCE)[at].clone();
+    let is_same = |other: &Value| {
+        ["name", "architecture", "type"]
+            .iter()
+            .all(|field| other[*field] == submitted[*field])
+    };
+    if let Some(existing) = state.objects_of(&BOOT_RESOURCE)[..at]
+        .iter()
+        .position(is_same)
+    {
+        state.objects_of_mut(&BOOT_RESOURCE).remove(at);
+        at = existing;
     }
 
     let files = state.objects_of(&BOOT_RESOURCE).iter().flat_map(files_of);
     let highest = files.filter_map(|file| file["_id"].as_u64()).max();
     state.reserve_ids_through(FILE_ID_SEQUENCE, highest.unwrap_or_default());
-    let mut file = resource["_new"].clone();
+    let mut file = submitted["_new"].clone();
     file["_id"] = state.allocate_id(FILE_ID_SEQUENCE).into();
-    let name = file["filename"].as_str().unwrap_or_default().to_owned();
-
     let today = timestamp_from_micros(state.now)
         .strftime("%Y%m%d")
         .to_string();
-    let resources = state.objects_of_mut(&BOOT_RESOURCE);
-    let same = |other: &&mut Value| {
-        ["name", "architecture", "type"]
-            .iter()
-            .all(|field| other[*field] == resource[*field])
+
+    // Django reads every other value of a checkbox as true, including `0`.
+    let keeps_old = call
+        .form
+        .get("keep_old")
+        .is_some_and(|value| !value.is_empty() && !value.eq_ignore_ascii_case("false"));
+    let resource = &mut state.objects_of_mut(&BOOT_RESOURCE)[at];
+    resource["title"] = submitted["title"].clone();
+    add_version(resource, &today, file, keeps_old);
+
+    let resource = &state.objects_of(&BOOT_RESOURCE)[at];
+    let rendered = render_object(state, &BOOT_RESOURCE, resource, RenderContext::Saved);
+    Ok(Reply::json_with_status(BOOT_RESOURCE.created, &rendered))
+}
+
+fn add_version(resource: &mut Value, today: &str, file: Value, keeps_old: bool) {
+    let Some(sets) = resource["sets"].as_object_mut() else {
+        return;
     };
-    if let Some(resource) = resources.iter_mut().find(same) {
-        let versions = resource["sets"].as_object().map_or(0, serde_json::Map::len);
-        let taken = !resource["sets"][&today].is_null();
-        let version = if taken {
-            format!("{today}.{versions}")
-        } else {
-            today
-        };
-        resource["sets"][&version] =
-            json!({ "version": version, "label": "uploaded", "files": { name: file } });
+    if !keeps_old {
+        sets.values_mut().for_each(|set| set["files"] = json!({}));
     }
+
+    let version = match sets.keys().filter(|it| it.starts_with(today)).count() {
+        0 => today.to_owned(),
+        earlier => format!("{today}.{earlier}"),
+    };
+    let mut set = json!({ "version": version, "label": "uploaded", "files": {} });
+    let name = file["filename"].as_str().unwrap_or_default().to_owned();
+    set["files"][name] = file;
+    sets.insert(version, set);
 }
 
 fn files_of(resource: &Value) -> impl Iterator<Item = &Value> {
@@ -309,6 +332,10 @@ fn render(_state: &State, resource: &mut Value, render_context: RenderContext) {
             }
         }
         add_progress(set, sum.0, sum.1);
+        if set["files"] == json!({}) {
+            set["complete"] = false.into();
+            set["progress"] = 0.into();
+        }
     }
 }
 

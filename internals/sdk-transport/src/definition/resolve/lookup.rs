@@ -212,6 +212,17 @@ impl Unknown {
             let list_objects = list_objects(client, record(), self.parent(), PagesToRead::All);
             let objects = tokio::time::timeout(SUGGESTION_TIMEOUT, list_objects).await;
             let objects = objects.ok().and_then(Result::ok).unwrap_or_default();
+            let has_name = |object: &Value| {
+                let key = record().key.and_then(|key| object[key].as_str());
+                object_names(object)
+                    .chain(key)
+                    .any(|name| name == self.name)
+            };
+            // The object exists, so the server had another reason.
+            if objects.iter().any(has_name) {
+                return error;
+            }
+
             let first = objects
                 .iter()
                 .filter_map(|object| object_names(object).next());

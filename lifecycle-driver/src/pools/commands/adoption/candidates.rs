@@ -10,7 +10,7 @@ use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use super::options::AdoptOptions;
 use crate::Problem;
 use crate::holders::provider_evidence::{
-    add_provider_claims, has_provider_swap_size, ids_with_agent_name,
+    add_provider_claims, has_provider_mark, ids_with_agent_name,
 };
 use crate::holders::{Claim, Claims, list_held_machines};
 use crate::inventory::events::ALLOCATION_EVENT;
@@ -168,10 +168,7 @@ async fn read_claims(ctx: &Context, machines: &[Member]) -> Result<Claims, Error
         None => claims.clusters.append(&mut listed.clusters),
     }
     // A worker is recognized by its control plane, which need not be selected.
-    let all = &if machines
-        .iter()
-        .any(|machine| has_provider_swap_size(machine))
-    {
+    let all = &if machines.iter().any(|machine| has_provider_mark(machine)) {
         list_held_machines(&ctx.maas).await?
     } else {
         machines.iter().cloned().map(Member::into_machine).collect()

@@ -8,7 +8,7 @@ use sdk_transport::{Error, Suggestion, message};
 use super::candidates::{check_holders, not_adoptable, select_machines};
 use super::options::{AdoptOptions, AdoptionPreview};
 use crate::Problem;
-use crate::holders::provider_evidence::has_provider_swap_size;
+use crate::holders::provider_evidence::has_provider_mark;
 use crate::inventory::machine_from_maas;
 use crate::plan::text::format_names;
 use crate::pools::commands::preflight::{
@@ -191,8 +191,12 @@ fn unverified_warnings(machine: &Member) -> impl Iterator<Item = Problem> {
             "check that it meets the pool's constraints",
         ),
         (
-            has_provider_swap_size(machine),
-            "its swap size is 0, as on a cluster node",
+            has_provider_mark(machine),
+            if machine.swap_size == Some(0) {
+                "its swap size is 0, as on a cluster node"
+            } else {
+                "it is named like the VM of a cluster node"
+            },
             "check that no Palette or Cluster API cluster uses it",
         ),
     ];

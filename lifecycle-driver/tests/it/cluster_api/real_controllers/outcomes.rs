@@ -100,3 +100,40 @@ async fn machine_in_maintenance_stays_off_and_in_its_cluster_with_the_real_contr
         .await
         .unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 4)]
+#[ignore = "needs the programs that `make cluster-api` builds"]
+async fn holding_one_of_three_nodes_stops_remediation_by_the_real_controllers() {
+    let management = RealManagementCluster::start().await;
+    let driver = management.driver("lab");
+    let document = small_cluster_api_cluster("edge", 3);
+    let applied = driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+    let wait_for_counts = async |expected: [u64; 2]| {
+        for _ in 0..60 {
+            let path = format!("{API}/machinehealthchecks/edge-workers");
+            let status = management.call("GET", &path, None).await["status"].take();
+            let counts = ["expectedMachines", "remediationsAllowed"]
+                .map(|it| status[it].as_u64().unwrap_or_default());
+            if counts == expected {
+                return;
+            }
+            tokio::time::sleep(Duration::from_secs(1)).await;
+        }
+        panic!("the health check never reported {expected:?}");
+    };
+    wait_for_counts([3, 1]).await;
+
+    let node = applied.look.pool("workers").next().unwrap();
+    let selected = MachineSet::Machine(node.name.clone());
+    let (sender, warnings) = std::sync::mpsc::channel();
+    let listener = move |warning: &str| sender.send(warning.to_owned()).unwrap();
+    sdk_transport::warning::heard(listener, driver.begin_maintenance(&selected))
+        .await
+        .unwrap();
+    assert!(
+        warnings
+            .try_iter()
+            .any(|it| it.contains("rounds down to 0"))
+    );
+    wait_for_counts([2, 0]).await;
+}

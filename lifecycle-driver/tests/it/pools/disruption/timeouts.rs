@@ -68,9 +68,14 @@ async fn created_lists_no_machine_that_was_in_use() {
             .await
             .unwrap_err();
 
-        let created: Created =
-            serde_json::from_value(error.details().get("created").cloned().unwrap_or_default())
-                .unwrap_or_default();
+        let created: Created = serde_json::from_value(
+            error
+                .details()
+                .and_then(|it| it.get("created"))
+                .cloned()
+                .unwrap_or_default(),
+        )
+        .unwrap_or_default();
         assert_eq!(created.resources().len(), expected, "{created:?}");
         assert!(
             created

@@ -122,7 +122,12 @@ impl State {
                             "the machine does not boot from the network",
                         );
                     }
-                    region.disable_swap(system_id)?;
+                    // The provider deploys a VM that it has composed without this step.
+                    let is_composed =
+                        |machine: crate::maas::MachineSummary| machine.hostname.starts_with("vm-");
+                    if !region.machine(system_id).is_some_and(is_composed) {
+                        region.disable_swap(system_id)?;
+                    }
                     region.deploy(system_id, "")?;
                 }
 
