@@ -50,11 +50,11 @@ for example in "$root"/examples/python/*.py; do
     venv/bin/python "$example"
 done
 
-typed=("$root"/bindings-python/{test.sh,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python" "$root/tests/compatibility/run.py")
+typed=("$root"/bindings-python/{test.sh,bench_plans.py,bench_waits.py,pyproject.toml,src,python,type_tests} "$root/examples/python" "$root/tests/compatibility/run.py")
 sources=$(find "${typed[@]}" -type f ! -name '*.pyc' -exec cksum {} + | sort)
 is_done types.done <<<"$sources" && exit
 checked=("$root/bindings-python/type_tests" "$root/examples/python")
-venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root/bindings-python/bench_waits.py" "$root/tests/compatibility/run.py"
+venv/bin/python -m mypy --cache-dir mypy --strict "${checked[@]}" "$root"/bindings-python/bench_{plans,waits}.py "$root/tests/compatibility/run.py"
 venv/bin/python -m mypy --cache-dir mypy --strict "$root/bindings-python/python/palette_maas"
 venv/bin/python -m mypy.stubtest palette_maas._native
 if command -v node >/dev/null; then

@@ -22,6 +22,7 @@ mod model;
 mod operation;
 mod pages;
 mod places;
+mod plain_data;
 mod response;
 mod runtime;
 mod secret;

@@ -33,6 +33,7 @@ use crate::{
     error::to_py_err,
     method_hints,
     places::FieldRanges,
+    plain_data::parse_plain_data,
 };
 
 /// A function that returns a model's field definitions.
@@ -161,7 +162,7 @@ impl JsonSlice {
 }
 
 /// Deserializes a field name, borrowing from the JSON text when possible.
-struct FieldNameSeed;
+pub(crate) struct FieldNameSeed;
 
 impl<'de> DeserializeSeed<'de> for FieldNameSeed {
     type Value = std::borrow::Cow<'de, str>;
@@ -426,7 +427,7 @@ impl Model {
 
     /// Returns all fields as a JSON-serializable dict. Timestamps become strings and nested models become dicts.
     fn to_dict<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        to_python(py, &self.part.parse_value()?)
+        parse_plain_data(py, self.part.text())
     }
 
     /// Returns all fields as JSON text.

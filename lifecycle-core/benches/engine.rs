@@ -17,6 +17,7 @@ use lifecycle_core::{
 };
 
 const MAX_GROWTH_FACTOR: f64 = 2.3;
+const MAX_SELECTION_GROWTH_FACTOR: f64 = 2.1;
 const MAX_MEMORY_MIB: f64 = 150.0;
 
 /// A benchmark's name and function. The function returns `false` if a limit is exceeded.
@@ -87,7 +88,8 @@ const BENCHMARKS: [Benchmark; 18] = [
         check_growth("one huge pool, short", 60_000, pool, run_decide)
     }),
     ("growth-selection", || {
-        check_growth(
+        check_growth_at_most(
+            MAX_SELECTION_GROWTH_FACTOR,
             "selection",
             20_000,
             |n| worlds::machine_selection_world(4 * n, n),
@@ -139,14 +141,18 @@ fn bench_json_decide() -> bool {
     })
 }
 
-/// Measures the growth factor. Both sizes exceed the CPU caches, so that cache misses do not look like growth.
 fn check_growth<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
+    check_growth_at_most(MAX_GROWTH_FACTOR, shape, n, make, run)
+}
+
+/// Measures the growth factor. Both sizes exceed the CPU caches, so that cache misses do not look like growth.
+fn check_growth_at_most<T>(limit: f64, shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
     let (small, large) = (make(n), make(2 * n));
     let least = Duration::from_millis(150);
-    let factor = measure::run_time_ratio(MAX_GROWTH_FACTOR, least, || run(&small), || run(&large));
-    let ok = factor <= MAX_GROWTH_FACTOR;
+    let factor = measure::run_time_ratio(limit, least, || run(&small), || run(&large));
+    let ok = factor <= limit;
     println!(
-        "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{MAX_GROWTH_FACTOR}{}",
+        "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{limit}{}",
         format!("{n} ×2"),
         if ok { "" } else { "   OVER LIMIT" }
     );

@@ -10,6 +10,7 @@ import html
 import json
 import types
 import typing
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, ClassVar, Literal, TypeVar, Union, cast, get_args, get_origin
 
 from . import _html, _native
@@ -52,9 +53,11 @@ class Data(dict[str, Any]):
     @classmethod
     def _shaped(cls, fields: dict[str, Any]) -> Any:
         hints = _hints(cls)
-        made: dict[str, Any] = cast(Any, cls)()
+        made: dict[str, Any] = dict.__new__(cls)
+        made.update(fields)
         for key, value in fields.items():
-            made[key] = shaped(hints.get(key, Any), value)
+            if isinstance(value, (dict, list)):
+                made[key] = _converter(hints.get(key, Any))(value)
         return made
 
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
@@ -177,18 +180,22 @@ def _hints(cls: type[Data]) -> dict[str, Any]:
 
 def shaped(hint: Any, value: Any) -> Any:
     """Recursively converts the dicts in `value` to the classes that the type hint names."""
-    origin = get_origin(hint)
+    return _converter(hint)(value) if isinstance(value, (dict, list)) else value
+
+
+@functools.cache
+def _converter(hint: Any) -> Callable[[Any], Any]:
+    """Interprets a type hint once, and returns the function that converts a dict or a list of that type."""
+    origin, arguments = get_origin(hint), get_args(hint)
     if origin in (Union, types.UnionType):
-        hint = next((option for option in get_args(hint) if _fits(option, value)), Any)
-        origin = get_origin(hint)
-    if isinstance(value, list) and origin is list:
-        return [shaped(get_args(hint)[0], element) for element in value]
-    if isinstance(value, dict):
-        if origin is dict:
-            return {key: shaped(get_args(hint)[1], element) for key, element in value.items()}
-        if _is_data(hint):
-            return hint._shaped(value)
-    return value
+        return lambda value: shaped(next((option for option in arguments if _fits(option, value)), Any), value)
+    if origin is list:
+        return lambda value: [shaped(arguments[0], it) for it in value] if isinstance(value, list) else value
+    if origin is dict:
+        return lambda value: {key: shaped(arguments[1], it) for key, it in value.items()} if isinstance(value, dict) else value
+    if _is_data(hint):
+        return lambda value: hint._shaped(value) if isinstance(value, dict) else value
+    return lambda value: value
 
 
 def plain(value: Any) -> Any:
@@ -231,8 +238,13 @@ def _fits(option: Any, value: Any) -> bool:
         return False
     if not _is_data(option):
         return get_origin(option) is dict
-    tags = {key: get_args(hint) for key, hint in _hints(option).items() if get_origin(hint) is Literal}
-    return all(value[key] in known for key, known in tags.items() if key in value)
+    return all(value[key] in known for key, known in _tags(option).items() if key in value)
+
+
+@functools.cache
+def _tags(cls: type[Data]) -> dict[str, tuple[Any, ...]]:
+    """Returns the values of the fields that tell the classes of a union apart."""
+    return {key: get_args(hint) for key, hint in _hints(cls).items() if get_origin(hint) is Literal}
 
 
 def given(kind: type[T], value: Any) -> T:

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 use super::secret_masking::SECRECY_FIELDS;
 use crate::api::RowFilter;
@@ -28,6 +29,8 @@ pub(crate) struct ResponsePrinter<'a> {
     /// A client-side filter for the rows.
     pub(crate) row_filter: Option<RowFilter>,
     rows: Vec<Value>,
+    /// The text of each of `rows`, if JSON is printed row by row. As trees, they would take ten times the memory.
+    row_texts: Option<Vec<Box<str>>>,
     /// What to say if there are no rows.
     empty_message: &'static str,
     /// The names to show for the machines in a batch result.
@@ -80,6 +83,7 @@ impl<'a> ResponsePrinter<'a> {
             is_streaming,
             row_filter: None,
             rows: Vec::new(),
+            row_texts: None,
             empty_message: match call.name {
                 "machine.plan" | "machine.apply" => {
                     "No changes: the machine matches the description."
@@ -164,9 +168,24 @@ impl<'a> ResponsePrinter<'a> {
 
     /// Adds one page of a list. A streaming call prints the page immediately.
     pub(crate) fn add_page(&mut self, items: Vec<Box<str>>) -> Result<(), ExitReason> {
+        let defers_rows = self.output.format == Some(Format::Json)
+            && !self.is_streaming
+            && !self.table_writer.sorts();
+        let mut needed = if defers_rows {
+            Some(OUTCOME_FIELDS.map(str::to_owned).into())
+        } else {
+            self.retained_fields.clone()
+        };
+        if let Some((needed, filter)) = needed.as_mut().zip(self.row_filter.as_ref()) {
+            needed.insert(filter.key.to_owned());
+        }
+
         for item in items {
-            let row = serde_json::from_str(&item);
-            self.add_row(row.map_err(|error| Error::decode(error.to_string()))?);
+            let count = self.rows.len();
+            self.add_row(parse_row(&item, needed.as_ref())?);
+            if defers_rows && self.rows.len() > count {
+                self.row_texts.get_or_insert_default().push(item);
+            }
         }
         if self.is_streaming && !self.rows.is_empty() {
             let rows = std::mem::take(&mut self.rows);
@@ -175,12 +194,18 @@ impl<'a> ResponsePrinter<'a> {
         Ok(())
     }
 
-    fn add_row(&mut self, mut row: Value) {
+    fn add_row(&mut self, row: Value) {
+        let row = self.to_printed_row(row);
+        self.rows.extend(row);
+    }
+
+    /// Returns `None` if the filter excludes the row.
+    fn to_printed_row(&self, mut row: Value) -> Option<Value> {
         if let Some(RowFilter { key, column, rows }) = &self.row_filter {
             match rows.get(&format_json_as_cell(&row[key])) {
                 Some(Value::Null) => {}
                 Some(value) => row[column] = value.clone(),
-                None => return,
+                None => return None,
             }
         }
         if let (Some(retained_fields), Value::Object(fields)) = (&self.retained_fields, &mut row) {
@@ -199,7 +224,22 @@ impl<'a> ResponsePrinter<'a> {
                 .map(|id| self.machine_names.display_name(id).to_owned());
             row["hostname"] = name.into();
         }
-        self.rows.push(row);
+        Some(row)
+    }
+
+    /// Prints the same text as a pretty-printed list of all rows.
+    fn print_json_rows(&self, texts: Vec<Box<str>>) -> Result<(), ExitReason> {
+        let mut start = "[";
+        for text in texts {
+            let rows = [self.to_printed_row(parse_row(&text, None)?)];
+            let list = serde_json::to_string_pretty(&rows)
+                .map_err(|error| Error::decode(error.to_string()))?;
+            self.output.write_text(start)?;
+            self.output
+                .write_text(&list["[".len()..list.len() - "\n]".len()])?;
+            start = ",";
+        }
+        self.output.write_text("\n]\n")
     }
 
     pub(crate) fn is_streaming(&self) -> bool {
@@ -214,6 +254,10 @@ impl<'a> ResponsePrinter<'a> {
         if self.is_streaming {
             return Ok(());
         }
+        if let Some(texts) = self.row_texts.take() {
+            return self.print_json_rows(texts);
+        }
+
         let mut rows = std::mem::take(&mut self.rows);
         self.table_writer.sort(&mut rows);
         match self.output.format {
@@ -257,6 +301,21 @@ impl<'a> ResponsePrinter<'a> {
             _ => self.output.print_text(&self.table_writer.render(rows)),
         }
     }
+}
+
+/// Parses a row. With `needed`, builds only those fields.
+fn parse_row(text: &str, needed: Option<&BTreeSet<String>>) -> Result<Value, Error> {
+    let parse = || match needed {
+        Some(needed) if text.starts_with('{') => {
+            let fields: BTreeMap<String, &RawValue> = serde_json::from_str(text)?;
+            let fields = fields.into_iter().filter(|(name, _)| needed.contains(name));
+            fields
+                .map(|(name, value)| Ok((name, value.get().parse::<Value>()?)))
+                .collect()
+        }
+        _ => text.parse(),
+    };
+    parse().map_err(|error: serde_json::Error| Error::decode(error.to_string()))
 }
 
 /// Whether the response of a call is printed as a list of rows.

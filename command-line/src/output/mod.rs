@@ -74,7 +74,11 @@ impl Output {
     /// Prints text with exactly one trailing line break.
     pub(crate) fn print_text(&self, text: &str) -> Result<(), ExitReason> {
         let text = format!("{}\n", text.trim_end_matches('\n'));
-        self.write(escape_control_chars_on_terminal(&text).as_bytes())
+        self.write_text(&text)
+    }
+
+    fn write_text(&self, text: &str) -> Result<(), ExitReason> {
+        self.write(escape_control_chars_on_terminal(text).as_bytes())
     }
 
     /// Prints text that is meant for people. On a terminal, it is wrapped at words.

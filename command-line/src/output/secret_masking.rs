@@ -3,10 +3,10 @@
 use maas_client::PowerParameters;
 use sdk_transport::Error;
 use sdk_transport::definition::{Record, Type};
-use sdk_transport::redact::{MASK, TEXT_MASK, names_secret};
+use sdk_transport::redact::{MASK, TEXT_MASK};
 use serde_json::{Value, json};
 
-use super::text_masking::{is_credential, mask_credentials};
+use super::text_masking::{is_credential, mask_credentials, names_secret};
 
 /// The fields with a link that grants access.
 const ACCESS_LINKS: [&str; 3] = ["activation_link", "anon_resource_uri", "import_link"];
@@ -28,7 +28,7 @@ fn mask_declared_secrets(kind: &Type, value: &mut Value) {
                 Some(Value::String(link))
                     if ACCESS_LINKS.contains(&field.name) && !link.is_empty() =>
                 {
-                    MASK.clone_into(link)
+                    MASK.clone_into(link);
                 }
                 Some(value) => mask_declared_secrets(&field.kind, value),
                 None => {}

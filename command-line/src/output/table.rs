@@ -90,6 +90,10 @@ impl TableWriter {
     }
 
     /// Sorts rows as `--sort-by` specifies.
+    pub(crate) fn sorts(&self) -> bool {
+        !self.sort_by.is_empty()
+    }
+
     pub(crate) fn sort(&self, rows: &mut [Value]) {
         if self.sort_by.is_empty() {
             return;

@@ -2,15 +2,41 @@
 //!
 //! The text is scanned and not parsed, because it can be a template, a script or a fragment.
 
-use sdk_transport::redact::{TEXT_MASK, names_secret};
+use std::cell::RefCell;
+use std::collections::HashMap;
+
+use sdk_transport::redact::{self, TEXT_MASK};
 use sdk_transport::text::secret_names::{is_example, is_reference};
 
 const QUOTES: [char; 2] = ['"', '\''];
 /// A shorter value of a field named `key` is a label's key, as in a toleration.
 const MIN_KEY_BYTES: usize = 64;
 
+/// Remembers the result for each name, because a long list repeats a few hundred names millions of times.
+pub(super) fn names_secret(name: &str) -> bool {
+    const MAX_REMEMBERED: usize = 10_000;
+    thread_local! {
+        static KNOWN: RefCell<HashMap<Box<str>, bool>> = RefCell::default();
+    }
+
+    KNOWN.with_borrow_mut(|known| {
+        if let Some(is_secret) = known.get(name) {
+            return *is_secret;
+        }
+        let is_secret = redact::names_secret(name);
+        if known.len() < MAX_REMEMBERED {
+            known.insert(name.into(), is_secret);
+        }
+        is_secret
+    })
+}
+
 /// Whether `value` is a credential, and not a switch, a reference or a mask.
 pub(super) fn is_credential(name: &str, value: &str) -> bool {
+    if !names_secret(name) {
+        return false;
+    }
+
     let is_label_key = name == "key" && value.len() < MIN_KEY_BYTES && !starts_block(value);
     let is_public = value.starts_with("ssh-") || value.starts_with("ecdsa-");
     let is_placeholder = ["true", "false", "null", "~", "[]"].contains(&value)
@@ -21,7 +47,6 @@ pub(super) fn is_credential(name: &str, value: &str) -> bool {
     !is_placeholder
         && !is_label_key
         && !is_public
-        && names_secret(name)
         && !is_reference(name, value)
         && !is_variable(value)
         && !is_file_path(value)

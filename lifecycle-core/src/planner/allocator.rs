@@ -34,6 +34,8 @@ type MatchingMachinesByDomain<'a> = BTreeMap<FailureDomain<'a>, MatchingMachines
 /// A pool's node counts per failure domain, as (up to date, total).
 type NodeCountsByDomain<'a> = BTreeMap<FailureDomain<'a>, (usize, usize)>;
 
+type BestReservedByKind<'a> = BTreeMap<usize, Vec<(FailureDomain<'a>, usize)>>;
+
 /// Returns a failure domain's sort key for spreading: the node counts of its zone, then its own.
 fn domain_spread_key<'a>(
     load: &NodeCountsByDomain<'a>,
@@ -201,7 +203,7 @@ pub(crate) struct Allocator<'f, 'a> {
     /// Reserved machines, by cluster and failure domain.
     reserves: BTreeMap<usize, BTreeMap<FailureDomain<'a>, BTreeSet<usize>>>,
     /// Cache of the best reserved machine in each failure domain, by cluster and kind of pool.
-    own: BTreeMap<(usize, usize), Vec<(FailureDomain<'a>, usize)>>,
+    own: BTreeMap<usize, BestReservedByKind<'a>>,
     /// Address counts of each observed subnet.
     addresses: BTreeMap<&'a str, SubnetAddressBudget>,
     pub(crate) slots: u32,
@@ -331,7 +333,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
     ) -> &[(FailureDomain<'a>, usize)] {
         let free = &self.free;
         let reserves = &self.reserves;
-        self.own.entry((cluster_at, pool.kind)).or_insert_with(|| {
+        let by_kind = self.own.entry(cluster_at).or_default();
+        by_kind.entry(pool.kind).or_insert_with(|| {
             let fits = |i: &&usize| free[**i].fits(pool.spec);
             let places = reserves.get(&cluster_at).into_iter().flatten();
             let firsts = places.filter_map(|(_, set)| set.iter().find(fits));
@@ -525,8 +528,9 @@ impl<'f, 'a> Allocator<'f, 'a> {
         for set in self.reserves.entry(d.cluster_at).or_default().values_mut() {
             set.remove(&i);
         }
-        self.own
-            .retain(|_, firsts| firsts.iter().all(|(_, first)| *first != i));
+        if let Some(by_kind) = self.own.get_mut(&d.cluster_at) {
+            by_kind.retain(|_, firsts| firsts.iter().all(|(_, first)| *first != i));
+        }
         self.slots -= 1;
         if let Some(known) = subnet.and_then(|s| self.addresses.get_mut(s)) {
             known.free = known.free.saturating_sub(1);
@@ -582,8 +586,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         cluster: &'f Cluster<'a>,
         stage: ClusterStage,
     ) -> Result<(), ReservationShortage> {
-        self.own
-            .retain(|(cluster_at, _), _| *cluster_at != cluster.number);
+        self.own.remove(&cluster.number);
         let except = match stage {
             ClusterStage::Queued => SkipFilter::Wanted,
             ClusterStage::Provisioning => SkipFilter::Reserved,

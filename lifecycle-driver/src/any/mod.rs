@@ -29,6 +29,7 @@ use sdk_transport::{Clock, Error, Suggestion, message};
 use crate::cluster_api::{ClusterApiDriver, run_only_maas_checks};
 use crate::gate::{Assessment, Consent};
 use crate::holders::{ClaimSource, MachineHolders, list_holders};
+use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
 use crate::manifests::with_addons;
 use crate::plan::safety_limits::OperationLimits;
@@ -200,6 +201,13 @@ impl AnyDriver {
             driver.context.ignores_validation |= ignore;
         }
         self
+    }
+
+    /// Lets the operations of one run share their lists of machines.
+    pub(crate) fn share_machine_lists(&mut self, cache: &MachineListCache) {
+        if let Self::Clusters(driver) = self {
+            driver.context.run_machine_cache = Some(cache.clone());
+        }
     }
 
     /// Returns a driver that plans against `forecast`. It must not start operations.

@@ -99,12 +99,17 @@ pub(crate) fn merge_machines<M: Borrow<Machine>>(
 
 /// The machines that a cluster operation plans with. Clones share the list. The default value caches nothing.
 #[derive(Clone, Default)]
-pub(crate) struct MachineListCache(Option<Arc<Mutex<CachedList>>>);
+pub(crate) struct MachineListCache(Option<Arc<Mutex<CachedLists>>>);
+
+#[derive(Default)]
+struct CachedLists {
+    lists: Vec<CachedList>,
+    is_used: bool,
+}
 
 #[derive(Default)]
 struct CachedList {
-    /// The filter of `machines`. `None` if they must be listed again.
-    filter: Option<MachineFilter>,
+    filter: MachineFilter,
     machines: Vec<Machine>,
     events: EventCursor,
 }
@@ -130,25 +135,39 @@ impl MachineListCache {
             return Ok(maas.machines().list(&filter).await?.into_items());
         };
         let mut cache = cache.lock().await;
-        let is_same_list = cache.filter.take().as_ref() == Some(&filter);
-        let changed = match cache.events.poll(maas).await {
-            Ok(changed) if is_same_list && !cache.events.is_behind() => Some(changed),
-            _ => None,
-        };
+        cache.is_used = true;
+        // The list is absent until it is current again, so a failed request cannot leave it stale.
+        let known = cache.lists.iter().position(|list| list.filter == filter);
+        let mut list = known
+            .map(|at| cache.lists.swap_remove(at))
+            .unwrap_or_default();
+        let changed = list.events.poll(maas).await.ok();
+        let changed = changed.filter(|_| !list.events.is_behind());
 
         let mut response = Vec::new();
         for request in restrict_filter(filter.clone(), changed.as_ref()) {
             response.extend(maas.machines().list(&request).await?.into_items());
         }
-        merge_machines(&mut cache.machines, changed.as_ref(), response);
-        cache.filter = Some(filter);
-        Ok(cache.machines.clone())
+        merge_machines(&mut list.machines, changed.as_ref(), response);
+        let machines = list.machines.clone();
+        cache.lists.push(CachedList { filter, ..list });
+        Ok(machines)
     }
 
     /// Makes the next call list all machines. Some changes, such as a new tag or resource pool, have no event.
     pub(crate) async fn invalidate(&self) {
         if let Some(cache) = &self.0 {
-            cache.lock().await.filter = None;
+            let mut cache = cache.lock().await;
+            cache.lists.clear();
+            cache.is_used = true;
+        }
+    }
+
+    /// Whether the cache is enabled, and has never been asked for a list or invalidated.
+    pub(crate) async fn is_unused(&self) -> bool {
+        match &self.0 {
+            Some(cache) => !cache.lock().await.is_used,
+            None => false,
         }
     }
 }

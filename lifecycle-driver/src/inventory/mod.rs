@@ -372,7 +372,7 @@ fn to_pool_candidate(machine: &maas_client::Machine) -> Machine {
 }
 
 /// The fields of a machine that status polling needs. A full record is 30 kB.
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct MachineSummary {
     pub(crate) system_id: String,
     #[serde(default)]

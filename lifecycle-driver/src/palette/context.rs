@@ -80,6 +80,8 @@ pub(crate) struct Context {
     pub(crate) watch: WatchOptions,
     pub(crate) limits: OperationLimits,
     pub(crate) machine_cache: MachineListCache,
+    /// The lists that the documents of a run share. They only serve to find that a cluster needs no change.
+    pub(crate) run_machine_cache: Option<MachineListCache>,
     pub(crate) local_clusters: LocalClusters,
     /// The profiles that previews and checks treat as published.
     pub(crate) planned_profiles: Vec<PlannedProfile>,
@@ -111,6 +113,7 @@ impl Context {
             watch: WatchOptions::default(),
             limits: OperationLimits::default(),
             machine_cache: MachineListCache::default(),
+            run_machine_cache: None,
             local_clusters: LocalClusters::default(),
             planned_profiles: Vec::new(),
             written_profiles: Vec::new(),

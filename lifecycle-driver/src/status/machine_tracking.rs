@@ -275,18 +275,17 @@ mod tests {
         let node = |name: &str| ObservedNode {
             uid: "bee058fa".to_owned(),
             name: name.to_owned(),
-            created_ms: Some(7),
             ..ObservedNode::default()
         };
         let before = cluster_status_for_test(MachineStatus::Deploying, vec![node("node22")]);
-        let since = |status, nodes| {
+        let found = |status, nodes| {
             let now = cluster_status_for_test(status, nodes);
             let machines = machines_released_while_deploying(&before, &now).into_iter();
-            machines.map(|it| it.2).collect::<Vec<_>>()
+            machines.count()
         };
-        assert_eq!(since(MachineStatus::Ready, vec![node("node13")]), [7]);
-        assert_eq!(since(MachineStatus::Ready, Vec::new()), [7]);
-        assert!(since(MachineStatus::Deployed, vec![node("node22")]).is_empty());
-        assert!(since(MachineStatus::FailedDeployment, Vec::new()).is_empty());
+        assert_eq!(found(MachineStatus::Ready, vec![node("node13")]), 1);
+        assert_eq!(found(MachineStatus::Ready, Vec::new()), 1);
+        assert_eq!(found(MachineStatus::Deployed, vec![node("node22")]), 0);
+        assert_eq!(found(MachineStatus::FailedDeployment, Vec::new()), 0);
     }
 }

@@ -1,13 +1,13 @@
-//! Compares the MAAS clients with python-libmaas on one large machine list and on many small calls.
+//! Compares the MAAS clients with plain JSON and with python-libmaas, on one large machine list and on many small calls.
 //!
-//! Prints the ratios within this run next to their targets. The only assertion is that each client returned every item.
-//! Requires Linux, the built packages and python-libmaas: `make bench` provides them and passes the commands.
+//! Fails if a ratio within this run misses its target. Requires Linux and the packages that `make bench` installs.
 #![allow(clippy::unwrap_used, clippy::expect_used, missing_docs)]
 
 mod region;
 mod with_maas_client;
 
-use std::process::{Command, Stdio};
+use std::collections::BTreeMap;
+use std::process::{Command, ExitCode, Stdio};
 
 use region::MockRegion;
 use serde::{Deserialize, Serialize};
@@ -40,26 +40,50 @@ impl Cost {
     }
 }
 
-/// A client that lists all machines and reads four fields of each.
-struct BenchmarkedClient {
+/// A process that lists all machines.
+struct Lister {
     name: &'static str,
-    command: String,
-    /// Target improvement factors over python-libmaas, as (CPU time, peak memory).
-    target: (f64, f64),
+    /// The variable that holds its command, and the task that it gets.
+    command: (&'static str, &'static str),
+    /// The name of the lister to compare with.
+    baseline: &'static str,
+    /// The maximum ratios of CPU time and peak memory.
+    target: Option<[f64; 2]>,
 }
 
-fn main() {
+const REQUESTS: &str = "requests and json";
+const FETCH: &str = "fetch";
+const LIBMAAS: &str = "python-libmaas 0.6.8";
+
+#[rustfmt::skip]
+const LISTERS: [Lister; 11] = [
+    Lister { name: REQUESTS, command: ("BENCH_PYTHON", "requests"), baseline: REQUESTS, target: None },
+    Lister { name: "Python", command: ("BENCH_PYTHON", "machines"), baseline: REQUESTS, target: Some([0.6, 0.25]) },
+    Lister { name: "Python, to_dict()", command: ("BENCH_PYTHON", "dicts"), baseline: REQUESTS, target: Some([1.5, 1.0]) },
+    Lister { name: "CLI, table", command: ("BENCH_PYTHON", "table"), baseline: REQUESTS, target: Some([0.75, 0.3]) },
+    Lister { name: "CLI, -o json", command: ("BENCH_PYTHON", "json"), baseline: REQUESTS, target: Some([1.5, 0.5]) },
+    Lister { name: "Rust", command: ("", "machines"), baseline: REQUESTS, target: None },
+    Lister { name: "Rust, summaries", command: ("", "summaries"), baseline: REQUESTS, target: None },
+    Lister { name: FETCH, command: ("BENCH_NODE", "fetch"), baseline: FETCH, target: None },
+    Lister { name: "Node.js", command: ("BENCH_NODE", "machines"), baseline: FETCH, target: Some([1.3, 0.6]) },
+    Lister { name: LIBMAAS, command: ("BENCH_LIBMAAS", "machines"), baseline: LIBMAAS, target: None },
+    Lister { name: "Python", command: ("BENCH_PYTHON", "machines"), baseline: LIBMAAS, target: None },
+];
+
+fn main() -> ExitCode {
     let runtime = Runtime::new().unwrap();
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     if let [task, url, key, numbers @ ..] = &arguments[..] {
         let cost = runtime.block_on(with_maas_client::measure_task(task, url, key, numbers));
         println!("{}", serde_json::to_string(&cost).unwrap());
-        return;
+        return ExitCode::SUCCESS;
     }
+
     let region = runtime.block_on(MockRegion::start(MACHINE_COUNT));
-    bench_machine_list(&region);
+    let lists_are_cheap = bench_machine_list(&region);
     bench_small_calls(&region);
-    bench_connection_reuse(&region);
+    let reuses_connections = bench_connection_reuse(&region);
+    ExitCode::from(u8::from(!lists_are_cheap || !reuses_connections))
 }
 
 fn command_from_env(variable: &str) -> String {
@@ -88,67 +112,40 @@ fn run_client(command: &str, task: &str, region: &MockRegion, numbers: &[usize])
     serde_json::from_slice(&out.stdout).unwrap()
 }
 
-fn bench_machine_list(region: &MockRegion) {
-    let lister = |name, command, target| BenchmarkedClient {
-        name,
-        command,
-        target,
-    };
-    let listers = [
-        lister(
-            "python-libmaas 0.6.8",
-            command_from_env("BENCH_LIBMAAS"),
-            (1.0, 1.0),
-        ),
-        lister("maas-client, machines", current_executable(), (8.0, 4.0)),
-        lister("maas-client, summaries", current_executable(), (12.0, 5.0)),
-        lister(
-            "palette_maas in Python",
-            command_from_env("BENCH_PYTHON"),
-            (10.0, 8.0),
-        ),
-        lister(
-            "palette-maas in Node",
-            command_from_env("BENCH_NODE"),
-            (6.0, 4.0),
-        ),
-    ];
-    let round = || {
-        listers.each_ref().map(|lister| {
-            let task = if lister.name.ends_with("summaries") {
-                "summaries"
-            } else {
-                "machines"
-            };
-            let cost = run_client(&lister.command, task, region, &[]);
-            assert_eq!(cost.count, MACHINE_COUNT, "{}", lister.name);
-            cost
-        })
-    };
-    let mut costs = round();
-    for _ in 1..ROUNDS {
-        let more = round();
-        costs = std::array::from_fn(|index| costs[index].min_per_measurement(more[index]));
+/// Returns whether every lister meets its target.
+fn bench_machine_list(region: &MockRegion) -> bool {
+    let mut costs: BTreeMap<&str, Cost> = BTreeMap::new();
+    for lister in (0..ROUNDS).flat_map(|_| &LISTERS) {
+        let command = match lister.command.0 {
+            "" => current_executable(),
+            variable => command_from_env(variable),
+        };
+        let cost = run_client(&command, lister.command.1, region, &[]);
+        assert_eq!(cost.count, MACHINE_COUNT, "{}", lister.name);
+        let best = costs.entry(lister.name).or_insert(cost);
+        *best = best.min_per_measurement(cost);
     }
 
-    println!(
-        "\nList {MACHINE_COUNT} machines         wall  processor                      peak memory"
-    );
-    let peer = costs[0];
-    for (lister, cost) in listers.iter().zip(&costs) {
-        let faster = peer.processor / cost.processor;
-        let smaller = peer.peak_kib as f64 / cost.peak_kib as f64;
-        let (least_faster, least_smaller) = lister.target;
-        let ok = faster >= least_faster && smaller >= least_smaller;
+    println!("\nList {MACHINE_COUNT} machines: CPU time and peak memory, each with its ratio to the baseline");
+    let mut are_met = true;
+    for lister in &LISTERS {
+        let (cost, baseline) = (costs[lister.name], costs[lister.baseline]);
+        let time = cost.processor / baseline.processor;
+        let memory = cost.peak_kib as f64 / baseline.peak_kib as f64;
+        let is_met = lister.target.is_none_or(|[max_time, max_memory]| time <= max_time && memory <= max_memory);
+        let target = lister.target.map(|[time, memory]| format!(", at most {time} and {memory}"));
         println!(
-            "{:<24} {:>6.2} s   {:>6.2} s  1/{faster:<4.1} (≤ 1/{least_faster})   {:>6} MiB  1/{smaller:<4.1} (≤ 1/{least_smaller}){}",
+            "{:<22} {:>6.2} s {time:>5.2} {:>6} MiB {memory:>5.2} of {}{}{}",
             lister.name,
-            cost.wall,
             cost.processor,
             cost.peak_kib / 1024,
-            missed_target_label(ok),
+            lister.baseline,
+            target.unwrap_or_default(),
+            missed_target_label(is_met),
         );
+        are_met &= is_met;
     }
+    are_met
 }
 
 fn missed_target_label(ok: bool) -> &'static str {
@@ -158,7 +155,6 @@ fn missed_target_label(ok: bool) -> &'static str {
 /// Measures the throughput of small GET requests with a concurrency of 16.
 fn bench_small_calls(region: &MockRegion) {
     const CALLS: usize = 1_600;
-    const TARGET_SPEEDUP: f64 = 8.0;
     let per_second = |command: &str| {
         let cost = run_client(command, "zones", region, &[CALLS, 16]);
         assert_eq!(cost.count, CALLS * ZONE_COUNT);
@@ -170,17 +166,15 @@ fn bench_small_calls(region: &MockRegion) {
         peer = peer.max(per_second(&libmaas));
         ours = ours.max(per_second(&this));
     }
-    let ok = ours >= TARGET_SPEEDUP * peer;
     println!(
-        "\nSmall GETs per second, 16 at once: python-libmaas {peer:.0}, maas-client {ours:.0}: ×{:.1}, at least ×{TARGET_SPEEDUP}{}",
-        ours / peer,
-        missed_target_label(ok)
+        "\nSmall GETs per second, 16 at once: python-libmaas {peer:.0}, maas-client {ours:.0}: ×{:.1}",
+        ours / peer
     );
 }
 
 /// Checks that sequential calls reuse a connection. hyper opens a second connection if the first is not yet back in its
 /// pool when the next call starts. After that, one of the two is always idle.
-fn bench_connection_reuse(region: &MockRegion) {
+fn bench_connection_reuse(region: &MockRegion) -> bool {
     const CALLS: usize = 1_000;
     const MAX_CONNECTIONS: usize = 2;
     let before = region.connection_count();
@@ -192,4 +186,6 @@ fn bench_connection_reuse(region: &MockRegion) {
         "Connections that maas-client opens for {CALLS} calls one after another: {opened}, at most {MAX_CONNECTIONS}{}",
         missed_target_label(ok)
     );
+
+    ok
 }

@@ -9,6 +9,7 @@ use super::cluster::{ClusterMatch, find_cluster};
 use super::profiles::resolve_profiles;
 use crate::guarded_requests::read_path;
 use crate::inventory::MaasInventory;
+use crate::inventory::cache::MachineListCache;
 use crate::palette::context::Context;
 use crate::palette::optional_routes::is_route_unavailable;
 use crate::palette::store::cluster::string_or_empty;
@@ -175,8 +176,14 @@ pub(crate) async fn fetch_maas_inventory(
     context: &Context,
     document: &ClusterDocument,
 ) -> Result<Option<MaasInventory>, Error> {
-    let fetch = |maas| {
-        MaasInventory::fetch_cached(maas, document, &context.machine_cache, &context.forecast)
-    };
+    fetch_maas_inventory_with(context, document, &context.machine_cache).await
+}
+
+pub(crate) async fn fetch_maas_inventory_with(
+    context: &Context,
+    document: &ClusterDocument,
+    cache: &MachineListCache,
+) -> Result<Option<MaasInventory>, Error> {
+    let fetch = |maas| MaasInventory::fetch_cached(maas, document, cache, &context.forecast);
     context.maas.read(fetch).await
 }

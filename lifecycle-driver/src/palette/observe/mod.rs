@@ -10,6 +10,7 @@ pub(crate) mod node_machines;
 pub(crate) mod pack_updates;
 pub(crate) mod profiles;
 pub(crate) mod project;
+mod quiet_machines;
 pub(crate) mod readiness;
 pub(crate) mod region;
 pub(crate) mod settings;

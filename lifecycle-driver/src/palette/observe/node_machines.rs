@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::Error;
 
+use super::quiet_machines::QuietMachines;
 use crate::inventory::{MachineSummary, list_machines_by_filter};
 use crate::status::ObservedNode;
 use crate::status::node_machines::{MachineIdentity, match_nodes};
@@ -20,6 +21,7 @@ pub(crate) struct NodeMachines {
     system_ids: BTreeMap<(String, String), String>,
     /// The UIDs of the nodes whose machine was searched by address.
     searched: BTreeSet<String>,
+    quiet: QuietMachines,
 }
 
 impl NodeMachines {
@@ -39,8 +41,21 @@ impl NodeMachines {
             let known = self.system_ids.get(&key(node)).cloned();
             node.system_id = node.system_id.take().or(known);
         }
-        let names: Vec<_> = self.hostnames.iter().cloned().collect();
-        let mut found = list_machines_by_filter(MachineFilter::hostname, &names, maas).await?;
+
+        let mut found = Box::pin(self.quiet.take(maas, &nodes)).await;
+        let known_names: BTreeSet<_> = found
+            .iter()
+            .map(|machine| machine.hostname.clone())
+            .collect();
+        let names: Vec<_> = self.hostnames.difference(&known_names).cloned().collect();
+        let fresh = list_machines_by_filter(MachineFilter::hostname, &names, maas).await?;
+        // A renamed machine can be listed under its new name.
+        found.retain(|known| {
+            fresh
+                .iter()
+                .all(|machine| machine.system_id != known.system_id)
+        });
+        found.extend(fresh);
         match_nodes(
             &mut nodes,
             &found.iter().map(MachineIdentity::from).collect::<Vec<_>>(),
@@ -93,6 +108,7 @@ impl NodeMachines {
             listed.contains(id) || renamed.iter().any(|machine| machine.system_id == *id)
         });
         found.extend(renamed);
+        self.quiet.store(&mut found);
         Ok(found)
     }
 }

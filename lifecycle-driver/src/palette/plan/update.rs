@@ -33,7 +33,9 @@ use crate::inventory::vm_hosts::Guests;
 use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_repave_reasons;
-use crate::palette::observe::inventory::{PaletteInventory, fetch_maas_inventory};
+use crate::palette::observe::inventory::{
+    PaletteInventory, fetch_maas_inventory, fetch_maas_inventory_with,
+};
 use crate::palette::observe::project::find_cluster_and_project;
 use crate::palette::observe::settings::{ObservedSettings, observe_settings};
 use crate::palette::observe::watch::poll_status_once;
@@ -319,9 +321,14 @@ async fn observe_cluster(
     uid: &str,
 ) -> Result<ObservedCluster, Error> {
     let context = &context.reading_once();
-    let (mut settings, maas, in_maintenance) = tokio::try_join!(
+    let shared_cache = match &context.run_machine_cache {
+        Some(cache) if context.machine_cache.is_unused().await => Some(cache),
+        _ => None,
+    };
+    let cache = shared_cache.unwrap_or(&context.machine_cache);
+    let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
         Box::pin(observe_settings(context, document, uid)),
-        fetch_maas_inventory(context, document),
+        fetch_maas_inventory_with(context, document, cache),
         read_maintenance(context),
     )?;
     let ObservedSettings {
@@ -352,6 +359,17 @@ async fn observe_cluster(
                 // Validation explains a rejected profile better.
                 answer => answer.unwrap_or(None),
             };
+    }
+
+    // Every write follows a list of the operation's own.
+    let has_changes = || {
+        !compare_settings(&settings, &status, document)
+            .1
+            .steps
+            .is_empty()
+    };
+    if shared_cache.is_some() && (status.repave_pending || has_changes()) {
+        maas = Box::pin(fetch_maas_inventory(context, document)).await?;
     }
 
     let region = match context.maas.client().zip(maas) {

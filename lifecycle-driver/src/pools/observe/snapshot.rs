@@ -1,6 +1,7 @@
 //! The members of machine pools and the free machines, as read from MAAS at one time.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::OnceLock;
 
 use lifecycle_core::repair::{Membership, Retirement};
 use lifecycle_core::{Action, ClusterSpec, Memory, Millis, Owner, PoolSpec, Verb, arg};
@@ -38,6 +39,8 @@ pub(crate) struct Snapshot {
     machines: Vec<Member>,
     /// Indexes into `machines`, by system ID.
     positions: BTreeMap<String, usize>,
+    /// Indexes into `machines`, by pool. Built on first use, and reset when the members change.
+    pool_positions: OnceLock<BTreeMap<String, Vec<usize>>>,
     /// The members, by system ID. Pool and node are absent if a controller stopped before annotating the machine.
     pub(crate) owners: BTreeMap<String, Owner>,
     /// The system IDs of the members, and of the Broken, replaced and disowned machines that still have a record.
@@ -159,6 +162,7 @@ impl Snapshot {
     }
 
     fn index_machines(&mut self) {
+        self.pool_positions.take();
         if self.positions.len() != self.machines.len() {
             self.positions = self
                 .machines
@@ -219,6 +223,7 @@ impl Snapshot {
             self.positions
                 .insert(machine.system_id.clone(), self.machines.len());
             self.machines.push(machine);
+            self.pool_positions.take();
         }
     }
 
@@ -361,10 +366,18 @@ impl Snapshot {
     }
 
     pub(crate) fn pool_members(&self, pool: &str) -> impl Iterator<Item = &Member> {
-        let members = self.members();
-        members.filter_map(move |(member, owner)| {
-            (owner.pool.as_deref() == Some(pool)).then_some(member)
-        })
+        let positions = self.pool_positions.get_or_init(|| {
+            let mut by_pool = BTreeMap::<_, Vec<_>>::new();
+            for (index, machine) in self.machines.iter().enumerate() {
+                let owner = self.owners.get(&machine.system_id);
+                if let Some(pool) = owner.and_then(|owner| owner.pool.clone()) {
+                    by_pool.entry(pool).or_default().push(index);
+                }
+            }
+            by_pool
+        });
+        let positions = positions.get(pool).into_iter().flatten();
+        positions.map(|index| &self.machines[*index])
     }
 
     pub(crate) fn modifiable_member_machines(&self) -> impl Iterator<Item = &Member> {

@@ -12,6 +12,7 @@ use super::erasure::after_erasure;
 use super::runner::{DocumentResult, Work, limit_planning, run_documents};
 use crate::any::run_request::RunRequest;
 use crate::any::{AnyOutcome, AnyPreview};
+use crate::inventory::cache::MachineListCache;
 use crate::inventory::forecast::Forecast;
 use crate::set::documents::{label_documents, uses_profile};
 use crate::set::footprints::PlannedMember;
@@ -142,7 +143,11 @@ impl ApplyRun {
                 .map(|admitted| admitted.footprint.clone())
                 .collect();
             let schedule = Schedule::new(footprints.clone(), self.schedule);
+            let cache = (members.len() > 1).then(MachineListCache::enabled);
             for (index, admitted) in members.iter_mut().enumerate() {
+                if let Some(cache) = &cache {
+                    admitted.member.driver.share_machine_lists(cache);
+                }
                 admitted.member.driver.limits_mut().is_canary = schedule.is_canary(index);
             }
 

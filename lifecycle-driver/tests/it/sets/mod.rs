@@ -6,6 +6,7 @@ mod deletion;
 mod fixture;
 mod inventory;
 mod limits;
+mod load;
 mod log;
 mod opening_plan;
 mod reading;

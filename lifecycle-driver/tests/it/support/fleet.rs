@@ -212,3 +212,35 @@ pub(crate) async fn upgrade_with_failing_canary() -> (sdk_transport::Error, u32)
             .unwrap(),
     )
 }
+
+impl Fleet {
+    /// Returns how many machines MAAS serializes during the work.
+    async fn count_listed<T>(&self, work: impl Future<Output = T>) -> u64 {
+        let before = self.testbed.region().serialized_machines();
+        work.await;
+        self.testbed.region().serialized_machines() - before
+    }
+}
+
+/// Returns the machines that an unchanged `apply` lists, for clusters of two nodes in one resource pool.
+pub(crate) async fn unchanged_apply_load(count: usize) -> u64 {
+    let fleet = Fleet::start(2 * count + 8).await;
+    let documents = clusters(count, 1, "1.0.0");
+    fleet.create(&documents).await;
+    fleet.count_listed(fleet.create(&documents)).await
+}
+
+/// Returns the machines that the upgrade of one cluster lists, until it ends or `limit` has passed.
+pub(crate) async fn upgrade_load(workers: u32, interval: Option<Duration>, limit: Duration) -> u64 {
+    let fleet = Fleet::start(workers as usize + 3).await;
+    fleet.create(&clusters(1, workers, "1.0.0")).await;
+
+    let watch = interval.map_or_else(WatchOptions::new, |it| WatchOptions::new().interval(it));
+    let driver = fleet.driver.clone().watch(watch);
+    let set = to_set(&clusters(1, workers, "1.1.0"));
+    let options = SetOptions::new().approve_repave(true);
+    let upgrade = async { driver.apply_set(&set, &options).await.unwrap() };
+    fleet
+        .count_listed(tokio::time::timeout(limit, upgrade))
+        .await
+}

@@ -53,7 +53,7 @@ async fn deliberate_taint_does_not_block_an_update() {
 async fn existing_node_is_not_replaced_for_a_startup_taint() {
     let lab = WorkersFixture::start(3, "ready: {replace_after_s: 60}").await;
     lab.edit_node(&lab.names[0], |node| {
-        node["spec"]["taints"] = taints("node.cilium.io/agent-not-ready")
+        node["spec"]["taints"] = taints("node.cilium.io/agent-not-ready");
     });
     lab.driver().apply(&lab.file).await.unwrap();
     assert!(lab.kubernetes.state().nodes.keys().eq(&lab.names));
@@ -69,7 +69,7 @@ async fn control_plane_and_etcd_nodes_are_never_released() {
         "node.kubernetes.io/microk8s-controlplane",
     ] {
         lab.edit_node(&lab.names[0], |node| {
-            node["metadata"]["labels"] = json!({label: ""})
+            node["metadata"]["labels"] = json!({label: ""});
         });
         let error = lab
             .driver()

@@ -1,0 +1,88 @@
+//! How the driver's time grows with the number of pools that it creates, with default options.
+//!
+//! Everything runs on one thread, so the simulator's share can be subtracted.
+#![allow(clippy::unwrap_used, missing_docs)]
+
+#[path = "../tests/it/support/virtual_network.rs"]
+#[expect(dead_code, reason = "the tests use the rest")]
+mod virtual_network;
+
+use std::future::poll_fn;
+use std::pin::pin;
+use std::process::ExitCode;
+use std::sync::{Arc, Mutex};
+use std::time::{Duration, Instant};
+
+use bytes::Bytes;
+use http::{Request, Response};
+use lifecycle_driver::{PoolDriver, PoolsDocument};
+use sdk_transport::{BodyStream, Clock, Transport, TransportError};
+use serde_json::json;
+use testbed::Testbed;
+
+const POOL_SIZE: usize = 3;
+const MAX_GROWTH: f64 = 15.0;
+
+static SIMULATOR_TIME: Mutex<Duration> = Mutex::new(Duration::ZERO);
+
+async fn count_as_simulator<T>(work: impl Future<Output = T>) -> T {
+    let mut work = pin!(work);
+    poll_fn(|context| {
+        let start = Instant::now();
+        let result = work.as_mut().poll(context);
+        *SIMULATOR_TIME.lock().unwrap() += start.elapsed();
+        result
+    })
+    .await
+}
+
+struct TimedTransport(Arc<dyn Transport>);
+
+#[async_trait::async_trait]
+impl Transport for TimedTransport {
+    async fn send(&self, request: Request<Bytes>) -> Result<Response<BodyStream>, TransportError> {
+        count_as_simulator(self.0.send(request)).await
+    }
+}
+
+/// Returns the seconds that the driver and the simulator take.
+async fn create(pools: usize) -> (f64, f64) {
+    let builder = Testbed::builder().paused(true).healthy(true).seed(5);
+    let testbed = builder.machines(40 + 2 * POOL_SIZE * pools).start().await.unwrap();
+    let (now, timer) = (testbed.clock(), testbed.clock());
+    let sleep = move |time| {
+        let timer = timer.clone();
+        count_as_simulator(async move { timer.advance(time).await })
+    };
+    let maas = maas_client::Client::builder(testbed.maas_url())
+        .api_key(testbed.maas_api_key().parse().unwrap())
+        .transport(TimedTransport(virtual_network::direct_transport(&testbed)))
+        .clock(Clock::new(move || now.now(), sleep));
+
+    let pool = |number| json!({"name": format!("p{number}"), "size": POOL_SIZE, "image": "ubuntu/jammy"});
+    let document = json!({"name": "fleet", "pools": Vec::from_iter((0..pools).map(pool))});
+    let document = PoolsDocument::parse(&document.to_string(), "pools.json").unwrap();
+
+    *SIMULATOR_TIME.lock().unwrap() = Duration::ZERO;
+    let start = Instant::now();
+    let applied = PoolDriver::new(maas.build().unwrap()).apply(&document).await.unwrap();
+    assert_eq!(applied.look.nodes.len(), POOL_SIZE * pools);
+    let simulator = SIMULATOR_TIME.lock().unwrap().as_secs_f64();
+    (start.elapsed().as_secs_f64() - simulator, simulator)
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn main() -> ExitCode {
+    let mut best = [f64::MAX; 2];
+    for _ in 0..2 {
+        for (best, pools) in best.iter_mut().zip([5, 50]) {
+            let (driver, simulator) = Box::pin(create(pools)).await;
+            println!("creation of {pools} pools: driver {driver:.2} s, simulator {simulator:.2} s");
+            *best = best.min(driver);
+        }
+    }
+
+    let growth = best[1] / best[0];
+    println!("ten times the pools take the driver {growth:.1} times as long, at most {MAX_GROWTH}");
+    ExitCode::from(u8::from(growth > MAX_GROWTH))
+}
