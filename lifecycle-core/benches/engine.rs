@@ -146,7 +146,13 @@ fn check_growth<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl F
 }
 
 /// Measures the growth factor. Both sizes exceed the CPU caches, so that cache misses do not look like growth.
-fn check_growth_at_most<T>(limit: f64, shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> bool {
+fn check_growth_at_most<T>(
+    limit: f64,
+    shape: &str,
+    n: usize,
+    make: impl Fn(usize) -> T,
+    run: impl Fn(&T),
+) -> bool {
     let (small, large) = (make(n), make(2 * n));
     let least = Duration::from_millis(150);
     let factor = measure::run_time_ratio(limit, least, || run(&small), || run(&large));

@@ -48,7 +48,11 @@ impl Transport for TimedTransport {
 /// Returns the seconds that the driver and the simulator take.
 async fn create(pools: usize) -> (f64, f64) {
     let builder = Testbed::builder().paused(true).healthy(true).seed(5);
-    let testbed = builder.machines(40 + 2 * POOL_SIZE * pools).start().await.unwrap();
+    let testbed = builder
+        .machines(40 + 2 * POOL_SIZE * pools)
+        .start()
+        .await
+        .unwrap();
     let (now, timer) = (testbed.clock(), testbed.clock());
     let sleep = move |time| {
         let timer = timer.clone();
@@ -59,13 +63,17 @@ async fn create(pools: usize) -> (f64, f64) {
         .transport(TimedTransport(virtual_network::direct_transport(&testbed)))
         .clock(Clock::new(move || now.now(), sleep));
 
-    let pool = |number| json!({"name": format!("p{number}"), "size": POOL_SIZE, "image": "ubuntu/jammy"});
+    let pool =
+        |number| json!({"name": format!("p{number}"), "size": POOL_SIZE, "image": "ubuntu/jammy"});
     let document = json!({"name": "fleet", "pools": Vec::from_iter((0..pools).map(pool))});
     let document = PoolsDocument::parse(&document.to_string(), "pools.json").unwrap();
 
     *SIMULATOR_TIME.lock().unwrap() = Duration::ZERO;
     let start = Instant::now();
-    let applied = PoolDriver::new(maas.build().unwrap()).apply(&document).await.unwrap();
+    let applied = PoolDriver::new(maas.build().unwrap())
+        .apply(&document)
+        .await
+        .unwrap();
     assert_eq!(applied.look.nodes.len(), POOL_SIZE * pools);
     let simulator = SIMULATOR_TIME.lock().unwrap().as_secs_f64();
     (start.elapsed().as_secs_f64() - simulator, simulator)

@@ -126,14 +126,20 @@ fn bench_machine_list(region: &MockRegion) -> bool {
         *best = best.min_per_measurement(cost);
     }
 
-    println!("\nList {MACHINE_COUNT} machines: CPU time and peak memory, each with its ratio to the baseline");
+    println!(
+        "\nList {MACHINE_COUNT} machines: CPU time and peak memory, each with its ratio to the baseline"
+    );
     let mut are_met = true;
     for lister in &LISTERS {
         let (cost, baseline) = (costs[lister.name], costs[lister.baseline]);
         let time = cost.processor / baseline.processor;
         let memory = cost.peak_kib as f64 / baseline.peak_kib as f64;
-        let is_met = lister.target.is_none_or(|[max_time, max_memory]| time <= max_time && memory <= max_memory);
-        let target = lister.target.map(|[time, memory]| format!(", at most {time} and {memory}"));
+        let is_met = lister
+            .target
+            .is_none_or(|[max_time, max_memory]| time <= max_time && memory <= max_memory);
+        let target = lister
+            .target
+            .map(|[time, memory]| format!(", at most {time} and {memory}"));
         println!(
             "{:<22} {:>6.2} s {time:>5.2} {:>6} MiB {memory:>5.2} of {}{}{}",
             lister.name,
