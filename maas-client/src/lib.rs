@@ -95,6 +95,7 @@ mod constraint;
 mod failure;
 mod feed;
 mod form;
+mod former_names;
 mod ignored_options;
 mod missing_nodes;
 mod option_names;

@@ -311,13 +311,6 @@ impl AnyDriver {
         steps::describe_plan(plan, self.maas()).await
     }
 
-    /// Former name of [`AnyDriver::with_limits`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn bounded(self, approved: Option<&SavedPlan>, max_lost: Option<Pct>) -> Self {
-        self.with_limits(approved, max_lost)
-    }
-
     /// Returns the back end's operation for a document, which the runner starts.
     pub(crate) fn start_document(
         &self,

@@ -155,13 +155,6 @@ impl Driver {
         self
     }
 
-    /// The former name of [`maas_api_key`](Self::maas_api_key).
-    #[doc(hidden)]
-    #[must_use]
-    pub fn account_api_key(self, api_key: impl Into<Secret>) -> Self {
-        self.maas_api_key(api_key)
-    }
-
     /// Creates a driver from `MAAS_URL`, `MAAS_API_KEY`, `PALETTE_URL`, `PALETTE_API_KEY` and `PALETTE_PROJECT`.
     ///
     /// If neither MAAS variable is set, the driver is that of [`from_palette`](Self::from_palette).

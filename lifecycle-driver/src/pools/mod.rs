@@ -589,18 +589,6 @@ impl PoolDriver {
         Box::pin(find_pools_or_cluster_of_machine(&self.context, hostname))
     }
 
-    /// The former name of [`reconcile`](Self::reconcile).
-    #[doc(hidden)]
-    pub fn keep(&self, source: impl Into<PoolsSource>) -> Operation<()> {
-        self.reconcile(source)
-    }
-
-    /// The former name of [`destroy`](Self::destroy).
-    #[doc(hidden)]
-    pub fn give_back(&self, file: &PoolsFile) -> Operation<ReleasedPools> {
-        self.destroy(file)
-    }
-
     pub(crate) fn service_targets(&self, file: &PoolsFile) -> ServiceTargets {
         ServiceTargets::for_pools(&self.context, file)
     }

@@ -145,19 +145,6 @@ impl<T> Operation<T> {
         move || lock_remainder(&remainder).total()
     }
 
-    /// Former name of [`Operation::remainder`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn left(&self) -> Remainder {
-        self.remainder()
-    }
-
-    /// Former name of [`Operation::remainder_handle`].
-    #[doc(hidden)]
-    pub fn ledger(&self) -> impl Fn() -> Remainder + Send + Sync + 'static {
-        self.remainder_handle()
-    }
-
     /// Returns the next event, or `None` when the operation has ended.
     pub async fn next(&mut self) -> Option<Event> {
         StreamExt::next(self).await
@@ -267,21 +254,21 @@ impl<T: Send + 'static> IntoFuture for Operation<T> {
     }
 }
 
-impl Reporter {
-    /// Runs another operation as a part of this one. If it fails, its resources remain in this operation's remainder.
-    pub(crate) async fn run_nested<T>(&self, mut operation: Operation<T>) -> Result<T, Error> {
-        self.set_nested_remainder(operation.remainder_handle());
-        while let Some(event) = operation.next().await {
-            self.forward(event).await;
+impl<T> Operation<T> {
+    /// Runs this operation as a part of another. If it fails, its resources remain in that operation's remainder.
+    pub(crate) async fn run_within(mut self, report: &Reporter) -> Result<T, Error> {
+        report.set_nested_remainder(self.remainder_handle());
+        while let Some(event) = self.next().await {
+            report.forward(event).await;
         }
 
-        if operation.has_executed() {
-            self.mark_executing();
+        if self.has_executed() {
+            report.mark_executing();
         }
-        let created = operation.created();
-        self.clear_nested_remainder();
-        operation.finish().await.inspect_err(|_| {
-            self.update_created_resources(|own| own.put_all(created.resources().to_vec()));
+        let created = self.created();
+        report.clear_nested_remainder();
+        self.finish().await.inspect_err(|_| {
+            report.update_created_resources(|own| own.put_all(created.resources().to_vec()));
         })
     }
 }

@@ -135,7 +135,7 @@ impl MachineFailures {
         let events = list_machine_events(maas, system_id).await.ok()?;
         let period = by_allocation(&events).nth(usize::from(is_reallocated))?;
         let is_error = |event: &&Event| matches!(&*event.level, "ERROR" | "CRITICAL");
-        Some(maas.cleaned(&period.iter().find(is_error)?.to_string()))
+        Some(maas.redact(&period.iter().find(is_error)?.to_string()))
     }
 }
 

@@ -194,7 +194,7 @@ impl NodeAttempts {
             (failed_ms > begun_ms).then(|| Failure {
                 failed_ms,
                 begun_ms: std::mem::replace(&mut begun_ms, failed_ms),
-                cause: format!("{}: {}", attempt.hostname, maas.cleaned(&event.description)),
+                cause: format!("{}: {}", attempt.hostname, maas.redact(&event.description)),
             })
         });
         failures.collect()

@@ -180,12 +180,6 @@ impl HookReplies {
         }
     }
 
-    /// Former name of [`HookReplies::reply`].
-    #[doc(hidden)]
-    pub fn give(&self, request: u32, result: Result<bool, String>) {
-        self.reply(request, result);
-    }
-
     fn register_request(&self) -> (u32, oneshot::Receiver<Result<bool, Error>>) {
         let (sender, result) = oneshot::channel();
         let mut pending = self.0.lock().unwrap_or_else(PoisonError::into_inner);

@@ -44,7 +44,7 @@ pub(super) fn after_erasure(
         .limited_by(driver.watch_options());
     Operation::start(supervisor, |report| async move {
         wait.run(&report).await?;
-        report.run_nested(operation).await
+        operation.run_within(&report).await
     })
 }
 

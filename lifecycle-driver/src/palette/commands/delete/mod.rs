@@ -1,4 +1,8 @@
-//! Cluster deletion, and the search for leftover resources.
+//! Plans and runs the deletion of a cluster.
+
+mod accounts;
+mod read_back;
+mod stall;
 
 use std::collections::BTreeSet;
 
@@ -7,7 +11,12 @@ use lifecycle_core::{
 };
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
-use super::create::{CREATED_FOR_LABEL, find_resource_uid};
+use self::accounts::{
+    delete_unused_cloud_account, find_driver_created_cloud_accounts, find_leftover_cloud_accounts,
+    propose_cleanup,
+};
+pub(crate) use self::read_back::drop_already_deleted_resources;
+use self::stall::{StuckCheck, can_force_delete, deletion_timeout_error, pending_repave_warning};
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
     leftover_dns_names, with_erasure_if_planned,
@@ -16,6 +25,7 @@ use crate::gate::{Consent, Permit, Progress, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::inventory::{is_being_released, is_free};
+use crate::palette::commands::create::{CREATED_FOR_LABEL, find_resource_uid};
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
 use crate::palette::observe::inventory::list_cloud_accounts;
@@ -35,9 +45,6 @@ use crate::status::planning_input::EngineInput;
 use crate::status::{Status, count};
 use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
 
-/// The time without progress after which a deletion counts as stuck.
-const STUCK_AFTER_MS: Millis = 10 * 60_000;
-
 #[derive(Clone, Debug)]
 pub(crate) enum DeletionMode {
     Delete,
@@ -47,70 +54,6 @@ pub(crate) enum DeletionMode {
     Force {
         reason: String,
     },
-}
-
-pub(crate) async fn drop_already_deleted_resources(
-    context: &Context,
-    created: &Created,
-) -> Result<Created, Error> {
-    let scoped = match created.get(ResourceKind::Cluster) {
-        Some(cluster) => find_cluster_and_project(context, &cluster.name).await?.0,
-        None => select_project_for_new_cluster(context).await?,
-    };
-
-    let mut exists = Created::default();
-    let mut released = BTreeSet::new();
-    for resource in created.resources() {
-        let Some(uid) = find_resource_uid(&scoped, resource).await? else {
-            continue;
-        };
-
-        match resource.kind {
-            ResourceKind::Cluster => {
-                let (_, watch) = observe_before_deletion(&scoped, &resource.name, &uid).await?;
-                for machine in &watch.last.machines {
-                    if machine.back {
-                        released.insert(machine.system_id.clone());
-                    } else {
-                        exists.put(watch.machine_as_created_resource(machine));
-                    }
-                }
-            }
-            ResourceKind::Machine
-                if released.contains(&uid)
-                    || is_machine_released(&scoped, resource, &uid).await? =>
-            {
-                continue;
-            }
-            _ => {}
-        }
-
-        let mut found = resource.clone();
-        found.uid = Some(uid);
-        exists.put(found);
-    }
-
-    Ok(exists)
-}
-
-/// Returns whether the machine is free, is being released, or now has another owner.
-async fn is_machine_released(
-    context: &Context,
-    resource: &Resource,
-    system_id: &str,
-) -> Result<bool, Error> {
-    let Some(maas) = context.maas.client() else {
-        return Ok(false);
-    };
-    // A virtual machine is deleted, not released.
-    let Some(machine) = none_if_not_found(maas.machine(system_id).get().await)? else {
-        return Ok(true);
-    };
-    let status = crate::inventory::convert_machine_status(machine.status);
-    let lost = resource.holder.as_ref().is_some_and(|holder| {
-        holder.has_owner_changed(machine.owner.as_deref(), &machine.workload_annotations)
-    });
-    Ok(lost || is_free(status) || is_being_released(status))
 }
 
 pub(crate) async fn preview_deletion(
@@ -199,21 +142,6 @@ async fn plan_deletion<'a>(
     })
 }
 
-fn propose_cleanup(context: &Context, name: &str, accounts: &[Resource]) -> Proposal {
-    let mut proposal = Proposal::new(cleanup_effect(context, name, accounts));
-    proposal.progress = Progress::Cleanup;
-    proposal
-}
-
-/// The approval is left to the user, because it starts to replace nodes if the deletion then fails.
-fn pending_repave_warning(name: &str) -> Problem {
-    let message = format!("cluster \"{name}\" has a pending repave, which can stall its deletion");
-    Problem::warning(Code::Stuck.as_str(), message).hint(message![
-        "approve the repave in the Palette UI, or with ",
-        Suggestion::ClusterCall("approve_repave").for_object(name)
-    ])
-}
-
 /// Returns the stored cluster (if it has a cloud configuration) and a watch that has taken its baseline.
 async fn observe_before_deletion<'a>(
     context: &'a Context,
@@ -274,20 +202,6 @@ async fn run_deletion(
         dns_names: leftover_dns_names(context.maas.client(), name, &[], &[], report).await,
         objects: Vec::new(),
     })
-}
-
-/// An interrupted deletion may have left the cloud account behind. If not, fails with `not_found`.
-async fn find_leftover_cloud_accounts(
-    context: &Context,
-    name: &str,
-    not_found: Error,
-) -> Result<(Context, Vec<Resource>), Error> {
-    let scoped = try_scope_to_cluster_project(context, name).await;
-    let accounts = find_driver_created_cloud_accounts(&scoped, name, None).await?;
-    if accounts.is_empty() {
-        return Err(not_found);
-    }
-    Ok((scoped, accounts))
 }
 
 /// Deletes a cluster that exists. `context` must be scoped to its project.
@@ -481,68 +395,6 @@ async fn estimate_deletion_s(context: &Context, status: &Status) -> Option<u32> 
     })
 }
 
-/// Finds the driver-created cloud account with `uid`, and those that were created for `cluster`. A creation that has
-/// failed may have left an account that the cluster does not use.
-async fn find_driver_created_cloud_accounts(
-    context: &Context,
-    cluster: &str,
-    uid: Option<&str>,
-) -> Result<Vec<Resource>, Error> {
-    // A role that cannot list accounts cannot delete them either.
-    let denied = [ErrorKind::Forbidden, ErrorKind::Scope];
-    let accounts = ignore_error_kinds(&denied, list_cloud_accounts(&context.palette).await)?;
-    let accounts = accounts.unwrap_or_default();
-    let ours = accounts
-        .into_iter()
-        .map(|account| account.metadata)
-        .filter(|account| {
-            let created_for = account.labels.get(CREATED_FOR_LABEL);
-            created_for.is_some_and(|name| name == cluster || Some(&*account.uid) == uid)
-        });
-    Ok(ours
-        .map(|account| Resource::cloud_account(&account.name, Some(account.uid)))
-        .collect())
-}
-
-/// Deletes a cloud account unless another cluster uses it. Returns a leftover if the deletion fails.
-async fn delete_unused_cloud_account(
-    context: &Context,
-    account: &Resource,
-    permit: Permit,
-    report: &Reporter,
-) -> Result<Option<Leftover>, Error> {
-    report.update_created_resources(|created| created.put(account.clone()));
-    report
-        .announce_step(format!("{} (cloud account): deleting", account.name))
-        .await;
-
-    let uid = account.uid.as_deref().unwrap_or_default();
-    let handle = context.palette.cloud_account(uid);
-    match permit.delete_account(&handle).await {
-        Ok(()) => report.mark_resource_removed(account),
-        // Another process is deleting the same cluster.
-        Err(error) if is_palette_not_found_error(&error) => {
-            report.forget_uncreated_resource(account);
-        }
-        Err(error) if error.server_code() == Some("DeletionResourceInUseError") => {
-            report.forget_uncreated_resource(account);
-            report.report_step(format!(
-                "{} (cloud account): kept until the last cluster that uses it is deleted",
-                account.name
-            ));
-        }
-        Err(error) => {
-            report.report_poll_failure(&error);
-            return Ok(Some(Leftover {
-                resource: account.clone(),
-                detail: error.message().to_owned(),
-            }));
-        }
-    }
-
-    Ok(None)
-}
-
 /// Finds another cluster with the deleted cluster's name. A search may list the deleted cluster for a while.
 async fn find_undeleted_cluster(
     context: &Context,
@@ -616,182 +468,5 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
     fn timeout_error(&self) -> Error {
         let error = deletion_timeout_error(self.resource, &self.watch.last, self.is_forced);
         self.describe_wait().add_to_error(error)
-    }
-}
-
-/// Detects a deletion that makes no progress and can be forced.
-struct StuckCheck {
-    last: Status,
-    progressed_ms: Millis,
-}
-
-impl StuckCheck {
-    fn new(status: &Status) -> Self {
-        Self {
-            last: status.clone(),
-            progressed_ms: status.at_ms,
-        }
-    }
-
-    /// Records a poll, and returns whether to suggest force delete.
-    fn is_stuck(&mut self, status: &Status) -> bool {
-        // Conditions do not count, because every failed retry can change them.
-        let is_progress =
-            |event: &EventKind| matches!(event, EventKind::Node { .. } | EventKind::Machine { .. });
-        // Erasing disks can take a day without any change of status.
-        let is_releasing = status
-            .unreleased_machines()
-            .any(|machine| is_being_released(machine.status));
-        if is_releasing || status.changes(&self.last).iter().any(is_progress) {
-            self.progressed_ms = status.at_ms;
-        }
-        self.last.clone_from(status);
-        let started_ms = status.deletion_started_ms.or(status.abort_started_ms);
-        !status.is("Deleted")
-            && started_ms.is_some_and(|started_ms| {
-                status.at_ms.saturating_sub(started_ms) >= FORCE_DELETE_AFTER_MS
-            })
-            && status.at_ms.saturating_sub(self.progressed_ms) >= STUCK_AFTER_MS
-    }
-
-    fn warning(&self, name: &str) -> Problem {
-        if self.last.repave_pending {
-            return pending_repave_warning(name);
-        }
-        let since = moment_text(self.progressed_ms);
-        let message =
-            format!("the deletion of cluster \"{name}\" has made no progress since {since}");
-        Problem::warning(Code::Stuck.as_str(), message)
-            .with_evidence("not released", describe_unreleased_machines(&self.last))
-            .with_evidence("force delete", "available now to tenant and project admins")
-            .hint(message![
-                "if the deletion stays stuck, use ",
-                Suggestion::Method("force_delete").for_object(name),
-                ", then release the machines in MAAS"
-            ])
-    }
-}
-
-fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
-    resource.kind == ResourceKind::Cluster && !is_forced
-}
-
-fn describe_unreleased_machines(status: &Status) -> String {
-    let machines = status.unreleased_machines();
-    let machines = machines.map(|machine| format!("{} ({})", machine.hostname, machine.label));
-    machines.collect::<Vec<_>>().join(", ")
-}
-
-/// Describes a deletion that did not finish in time and, for a cluster, when it can be force-deleted.
-fn deletion_timeout_error(resource: &Resource, last: &Status, is_forced: bool) -> Error {
-    let Resource { kind, name, .. } = resource;
-    let message = format!("timed out waiting for Palette to delete {kind} \"{name}\"");
-    let error = Error::new(ErrorKind::Timeout, message)
-        .with_evidence("state", last.describe())
-        .with_evidence("not released", describe_unreleased_machines(last));
-
-    if last.repave_pending && !is_forced {
-        let cause = pending_repave_warning(name);
-        return error
-            .with_evidence("cause", &cause.message)
-            .with_hint(cause.to_message(&cause.hint));
-    }
-
-    let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
-    if !can_force_delete(resource, is_forced) {
-        return error.with_hint(keep_waiting);
-    }
-    let Some(started_ms) = last.deletion_started_ms.or(last.abort_started_ms) else {
-        return error.with_hint(keep_waiting);
-    };
-
-    let force_delete = Suggestion::Method("force_delete").for_object(name);
-    let available_ms = started_ms.saturating_add(FORCE_DELETE_AFTER_MS);
-    let (available, hint) = if last.at_ms >= available_ms {
-        (
-            "now".to_owned(),
-            message![
-                "force-delete the cluster with ",
-                force_delete,
-                ", then release its machines in MAAS"
-            ],
-        )
-    } else {
-        (
-            format!("from {}", moment_text(available_ms)),
-            message![keep_waiting, "; if it stays stuck, use ", force_delete],
-        )
-    };
-
-    error
-        .with_evidence("deletion started", moment_text(started_ms))
-        .with_evidence(
-            "force delete",
-            format!("available {available} to tenant and project admins"),
-        )
-        .with_hint(hint)
-}
-
-#[cfg(test)]
-mod tests {
-    use lifecycle_core::MachineStatus;
-
-    use super::*;
-    use crate::status::ObservedMachine;
-
-    fn deleting_for(minutes: i64) -> Status {
-        Status {
-            at_ms: minutes * 60_000,
-            state: Some("Deleting".to_owned()),
-            deletion_started_ms: Some(0),
-            ..Status::default()
-        }
-    }
-
-    #[test]
-    fn deletion_timeout_says_when_force_delete_is_available() {
-        let cluster = Resource::cluster("edge", None);
-        for (minutes, available) in [
-            (14, "available from 1970-01-01 00:15:00 UTC"),
-            (15, "available now"),
-        ] {
-            let error = deletion_timeout_error(&cluster, &deleting_for(minutes), false);
-            assert!(error.to_string().contains(available), "{error}");
-            assert!(error.hint().unwrap().contains("`force_delete`"), "{error}");
-        }
-    }
-
-    #[test]
-    fn force_delete_is_not_suggested_for_a_gateway_or_after_a_force_delete() {
-        for (resource, is_forced) in [
-            (Resource::gateway("edge", None), false),
-            (Resource::cluster("edge", None), true),
-        ] {
-            let error = deletion_timeout_error(&resource, &deleting_for(20), is_forced);
-            assert!(!error.to_string().contains("force"), "{error}");
-        }
-    }
-
-    #[test]
-    fn deletion_is_stuck_only_if_it_can_be_forced_and_no_disk_is_being_erased() {
-        let first_stuck_minute = |state: &str, erases_until: i64| {
-            let mut check = StuckCheck::new(&deleting_for(0));
-            (0..200).find(|minute| {
-                let mut status = deleting_for(*minute);
-                status.state = Some(state.to_owned());
-                status.machines.push(ObservedMachine {
-                    status: if *minute <= erases_until {
-                        MachineStatus::DiskErasing
-                    } else {
-                        MachineStatus::Deployed
-                    },
-                    ..ObservedMachine::default()
-                });
-                check.is_stuck(&status)
-            })
-        };
-        assert_eq!(first_stuck_minute("Deleting", 0), Some(15));
-        assert_eq!(first_stuck_minute("Deleting", 120), Some(130));
-        assert_eq!(first_stuck_minute("Deleted", 0), None);
     }
 }

@@ -1,0 +1,74 @@
+//! Lets callers use names: of calls in the bindings, and of objects in arguments.
+
+use crate::local_fields::LocalFields;
+use crate::{
+    budget::RateLimiter,
+    cursor::Cursor,
+    failure, reading,
+    request::{self, Anonymous},
+    session::Credentials,
+};
+use async_trait::async_trait;
+use bytes::Bytes;
+use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
+use jiff::Timestamp;
+use sdk_transport::slots::SharedCache;
+use sdk_transport::{
+    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
+    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
+    definition::{
+        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
+        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
+    },
+    lenient, message,
+    url::parse_base,
+};
+use serde_json::Value;
+use std::{fmt, sync::Arc, time::Duration};
+use url::Url;
+
+use super::{Client, is_uid};
+
+impl Api for Client {
+    const BLOCKS: &'static [&'static Block<Self>] = crate::CALLS;
+
+    fn is_key(key: &str, text: &str) -> bool {
+        key != "uid" || is_uid(text)
+    }
+
+    fn remembered(&self) -> &NameCache {
+        &self.name_cache
+    }
+
+    fn look_up<'a>(&'a self, record: &'static Record, names: &'a [String]) -> Option<LookUp<'a>> {
+        match record.name {
+            "Cluster" => Some(Box::pin(self.resolve_cluster_names(names))),
+            "ClusterProfile" => Some(Box::pin(self.resolve_profile_names(names))),
+            _ => None,
+        }
+    }
+
+    async fn send(&self, call: &'static Definition, mut args: CallArgs) -> Result<Answer, Error> {
+        match call.answer {
+            Type::Nothing => {
+                self.done(call, args).await?;
+                Answer::of(&())
+            }
+            Type::Elements(kind) | Type::Pages(kind) => {
+                let token = args.page.take();
+                let read = |index, text: &[u8]| normal_element(kind, "items", index, text);
+                let page = self
+                    .fetch_and_decode_page(call, args, token, read, |json| json.len())
+                    .await?;
+                let next = page.next;
+                Ok(Answer::elements(page.items.into_iter().collect(), next))
+            }
+            Type::Bytes => self.bytes(call, args).await?.answer(),
+            _ => {
+                let response = self.send_resolving_names(call, args).await?;
+                self.decode_response(call, response.as_ref(), |body| normal(&call.answer, body))
+                    .map(Answer::Value)
+            }
+        }
+    }
+}
