@@ -83,6 +83,7 @@ impl Projects {
     /// `component` is the subject of the alert, such as `ClusterHealth`.
     ///
     /// Calls `PUT /v1/projects/{uid}/alerts/{component}`.
+    #[replaces]
     #[put("/v1/projects/{uid}/alerts/{component}", tenant)]
     pub async fn replace_alert(
         &self,

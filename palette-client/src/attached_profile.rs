@@ -204,6 +204,7 @@ impl ClusterHandle {
     ///
     /// # Errors
     /// [`StateConflict`](crate::ErrorKind::StateConflict) while the cluster is being provisioned.
+    #[replaces]
     #[put("/v1/spectroclusters/{uid}/profiles")]
     pub async fn replace_profiles(&self, options: &ProfilesOptions) -> Result<(), Error>;
 

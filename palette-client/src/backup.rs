@@ -270,6 +270,7 @@ impl ClusterHandle {
     /// Replaces the cluster's whole backup policy: its schedule and its content.
     ///
     /// To keep a value, read it with [`ClusterHandle::backups`], and pass it back with your edits.
+    #[replaces]
     pub async fn set_backup_policy(&self, policy: &BackupPolicy) -> Result<(), Error> {
         match self.update_backup_policy(policy).await {
             Err(error) if is_palette_not_found(&error) => {

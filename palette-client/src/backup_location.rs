@@ -184,6 +184,7 @@ impl BackupLocations {
     /// To keep a value, read it with [`BackupLocations::s3`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/assets/locations/s3/{uid}`.
+    #[replaces]
     #[put("/v1/users/assets/locations/s3/{uid}")]
     pub async fn update_s3(
         &self,
@@ -196,6 +197,7 @@ impl BackupLocations {
     /// To keep a value, read it with [`BackupLocations::minio`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/assets/locations/minio/{uid}`.
+    #[replaces]
     #[put("/v1/users/assets/locations/minio/{uid}")]
     pub async fn update_minio(
         &self,

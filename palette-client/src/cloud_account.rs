@@ -282,6 +282,7 @@ impl CloudAccountHandle {
     /// To keep a value, read it with [`CloudAccountHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/cloudaccounts/maas/{uid}`.
+    #[replaces]
     #[put("/v1/cloudaccounts/maas/{uid}")]
     pub async fn update(&self, options: &CloudAccountOptions) -> Result<(), Error>;
 
@@ -299,6 +300,7 @@ impl CloudAccountHandle {
     ///
     /// # Errors
     /// [`BadRequest`](crate::ErrorKind::BadRequest), with the reason from the gateway, if MAAS rejects the key.
+    #[replaces]
     pub async fn replace_key(&self, api_key: &Secret) -> Result<(), Error> {
         let account = self.get().await?;
         let credentials = MaasCredentials::new(&account.spec.api_endpoint, api_key.clone())

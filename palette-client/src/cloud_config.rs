@@ -144,6 +144,7 @@ impl CloudConfigHandle {
     /// To keep a value, read it with [`CloudConfigHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`.
+    #[replaces]
     #[put("/v1/cloudconfigs/maas/{uid}/clusterConfig", body = "clusterConfig")]
     pub async fn update(&self, options: &MaasConfigOptions) -> Result<(), Error>;
 
@@ -151,6 +152,7 @@ impl CloudConfigHandle {
     ///
     /// # Errors
     /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
+    #[replaces]
     pub async fn set_ssh_keys(&self, keys: &[String]) -> Result<(), Error> {
         let current = self.get().await?.spec.cluster_config;
         self.update(&current.to_options().ssh_keys(keys)).await
@@ -161,6 +163,7 @@ impl CloudConfigHandle {
     ///
     /// # Errors
     /// The same errors as [`CloudConfigHandle::get`] and [`CloudConfigHandle::update`].
+    #[replaces]
     pub async fn set_ntp_servers(&self, servers: &[String]) -> Result<(), Error> {
         let current = self.get().await?.spec.cluster_config;
         self.update(&current.to_options().ntp_servers(servers))

@@ -322,6 +322,7 @@ impl ClusterGroups {
     /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clustergroups/{uid}/hostCluster`.
+    #[replaces]
     #[put("/v1/clustergroups/{uid}/hostCluster")]
     pub async fn update(
         &self,
@@ -334,6 +335,7 @@ impl ClusterGroups {
     /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clustergroups/{uid}/meta`.
+    #[replaces]
     #[put("/v1/clustergroups/{uid}/meta")]
     pub async fn update_metadata(
         &self,
@@ -346,6 +348,7 @@ impl ClusterGroups {
     /// To keep a value, read it with [`ClusterGroups::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clustergroups/{uid}/profiles`.
+    #[replaces]
     #[put("/v1/clustergroups/{uid}/profiles")]
     pub async fn replace_profiles(
         &self,

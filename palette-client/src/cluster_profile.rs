@@ -664,6 +664,7 @@ impl ClusterProfileHandle {
     /// To keep a value, read it with [`ClusterProfileHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clusterprofiles/{uid}`.
+    #[replaces]
     #[put("/v1/clusterprofiles/{uid}")]
     pub async fn update(&self, options: &UpdateClusterProfile) -> Result<(), Error>;
 
@@ -672,6 +673,7 @@ impl ClusterProfileHandle {
     /// To keep a value, read it with [`ClusterProfileHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/clusterprofiles/{uid}/metadata`.
+    #[replaces]
     #[patch("/v1/clusterprofiles/{uid}/metadata")]
     pub async fn update_metadata(
         &self,

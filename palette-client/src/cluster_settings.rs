@@ -309,10 +309,12 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/metadata`.
+    #[replaces]
     #[patch("/v1/spectroclusters/{uid}/metadata", body = "metadata", idempotent)]
     pub async fn update_metadata(&self, options: &ClusterMetadataOptions) -> Result<(), Error>;
 
     /// Replaces the cluster's tags. Write each tag as `key:value` or `key`.
+    #[replaces]
     pub async fn set_tags(&self, tags: &[String]) -> Result<(), Error> {
         crate::check_tags(tags)?;
         let mut metadata = self.fetch_metadata_options().await?;
@@ -345,6 +347,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/location`.
+    #[replaces]
     #[put("/v1/spectroclusters/{uid}/location", body = "location")]
     pub async fn set_location(&self, location: &Location) -> Result<(), Error>;
 
@@ -359,6 +362,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/osPatch`.
+    #[replaces]
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/osPatch",
         body = "osPatchConfig"
@@ -370,6 +374,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/spectroclusters/{uid}/clusterConfig/hostCluster`.
+    #[replaces]
     #[patch(
         "/v1/spectroclusters/{uid}/clusterConfig/hostCluster",
         body = "hostClusterConfig"

@@ -397,6 +397,7 @@ impl ClusterTemplates {
     /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/clusterTemplates/{uid}/metadata`.
+    #[replaces]
     #[patch("/v1/clusterTemplates/{uid}/metadata")]
     pub async fn update_metadata(
         &self,
@@ -409,6 +410,7 @@ impl ClusterTemplates {
     /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/clusterTemplates/{uid}/policies`.
+    #[replaces]
     #[patch("/v1/clusterTemplates/{uid}/policies")]
     pub async fn replace_policies(
         &self,
@@ -421,6 +423,7 @@ impl ClusterTemplates {
     /// To keep a value, read it with [`ClusterTemplates::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clusterTemplates/{uid}/profiles`.
+    #[replaces]
     #[put("/v1/clusterTemplates/{uid}/profiles")]
     pub async fn replace_profiles(
         &self,

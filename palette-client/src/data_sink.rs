@@ -112,6 +112,7 @@ impl DataSinks {
     /// To keep a value, read it with [`DataSinks::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/assets/dataSinks`.
+    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/assets/dataSinks", tenant)]
     pub async fn update(&self, options: &DataSinkOptions) -> Result<(), Error>;
 

@@ -51,6 +51,7 @@ impl TenantSettings {
     /// To keep a value, read it with [`TenantSettings::developer_credit`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/developerCredit`.
+    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/preferences/developerCredit", tenant)]
     pub async fn set_developer_credit(&self, options: &DeveloperCreditOptions)
     -> Result<(), Error>;

@@ -183,6 +183,7 @@ impl EcrRegistries {
     /// To keep a value, read it with [`EcrRegistries::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/registries/oci/{uid}/ecr`.
+    #[replaces]
     #[put("/v1/registries/oci/{uid}/ecr")]
     pub async fn update(
         &self,

@@ -64,6 +64,7 @@ impl TenantSettings {
     /// To keep a value, read it with [`TenantSettings::fips`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/fips`.
+    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/preferences/fips", tenant)]
     pub async fn set_fips(&self, options: &FipsOptions) -> Result<(), Error>;
 }

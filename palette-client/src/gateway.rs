@@ -374,6 +374,7 @@ impl GatewayHandle {
     /// To keep a value, read it with [`CloudAccountHandle::get`](crate::CloudAccountHandle::get), and pass it back with your edits.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/account`.
+    #[replaces]
     #[put("/v1/overlords/maas/{uid}/account", tenant)]
     pub async fn update_account(&self, options: &UpdateGatewayAccount) -> Result<(), Error>;
 
@@ -400,6 +401,7 @@ impl GatewayHandle {
     /// # Errors
     /// [`Forbidden`](crate::ErrorKind::Forbidden), with the rule `E_PCG_SHRINK`, if a running gateway would lose nodes.
     /// [`BadRequest`](crate::ErrorKind::BadRequest), with the rule `E_PCG_SIZE`, if the size is neither 1 nor 3.
+    #[replaces]
     pub async fn update_config(&self, options: &GatewayConfigOptions) -> Result<(), Error> {
         let checked = check_gateway_size(self, options.size).await;
         checked.map_err(|error| error.with_operation("gateway.update_config"))?;

@@ -225,6 +225,7 @@ impl HelmRegistries {
     /// To keep a value, read it with [`HelmRegistries::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/registries/helm/{uid}`.
+    #[replaces]
     #[put("/v1/registries/helm/{uid}")]
     pub async fn update(
         &self,

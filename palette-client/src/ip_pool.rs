@@ -130,6 +130,7 @@ impl IpPools {
     /// To keep a value, read it with [`IpPools::list`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/overlords/maas/{uid}/pools/{poolUid}`.
+    #[replaces]
     #[put("/v1/overlords/maas/{gateway_uid}/pools/{uid}", tenant)]
     pub async fn update(
         &self,

@@ -405,6 +405,51 @@ pub use workspace_role::{
     ProjectWorkspaceRoles, RolesInWorkspace, WorkspaceRoles, WorkspaceRolesOptions,
 };
 
+/// The calls that clear the values which they omit, as `Class.function`.
+#[doc(hidden)]
+pub const REPLACING_CALLS: &[&[&str]] = &[
+    BackupLocations::REPLACING_CALLS,
+    BasicOciRegistries::REPLACING_CALLS,
+    CloudAccountHandle::REPLACING_CALLS,
+    CloudConfigHandle::REPLACING_CALLS,
+    ClusterGroups::REPLACING_CALLS,
+    ClusterHandle::REPLACING_BACKUP_CALLS,
+    ClusterHandle::REPLACING_CLUSTER_SETTINGS_CALLS,
+    ClusterHandle::REPLACING_NAMESPACE_CALLS,
+    ClusterHandle::REPLACING_PROFILE_CALLS,
+    ClusterHandle::REPLACING_RBAC_CALLS,
+    ClusterHandle::REPLACING_SCAN_CALLS,
+    ClusterProfileHandle::REPLACING_CALLS,
+    ClusterProfileHandle::REPLACING_PROFILE_VARIABLE_CALLS,
+    ClusterTemplates::REPLACING_CALLS,
+    DataSinks::REPLACING_CALLS,
+    EcrRegistries::REPLACING_CALLS,
+    GatewayHandle::REPLACING_CALLS,
+    HelmRegistries::REPLACING_CALLS,
+    IpPools::REPLACING_CALLS,
+    MaintenancePolicies::REPLACING_CALLS,
+    NodePoolHandle::REPLACING_CALLS,
+    ProjectMacros::REPLACING_CALLS,
+    Projects::REPLACING_ALERT_CALLS,
+    Projects::REPLACING_CALLS,
+    Roles::REPLACING_CALLS,
+    SplunkSinks::REPLACING_CALLS,
+    SshKeys::REPLACING_CALLS,
+    TagFilters::REPLACING_CALLS,
+    Teams::REPLACING_CALLS,
+    Teams::REPLACING_WORKSPACE_ROLE_CALLS,
+    TenantMacros::REPLACING_CALLS,
+    TenantSettings::REPLACING_CALLS,
+    TenantSettings::REPLACING_DEVELOPER_CREDIT_CALLS,
+    TenantSettings::REPLACING_FIPS_CALLS,
+    TenantSettings::REPLACING_LOGIN_BANNER_CALLS,
+    TenantSettings::REPLACING_PASSWORD_POLICY_CALLS,
+    Users::REPLACING_CALLS,
+    Users::REPLACING_WORKSPACE_ROLE_CALLS,
+    Workspaces::REPLACING_BACKUP_CALLS,
+    Workspaces::REPLACING_CALLS,
+];
+
 /// The definitions of all calls, grouped by resource. The language bindings, reference pages and tests are generated
 /// from them.
 pub const CALLS: &[&definition::Block<Client>] = &[

@@ -55,6 +55,7 @@ impl TenantSettings {
     /// To keep a value, read it with [`TenantSettings::login_banner`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/loginBanner`.
+    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/loginBanner", tenant)]
     pub async fn set_login_banner(&self, options: &LoginBannerOptions) -> Result<(), Error>;
 }

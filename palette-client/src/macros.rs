@@ -53,6 +53,7 @@ impl ProjectMacros {
     /// To keep a value, read it with [`ProjectMacros::list`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/projects/{uid}/macros`.
+    #[replaces]
     #[put("/v1/projects/{project_uid}/macros", tenant)]
     pub async fn replace(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 
@@ -89,6 +90,7 @@ impl TenantMacros {
     /// To keep a value, read it with [`TenantMacros::list`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/macros`.
+    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/macros", tenant)]
     pub async fn replace(&self, macros: &[MacroOptions]) -> Result<(), Error>;
 

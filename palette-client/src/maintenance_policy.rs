@@ -146,6 +146,7 @@ impl MaintenancePolicies {
     /// To keep a value, read it with [`MaintenancePolicies::list`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spcPolicies/maintenance/{uid}`.
+    #[replaces]
     #[put("/v1/spcPolicies/maintenance/{uid}")]
     pub async fn update(
         &self,

@@ -125,6 +125,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::namespace_limits`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces`.
+    #[replaces]
     #[put(
         "/v1/spectroclusters/{uid}/config/namespaces",
         called = "replace_limits"
@@ -150,6 +151,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::namespace_limits`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/namespaces/{namespaceUid}`.
+    #[replaces]
     #[put(
         "/v1/spectroclusters/{uid}/config/namespaces/{namespace}",
         called = "update_limits"

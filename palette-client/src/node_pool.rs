@@ -535,6 +535,7 @@ impl NodePoolHandle {
     ///
     /// # Errors
     /// [`StateConflict`](ErrorKind::StateConflict) while the cluster is being provisioned.
+    #[replaces]
     #[put("/v1/cloudconfigs/maas/{cloud_config_uid}/machinePools/{pool}")]
     pub async fn update(&self, options: &NodePoolOptions) -> Result<(), Error>;
 

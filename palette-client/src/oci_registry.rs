@@ -203,6 +203,7 @@ impl BasicOciRegistries {
     /// To keep a value, read it with [`BasicOciRegistries::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/registries/oci/{uid}/basic`.
+    #[replaces]
     #[put("/v1/registries/oci/{uid}/basic")]
     pub async fn update(
         &self,

@@ -96,6 +96,7 @@ impl TenantSettings {
     /// To keep a value, read it with [`TenantSettings::password_policy`], and pass it back with your edits.
     ///
     /// Calls `POST /v1/tenants/{tenantUid}/password/policy`.
+    #[replaces]
     #[post("/v1/tenants/{tenant_uid}/password/policy", tenant, idempotent)]
     pub async fn set_password_policy(&self, options: &PasswordPolicyOptions) -> Result<(), Error>;
 }

@@ -243,6 +243,7 @@ impl Projects {
     /// To keep a value, read it with [`Projects::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/projects/{uid}`.
+    #[replaces]
     #[put("/v1/projects/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -278,6 +279,7 @@ impl Projects {
     /// To keep a value, read it with [`Projects::cluster_settings`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+    #[replaces]
     #[put(
         "/v1/projects/{uid}/preferences/clusterSettings/nodesAutoRemediationSetting",
         tenant

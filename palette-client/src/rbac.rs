@@ -178,6 +178,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::rbacs`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs`.
+    #[replaces]
     #[put("/v1/spectroclusters/{uid}/config/rbacs", called = "replace")]
     pub async fn replace_rbacs(&self, options: &RbacsOptions) -> Result<(), Error>;
 
@@ -192,6 +193,7 @@ impl ClusterHandle {
     /// To keep a value, read it with [`ClusterHandle::rbac`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/spectroclusters/{uid}/config/rbacs/{rbacUid}`.
+    #[replaces]
     #[put("/v1/spectroclusters/{uid}/config/rbacs/{rbac}", called = "update")]
     pub async fn update_rbac(
         &self,

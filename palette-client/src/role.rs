@@ -187,6 +187,7 @@ impl Roles {
     /// To keep a value, read it with [`Roles::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/roles/{uid}`.
+    #[replaces]
     #[put("/v1/roles/{uid}", tenant)]
     pub async fn update(&self, #[of(Role)] uid: &str, options: &RoleOptions) -> Result<(), Error>;
 

@@ -146,6 +146,7 @@ impl ClusterHandle {
     /// Replaces all of the cluster's compliance scan schedules.
     ///
     /// To keep a value, read it with [`ClusterHandle::scan_schedule`], and pass it back with your edits.
+    #[replaces]
     pub async fn set_scan_policy(&self, policy: &ScanPolicy) -> Result<(), Error> {
         match self.update_scan_policy(policy).await {
             Err(error) if is_palette_not_found(&error) => {

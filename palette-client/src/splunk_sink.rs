@@ -140,6 +140,7 @@ impl SplunkSinks {
     /// To keep a value, read it with [`SplunkSinks::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/datasinks/splunk/{uid}`.
+    #[replaces]
     #[put("/v1/tenants/{tenant_uid}/datasinks/splunk/{uid}", tenant)]
     pub async fn update(
         &self,

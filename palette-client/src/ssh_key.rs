@@ -71,6 +71,7 @@ impl SshKeys {
     /// To keep a value, read it with [`SshKeys::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/assets/sshkeys/{uid}`.
+    #[replaces]
     #[put("/v1/users/assets/sshkeys/{uid}")]
     pub async fn update(
         &self,

@@ -131,6 +131,7 @@ impl TagFilters {
     /// To keep a value, read it with [`TagFilters::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/filters/tag/{uid}`.
+    #[replaces]
     #[put("/v1/filters/tag/{uid}", tenant)]
     pub async fn update(
         &self,

@@ -97,6 +97,7 @@ impl Teams {
     /// To keep a value, read it with [`Teams::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/teams/{uid}`.
+    #[replaces]
     #[put("/v1/teams/{uid}", tenant)]
     pub async fn update(&self, #[of(Team)] uid: &str, options: &TeamOptions) -> Result<(), Error>;
 
@@ -115,6 +116,7 @@ impl Teams {
     /// Replaces all of the team's tenant roles.
     ///
     /// Calls `PUT /v1/teams/{uid}/roles`.
+    #[replaces]
     #[put("/v1/teams/{uid}/roles", tenant)]
     pub async fn replace_tenant_roles(
         &self,
@@ -133,6 +135,7 @@ impl Teams {
     /// To keep a value, read it with [`Teams::project_roles`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/teams/{uid}/projects`.
+    #[replaces]
     #[put("/v1/teams/{uid}/projects", tenant)]
     pub async fn replace_project_roles(
         &self,
@@ -161,6 +164,7 @@ impl Teams {
     /// To keep a value, read it with [`Teams::resource_roles`], and pass it back with your edits.
     ///
     /// Calls `PATCH /v1/teams/{uid}/resourceRoles/{resourceRoleUid}`.
+    #[replaces]
     #[patch("/v1/teams/{uid}/resourceRoles/{resource_roles}", tenant)]
     pub async fn update_resource_roles(
         &self,

@@ -91,6 +91,7 @@ impl TenantSettings {
     /// To keep a value, read it with [`TenantSettings::clusters`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/tenants/{tenantUid}/preferences/clusterSettings/nodesAutoRemediationSetting`.
+    #[replaces]
     #[put(
         "/v1/tenants/{tenant_uid}/preferences/clusterSettings/nodesAutoRemediationSetting",
         tenant

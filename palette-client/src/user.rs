@@ -243,6 +243,7 @@ impl Users {
     /// To keep a value, read it with [`Users::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/{uid}`.
+    #[replaces]
     #[put("/v1/users/{uid}", tenant)]
     pub async fn update(
         &self,
@@ -265,6 +266,7 @@ impl Users {
     /// Replaces all of the user's tenant roles.
     ///
     /// Calls `PUT /v1/users/{uid}/roles`.
+    #[replaces]
     #[put("/v1/users/{uid}/roles", tenant)]
     pub async fn replace_tenant_roles(
         &self,
@@ -286,6 +288,7 @@ impl Users {
     /// To keep a value, read it with [`Users::project_roles`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/users/{uid}/projects`.
+    #[replaces]
     #[put("/v1/users/{uid}/projects", tenant)]
     pub async fn replace_project_roles(
         &self,

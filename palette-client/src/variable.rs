@@ -228,6 +228,7 @@ impl ClusterProfileHandle {
     /// To keep a value, read it with [`ClusterProfileHandle::variables`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/clusterprofiles/{uid}/variables`.
+    #[replaces]
     #[put("/v1/clusterprofiles/{uid}/variables", called = "replace")]
     pub async fn replace_variables(&self, options: &VariablesOptions) -> Result<(), Error>;
 

@@ -371,6 +371,7 @@ impl Workspaces {
     /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/clusterNamespaces`.
+    #[replaces]
     #[put("/v1/workspaces/{uid}/clusterNamespaces")]
     pub async fn update(
         &self,
@@ -383,6 +384,7 @@ impl Workspaces {
     /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/meta`.
+    #[replaces]
     #[put("/v1/workspaces/{uid}/meta")]
     pub async fn update_metadata(
         &self,
@@ -411,6 +413,7 @@ impl Workspaces {
     /// To keep a value, read it with [`Workspaces::get`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/{uid}/clusterRbacs/{clusterRbacUid}`.
+    #[replaces]
     #[put("/v1/workspaces/{uid}/clusterRbacs/{rbac}")]
     pub async fn update_rbac(
         &self,

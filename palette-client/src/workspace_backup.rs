@@ -172,6 +172,7 @@ impl Workspaces {
     /// Replaces a workspace's whole backup policy: its schedule and its content.
     ///
     /// To keep a value, read it with [`Workspaces::backups`], and pass it back with your edits.
+    #[replaces]
     pub async fn set_backup_policy(
         &self,
         #[of(Workspace)] uid: &str,

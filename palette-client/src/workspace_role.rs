@@ -67,6 +67,7 @@ impl Users {
     /// To keep a value, read it with [`Users::workspace_roles`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/users/{userUid}/roles`.
+    #[replaces]
     #[put("/v1/workspaces/users/{uid}/roles", tenant)]
     pub async fn replace_workspace_roles(
         &self,
@@ -91,6 +92,7 @@ impl Teams {
     /// To keep a value, read it with [`Teams::workspace_roles`], and pass it back with your edits.
     ///
     /// Calls `PUT /v1/workspaces/teams/{teamUid}/roles`.
+    #[replaces]
     #[put("/v1/workspaces/teams/{uid}/roles", tenant)]
     pub async fn replace_workspace_roles(
         &self,

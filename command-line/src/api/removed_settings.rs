@@ -1,6 +1,6 @@
 //! Names the settings that a call has removed because it replaces a whole Palette object.
 
-use sdk_transport::definition::{Answer, Api, CallArgs, Definition, find, invoke};
+use sdk_transport::definition::{Answer, Api, CallArgs, find, invoke};
 use serde_json::{Map, Value};
 
 /// The calls that read a value under another name than the call that replaces it.
@@ -12,15 +12,16 @@ const READERS: [(&str, &str); 5] = [
     ("Workspaces.set_backup_policy", "backups"),
 ];
 
-/// The first word of a call's documentation says whether it replaces.
-fn replaces(call: &Definition) -> bool {
-    call.doc.trim_start().starts_with("Replaces")
+fn replaces(name: &str) -> bool {
+    palette_client::REPLACING_CALLS
+        .iter()
+        .any(|calls| calls.contains(&name))
 }
 
 /// Returns the call that reads what the call `name` replaces, with no further argument.
 fn find_reader<A: Api>(name: &str) -> Option<String> {
     let call = &find::<A>(name).ok()?.1.definition;
-    let (class, function) = name.split_once('.').filter(|_| replaces(call))?;
+    let (class, function) = name.split_once('.').filter(|_| replaces(name))?;
     let part = function.split_once('_').map_or("", |(_, part)| part);
     let part = READERS
         .iter()
@@ -162,7 +163,7 @@ mod tests {
 
                 let name = format!("{}.{}", block.class, call.function);
                 let is_right = if KEEPING.contains(&name.as_str()) {
-                    !replaces(call)
+                    !replaces(&name)
                         && call
                             .operation
                             .as_ref()

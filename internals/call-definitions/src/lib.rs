@@ -118,6 +118,8 @@ pub fn open_enum(arguments: TokenStream, item: TokenStream) -> TokenStream {
 /// | `answer = "…"` | The part of the response to return. |
 /// | `called = "…"` | The call's name in errors. |
 ///
+/// Mark a call `#[replaces]` if the server clears the values that it omits, and add the block to `REPLACING_CALLS`.
+///
 /// For a paginated list, return a `Pager`, and name the function that fetches one page in `#[paged_by(function)]`.
 ///
 /// With `#[parts(Interfaces, system_id)]`, a handle's list method also gives access to the calls of that collection,

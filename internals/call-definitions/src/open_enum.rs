@@ -91,19 +91,10 @@ pub(crate) fn expand_open_enum(
         ));
     }
 
-    let attributes = &item.attrs;
-    let visibility = &item.vis;
     let ident = &item.ident;
     let name = ident.to_string();
-    let doc = document::doc_comment(attributes);
-    let variants = item.variants.iter();
-    let idents: Vec<_> = values.iter().map(|value| &value.ident).collect();
-    let names: Vec<_> = values.iter().map(|value| &value.name).collect();
-    let labels: Vec<_> = values.iter().map(|value| &value.label).collect();
-    let numbers: Vec<_> = values
-        .iter()
-        .filter_map(|value| value.number.as_ref())
-        .collect();
+    let doc = document::doc_comment(&item.attrs);
+    let idents = values.iter().map(|value| &value.ident);
 
     let described = values.iter().zip(&docs).map(|(value, doc)| {
         let name = &value.name;
@@ -167,135 +158,9 @@ pub(crate) fn expand_open_enum(
     };
 
     let body = if numbered {
-        quote! {
-            #(#attributes)*
-            #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-            #[non_exhaustive]
-            #visibility enum #ident {
-                #(#variants,)*
-                /// A numeric value that this version of the client does not recognize.
-                Other(i64),
-            }
-
-            impl #ident {
-                /// Returns the number that the API uses for this value.
-                pub const fn number(self) -> i64 {
-                    match self { #(Self::#idents => #numbers,)* Self::Other(number) => number }
-                }
-
-                /// Returns the name that list filters accept for this value.
-                pub const fn name(self) -> &'static str {
-                    match self { #(Self::#idents => #names,)* Self::Other(_) => "unknown" }
-                }
-
-                /// Returns the label that the server displays for this value.
-                pub const fn label(self) -> &'static str {
-                    match self { #(Self::#idents => #labels,)* Self::Other(_) => "Unknown" }
-                }
-
-                /// Converts a number from the API. An unknown number becomes `Other`.
-                pub const fn from_number(number: i64) -> Self {
-                    match number { #(#numbers => Self::#idents,)* other => Self::Other(other) }
-                }
-
-                /// Parses a name or label in any spelling: `failed_testing`, `Failed testing` or `FAILED_TESTING`.
-                pub fn from_name(name: &str) -> Option<Self> {
-                    Self::choices().find(name).and_then(|choice| choice.number).map(Self::from_number)
-                }
-            }
-
-            /// Parses a name, a label or a number.
-            impl ::std::str::FromStr for #ident {
-                type Err = ::sdk_transport::Error;
-
-                fn from_str(text: &str) -> Result<Self, Self::Err> {
-                    let found = Self::from_name(text).or_else(|| text.parse().ok().map(Self::from_number));
-                    found.ok_or_else(|| {
-                        ::sdk_transport::Error::invalid_input(format!("unknown {} \"{text}\"", #name))
-                            .with_hint(format!("use one of: {}", [#(#names),*].join(", ")))
-                    })
-                }
-            }
-
-            /// Writes the display label, such as `Failed testing`.
-            impl ::std::fmt::Display for #ident {
-                fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
-                    match self {
-                        Self::Other(number) => write!(f, "Unknown ({number})"),
-                        known => f.write_str(known.label()),
-                    }
-                }
-            }
-
-            impl ::sdk_transport::definition::Serialize for #ident {
-                fn serialize<S: ::sdk_transport::definition::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-                    match self {
-                        Self::Other(number) => to.serialize_i64(*number),
-                        known => to.serialize_str(known.label()),
-                    }
-                }
-            }
-
-            impl<'de> ::sdk_transport::definition::Deserialize<'de> for #ident {
-                fn deserialize<D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                    ::sdk_transport::definition::read_number(Self::choices(), from).map(Self::from_number)
-                }
-            }
-        }
+        numbered_enum(&item, &values)
     } else {
-        quote! {
-            #(#attributes)*
-            #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-            #[non_exhaustive]
-            #visibility enum #ident {
-                #(#variants,)*
-                /// A value that this version of the client does not recognize.
-                Other(String),
-            }
-
-            impl #ident {
-                /// Returns the string that the API uses for this value.
-                pub fn as_str(&self) -> &str {
-                    match self { #(Self::#idents => #names,)* Self::Other(name) => name }
-                }
-            }
-
-            impl From<&str> for #ident {
-                fn from(name: &str) -> Self {
-                    match name { #(#names => Self::#idents,)* _ => Self::Other(name.to_owned()) }
-                }
-            }
-
-            /// Ignores case and the kind of separator. An unknown name becomes `Other`.
-            impl ::std::str::FromStr for #ident {
-                type Err = ::std::convert::Infallible;
-
-                fn from_str(name: &str) -> Result<Self, Self::Err> {
-                    Ok(match Self::from(name) {
-                        Self::Other(_) => Self::from(Self::choices().find(name).map_or(name, |choice| choice.name)),
-                        known => known,
-                    })
-                }
-            }
-
-            impl ::std::fmt::Display for #ident {
-                fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
-                    f.write_str(self.as_str())
-                }
-            }
-
-            impl ::sdk_transport::definition::Serialize for #ident {
-                fn serialize<S: ::sdk_transport::definition::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-                    to.serialize_str(self.as_str())
-                }
-            }
-
-            impl<'de> ::sdk_transport::definition::Deserialize<'de> for #ident {
-                fn deserialize<D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-                    ::sdk_transport::definition::read_name(from).map(|name| Self::from(name.as_ref()))
-                }
-            }
-        }
+        named_enum(&item, &values)
     };
 
     Ok(quote! {
@@ -324,4 +189,156 @@ pub(crate) fn expand_open_enum(
         ::sdk_transport::definition::answered!(#ident);
         ::sdk_transport::definition::taken!(#ident);
     })
+}
+
+/// Generates an enum whose values are numbers in the API.
+fn numbered_enum(item: &ItemEnum, values: &[KnownVariant]) -> TokenStream {
+    let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
+    let variants = item.variants.iter();
+    let idents: Vec<_> = values.iter().map(|value| &value.ident).collect();
+    let names: Vec<_> = values.iter().map(|value| &value.name).collect();
+    let labels = values.iter().map(|value| &value.label);
+    let numbers: Vec<_> = values
+        .iter()
+        .filter_map(|value| value.number.as_ref())
+        .collect();
+    let name = ident.to_string();
+
+    quote! {
+        #(#attributes)*
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+        #[non_exhaustive]
+        #visibility enum #ident {
+            #(#variants,)*
+            /// A numeric value that this version of the client does not recognize.
+            Other(i64),
+        }
+
+        impl #ident {
+            /// Returns the number that the API uses for this value.
+            pub const fn number(self) -> i64 {
+                match self { #(Self::#idents => #numbers,)* Self::Other(number) => number }
+            }
+
+            /// Returns the name that list filters accept for this value.
+            pub const fn name(self) -> &'static str {
+                match self { #(Self::#idents => #names,)* Self::Other(_) => "unknown" }
+            }
+
+            /// Returns the label that the server displays for this value.
+            pub const fn label(self) -> &'static str {
+                match self { #(Self::#idents => #labels,)* Self::Other(_) => "Unknown" }
+            }
+
+            /// Converts a number from the API. An unknown number becomes `Other`.
+            pub const fn from_number(number: i64) -> Self {
+                match number { #(#numbers => Self::#idents,)* other => Self::Other(other) }
+            }
+
+            /// Parses a name or label in any spelling: `failed_testing`, `Failed testing` or `FAILED_TESTING`.
+            pub fn from_name(name: &str) -> Option<Self> {
+                Self::choices().find(name).and_then(|choice| choice.number).map(Self::from_number)
+            }
+        }
+
+        /// Parses a name, a label or a number.
+        impl ::std::str::FromStr for #ident {
+            type Err = ::sdk_transport::Error;
+
+            fn from_str(text: &str) -> Result<Self, Self::Err> {
+                let found = Self::from_name(text).or_else(|| text.parse().ok().map(Self::from_number));
+                found.ok_or_else(|| {
+                    ::sdk_transport::Error::invalid_input(format!("unknown {} \"{text}\"", #name))
+                        .with_hint(format!("use one of: {}", [#(#names),*].join(", ")))
+                })
+            }
+        }
+
+        /// Writes the display label, such as `Failed testing`.
+        impl ::std::fmt::Display for #ident {
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                match self {
+                    Self::Other(number) => write!(f, "Unknown ({number})"),
+                    known => f.write_str(known.label()),
+                }
+            }
+        }
+
+        impl ::sdk_transport::definition::Serialize for #ident {
+            fn serialize<S: ::sdk_transport::definition::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+                match self {
+                    Self::Other(number) => to.serialize_i64(*number),
+                    known => to.serialize_str(known.label()),
+                }
+            }
+        }
+
+        impl<'de> ::sdk_transport::definition::Deserialize<'de> for #ident {
+            fn deserialize<D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+                ::sdk_transport::definition::read_number(Self::choices(), from).map(Self::from_number)
+            }
+        }
+    }
+}
+
+/// Generates an enum whose values are text in the API.
+fn named_enum(item: &ItemEnum, values: &[KnownVariant]) -> TokenStream {
+    let (attributes, visibility, ident) = (&item.attrs, &item.vis, &item.ident);
+    let variants = item.variants.iter();
+    let idents: Vec<_> = values.iter().map(|value| &value.ident).collect();
+    let names: Vec<_> = values.iter().map(|value| &value.name).collect();
+
+    quote! {
+        #(#attributes)*
+        #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
+        #[non_exhaustive]
+        #visibility enum #ident {
+            #(#variants,)*
+            /// A value that this version of the client does not recognize.
+            Other(String),
+        }
+
+        impl #ident {
+            /// Returns the string that the API uses for this value.
+            pub fn as_str(&self) -> &str {
+                match self { #(Self::#idents => #names,)* Self::Other(name) => name }
+            }
+        }
+
+        impl From<&str> for #ident {
+            fn from(name: &str) -> Self {
+                match name { #(#names => Self::#idents,)* _ => Self::Other(name.to_owned()) }
+            }
+        }
+
+        /// Ignores case and the kind of separator. An unknown name becomes `Other`.
+        impl ::std::str::FromStr for #ident {
+            type Err = ::std::convert::Infallible;
+
+            fn from_str(name: &str) -> Result<Self, Self::Err> {
+                Ok(match Self::from(name) {
+                    Self::Other(_) => Self::from(Self::choices().find(name).map_or(name, |choice| choice.name)),
+                    known => known,
+                })
+            }
+        }
+
+        impl ::std::fmt::Display for #ident {
+            fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
+                f.write_str(self.as_str())
+            }
+        }
+
+        impl ::sdk_transport::definition::Serialize for #ident {
+            fn serialize<S: ::sdk_transport::definition::Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+                to.serialize_str(self.as_str())
+            }
+        }
+
+        impl<'de> ::sdk_transport::definition::Deserialize<'de> for #ident {
+            fn deserialize<D: ::sdk_transport::definition::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+                ::sdk_transport::definition::read_name(from).map(|name| Self::from(name.as_ref()))
+            }
+        }
+    }
 }

@@ -260,13 +260,7 @@ impl Constraints {
             return Err(ConstraintError::unknown_constraint());
         }
 
-        let owned = || {
-            values
-                .iter()
-                .map(|value| (*value).to_owned())
-                .collect::<Vec<String>>()
-        };
-        let text = owned().join(",");
+        let text = values.join(",");
         let test: NodePredicate = match (plain, purpose) {
             ("cpu_count" | "cpu_speed" | "mem", _) if !negated => {
                 let (field, message) = match plain {
@@ -281,63 +275,9 @@ impl Constraints {
                 }));
                 return Ok(format_python_float(least));
             }
-            ("name", ConstraintPurpose::Allocate) => {
-                // An FQDN must match both the hostname and the domain.
-                let domain = |name: &str| {
-                    ids_for_names(state.objects_of(&DOMAIN), &[name])
-                        .first()
-                        .copied()
-                };
-                let names: Vec<(String, Option<u64>)> = values
-                    .iter()
-                    .map(|name| match name.split_once('.') {
-                        Some((host, rest)) => {
-                            (host.to_owned(), Some(domain(rest).unwrap_or(u64::MAX)))
-                        }
-                        None => ((*name).to_owned(), None),
-                    })
-                    .collect();
-                Box::new(move |machine| {
-                    // If several names are given, all must match.
-                    names.iter().all(|(host, domain)| {
-                        host == machine.hostname()
-                            && domain.is_none_or(|domain| domain == machine.domain)
-                    })
-                })
-            }
-            ("hostname", ConstraintPurpose::List) => {
-                field_is_one_of(owned(), |machine| machine.hostname().to_owned())
-            }
-            ("system_id", _) | ("id", ConstraintPurpose::List) => {
-                field_is_one_of(owned(), |machine| machine.system_id().to_owned())
-            }
-            ("domain", ConstraintPurpose::List) => {
-                let ids = ids_for_names(state.objects_of(&DOMAIN), values);
-                Box::new(move |machine| ids.contains(&machine.domain))
-            }
-            ("agent_name", ConstraintPurpose::List) => {
-                field_is_one_of(owned(), |machine| machine.agent_name.clone())
-            }
-            ("owner", _) => {
-                let is_user = |name: &&&str| state.user(name).is_some();
-                if let Some(unknown) = values.iter().find(|name| !is_user(name)) {
-                    return Err(ConstraintError::Field(format!(
-                        "No such owner: '{unknown}'."
-                    )));
-                }
-                field_is_one_of(owned(), |machine| {
-                    machine.owner().unwrap_or_default().to_owned()
-                })
-            }
-            ("power_state", _) => {
-                validate_choices(values, &["on", "off", "unknown", "error"])?;
-                field_is_one_of(owned(), |machine| {
-                    machine.text_field("power_state").to_owned()
-                })
-            }
             ("deployment_target", _) => {
                 validate_choices(values, &["disk", "memory"])?;
-                let targets = owned();
+                let targets = Vec::from_iter(values.iter().map(|value| (*value).to_owned()));
                 let text = targets.iter().map(|target| match target.as_str() {
                     "memory" => "True",
                     _ => "False",
@@ -353,51 +293,6 @@ impl Constraints {
                         && targets.iter().any(|wanted| wanted == target)
                 }));
                 return Ok(text);
-            }
-            ("status", ConstraintPurpose::List) => {
-                let mut statuses = Vec::new();
-                for value in values {
-                    statuses.push(
-                        Status::from_filter_name(value)
-                            .ok_or_else(|| invalid_choice_error(value))?,
-                    );
-                }
-                Box::new(move |machine| statuses.contains(&machine.status()))
-            }
-            ("mac_address", ConstraintPurpose::List) => {
-                let is_mac = |mac: &&&str| mac_address::normalize(mac).is_some();
-                if let Some(bad) = values.iter().find(|mac| !is_mac(mac)) {
-                    return Err(ConstraintError::Field(mac_address::invalid_mac_message(
-                        bad,
-                    )));
-                }
-                // MAC addresses match only in their stored format.
-                let macs = owned();
-                Box::new(move |machine| macs.iter().any(|mac| machine.has_mac(mac)))
-            }
-            ("zone" | "pool", _) => {
-                let (known, field) = if plain == "zone" {
-                    (state.objects_of(&ZONE), "zone")
-                } else {
-                    (state.objects_of(&POOL), "pool")
-                };
-                let missing: Vec<&str> = unknown_names(known, values);
-                if !missing.is_empty() {
-                    return Err(ConstraintError::Field(format!(
-                        "No such {field}(s): {}.",
-                        missing.join(", ")
-                    )));
-                }
-                let ids = ids_for_names(known, values);
-                let is_zone = plain == "zone";
-                Box::new(move |machine| {
-                    let own = if is_zone {
-                        Some(machine.zone)
-                    } else {
-                        machine.pool
-                    };
-                    own.is_some_and(|own| ids.contains(&own))
-                })
             }
             ("arch", _) => self.architecture_predicate(state, values)?,
             ("tags", _) => {
@@ -430,17 +325,6 @@ impl Constraints {
                 }
                 return Ok(text);
             }
-            ("fabrics", _) => {
-                let vlans = state
-                    .vlan_values()
-                    .filter(|vlan| values.iter().any(|wanted| vlan["fabric"] == *wanted));
-                let ids: Vec<u64> = vlans.filter_map(|vlan| vlan["id"].as_u64()).collect();
-                Box::new(move |machine| {
-                    linked_subnet_or_vlan_ids(&machine.network, "vlan").any(|id| ids.contains(&id))
-                })
-            }
-            // No fabric of the region has a class.
-            ("fabric_classes", _) => Box::new(|_| false),
             ("subnets" | "vlans", _) => {
                 let mut ids = Vec::new();
                 for value in values {
@@ -508,22 +392,7 @@ impl Constraints {
                 }
                 return Ok(text);
             }
-            ("pod", _) => field_is_one_of(owned(), |machine| {
-                let host = machine.own.get("pod");
-                let name = host.and_then(|host| host["name"].as_str());
-                name.unwrap_or_default().to_owned()
-            }),
-            ("pod_type", _) => field_is_one_of(owned(), |machine| {
-                let kind = machine.text_field("power_type");
-                if machine.is_virtual() { kind } else { "" }.to_owned()
-            }),
-            ("simple_status", ConstraintPurpose::List) => {
-                return Err(ConstraintError::Request(Reply::error(
-                    500,
-                    include_str!("../inventory/simple_status.txt"),
-                )));
-            }
-            _ => return Err(ConstraintError::unknown_constraint()),
+            _ => field_predicate(state, plain, values, purpose)?,
         };
 
         self.tests.push(if negated {
@@ -576,4 +445,144 @@ impl Constraints {
             })
         }))
     }
+}
+
+/// Builds the test for a constraint that MAAS prints as it was given, and negates as a whole.
+fn field_predicate(
+    state: &State,
+    plain: &str,
+    values: &[&str],
+    purpose: ConstraintPurpose,
+) -> Result<NodePredicate, ConstraintError> {
+    let owned = || {
+        values
+            .iter()
+            .map(|value| (*value).to_owned())
+            .collect::<Vec<String>>()
+    };
+    Ok(match (plain, purpose) {
+        ("name", ConstraintPurpose::Allocate) => {
+            // An FQDN must match both the hostname and the domain.
+            let domain = |name: &str| {
+                ids_for_names(state.objects_of(&DOMAIN), &[name])
+                    .first()
+                    .copied()
+            };
+            let names: Vec<(String, Option<u64>)> = values
+                .iter()
+                .map(|name| match name.split_once('.') {
+                    Some((host, rest)) => (host.to_owned(), Some(domain(rest).unwrap_or(u64::MAX))),
+                    None => ((*name).to_owned(), None),
+                })
+                .collect();
+            Box::new(move |machine| {
+                // If several names are given, all must match.
+                names.iter().all(|(host, domain)| {
+                    host == machine.hostname()
+                        && domain.is_none_or(|domain| domain == machine.domain)
+                })
+            })
+        }
+        ("hostname", ConstraintPurpose::List) => {
+            field_is_one_of(owned(), |machine| machine.hostname().to_owned())
+        }
+        ("system_id", _) | ("id", ConstraintPurpose::List) => {
+            field_is_one_of(owned(), |machine| machine.system_id().to_owned())
+        }
+        ("domain", ConstraintPurpose::List) => {
+            let ids = ids_for_names(state.objects_of(&DOMAIN), values);
+            Box::new(move |machine| ids.contains(&machine.domain))
+        }
+        ("agent_name", ConstraintPurpose::List) => {
+            field_is_one_of(owned(), |machine| machine.agent_name.clone())
+        }
+        ("owner", _) => {
+            let is_user = |name: &&&str| state.user(name).is_some();
+            if let Some(unknown) = values.iter().find(|name| !is_user(name)) {
+                return Err(ConstraintError::Field(format!(
+                    "No such owner: '{unknown}'."
+                )));
+            }
+            field_is_one_of(owned(), |machine| {
+                machine.owner().unwrap_or_default().to_owned()
+            })
+        }
+        ("power_state", _) => {
+            validate_choices(values, &["on", "off", "unknown", "error"])?;
+            field_is_one_of(owned(), |machine| {
+                machine.text_field("power_state").to_owned()
+            })
+        }
+        ("status", ConstraintPurpose::List) => {
+            let mut statuses = Vec::new();
+            for value in values {
+                statuses.push(
+                    Status::from_filter_name(value).ok_or_else(|| invalid_choice_error(value))?,
+                );
+            }
+            Box::new(move |machine| statuses.contains(&machine.status()))
+        }
+        ("mac_address", ConstraintPurpose::List) => {
+            let is_mac = |mac: &&&str| mac_address::normalize(mac).is_some();
+            if let Some(bad) = values.iter().find(|mac| !is_mac(mac)) {
+                return Err(ConstraintError::Field(mac_address::invalid_mac_message(
+                    bad,
+                )));
+            }
+            // MAC addresses match only in their stored format.
+            let macs = owned();
+            Box::new(move |machine| macs.iter().any(|mac| machine.has_mac(mac)))
+        }
+        ("zone" | "pool", _) => {
+            let (known, field) = if plain == "zone" {
+                (state.objects_of(&ZONE), "zone")
+            } else {
+                (state.objects_of(&POOL), "pool")
+            };
+            let missing: Vec<&str> = unknown_names(known, values);
+            if !missing.is_empty() {
+                return Err(ConstraintError::Field(format!(
+                    "No such {field}(s): {}.",
+                    missing.join(", ")
+                )));
+            }
+            let ids = ids_for_names(known, values);
+            let is_zone = plain == "zone";
+            Box::new(move |machine| {
+                let own = if is_zone {
+                    Some(machine.zone)
+                } else {
+                    machine.pool
+                };
+                own.is_some_and(|own| ids.contains(&own))
+            })
+        }
+        ("fabrics", _) => {
+            let vlans = state
+                .vlan_values()
+                .filter(|vlan| values.iter().any(|wanted| vlan["fabric"] == *wanted));
+            let ids: Vec<u64> = vlans.filter_map(|vlan| vlan["id"].as_u64()).collect();
+            Box::new(move |machine| {
+                linked_subnet_or_vlan_ids(&machine.network, "vlan").any(|id| ids.contains(&id))
+            })
+        }
+        // No fabric of the region has a class.
+        ("fabric_classes", _) => Box::new(|_| false),
+        ("pod", _) => field_is_one_of(owned(), |machine| {
+            let host = machine.own.get("pod");
+            let name = host.and_then(|host| host["name"].as_str());
+            name.unwrap_or_default().to_owned()
+        }),
+        ("pod_type", _) => field_is_one_of(owned(), |machine| {
+            let kind = machine.text_field("power_type");
+            if machine.is_virtual() { kind } else { "" }.to_owned()
+        }),
+        ("simple_status", ConstraintPurpose::List) => {
+            return Err(ConstraintError::Request(Reply::error(
+                500,
+                include_str!("../inventory/simple_status.txt"),
+            )));
+        }
+        _ => return Err(ConstraintError::unknown_constraint()),
+    })
 }
