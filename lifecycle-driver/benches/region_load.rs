@@ -17,9 +17,9 @@ async fn main() {
     for region in [50, 500, 2000] {
         let load = region_load::idle_watch_load(region).await;
         println!("idle `repair --watch`, region of {region}: {load} machines per hour, target 400");
-        let (loads, strangers) = region_load::complete_pool_load(region).await;
+        let (loads, unmanaged) = region_load::complete_pool_load(region).await;
         println!(
-            "pool of one beside {strangers} deployed machines: {loads:?}, target none of the {strangers}, and each of them once for `delete`"
+            "pool of one beside {unmanaged} deployed machines: {loads:?}, target none of the {unmanaged}, and each of them once for `delete`"
         );
         let (load, involved) = region_load::cluster_creation_load(region).await;
         println!(

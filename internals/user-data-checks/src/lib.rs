@@ -255,16 +255,16 @@ fn expected_root_type(text: &str, content_type: &str) -> Option<RootType> {
         }
         beginning = template.trim_start();
     }
-    let is = |kind: &str| {
+    let has_type = |kind: &str| {
         beginning.starts_with(&format!("#{kind}")) || content_type == format!("text/{kind}")
     };
-    if is("cloud-config-jsonp") {
+    if has_type("cloud-config-jsonp") {
         return None;
     }
-    if is("cloud-config-archive") {
+    if has_type("cloud-config-archive") {
         return Some(RootType::List);
     }
-    is("cloud-config").then_some(RootType::Mapping)
+    has_type("cloud-config").then_some(RootType::Mapping)
 }
 
 /// Why cloud-init would skip all of the data.

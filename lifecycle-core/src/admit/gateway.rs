@@ -209,12 +209,12 @@ impl<'a> AdmissionContext<'a> {
         let specs = self.w.desired.pcgs.iter().filter(|g| g.id == id);
         let spec = specs.min_by_key(|g| g.requested_ms);
         let spec = spec.ok_or_else(|| self.missing_gateway_refusal(id))?;
-        let (code, is) = match self.state(gateway) {
+        let (code, state_text) = match self.state(gateway) {
             State::Deleted => (Code::PcgMissing, "deleted"),
             State::Deleting => (Code::Terminating, "being deleted"),
             _ => return Ok((gateway, spec)),
         };
-        let message = format!("gateway \"{id}\" is {is}");
+        let message = format!("gateway \"{id}\" is {state_text}");
         refuse(code, message, "use another gateway", facts! {"id": id})
     }
 

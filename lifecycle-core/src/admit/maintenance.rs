@@ -47,8 +47,10 @@ impl AdmissionContext<'_> {
             }
 
             // Include nodes that an earlier maintenance request covers.
-            let goes = |node: &NodeView<'_>| is_new(node) || node.is_maintenance_requested;
-            let voters = count_nodes(&pool.nodes, |node| goes(node) && node.is_healthy_voter());
+            let is_leaving = |node: &NodeView<'_>| is_new(node) || node.is_maintenance_requested;
+            let voters = count_nodes(&pool.nodes, |node| {
+                is_leaving(node) && node.is_healthy_voter()
+            });
             let left = cluster.etcd.healthy.saturating_sub(voters);
             if voters > 0 && left < quorum_size(cluster.etcd.voters) {
                 let message =
@@ -58,7 +60,7 @@ impl AdmissionContext<'_> {
                 return refuse(Code::QuorumLost, message, hint, args);
             }
 
-            let available = count_nodes(&pool.nodes, |node| goes(node) && node.avail);
+            let available = count_nodes(&pool.nodes, |node| is_leaving(node) && node.avail);
             let left = pool.avail - available;
             let key = pool.key.as_str();
             let nodes = count_with_noun(pool.size, "node", "nodes");

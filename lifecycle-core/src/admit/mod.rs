@@ -290,13 +290,13 @@ fn stale_input_refusal(message: impl Into<String>) -> Refusal {
 fn refusal_if_terminating(id: &str, state: State) -> Option<Refusal> {
     let wait = "wait until the deletion finishes; a force delete is allowed after 15 minutes";
     let again = "create the cluster again";
-    let (code, is, hint) = match state {
+    let (code, state_text, hint) = match state {
         State::Deleting => (Code::Terminating, "being deleted", wait),
         State::Aborting => (Code::Terminating, "being aborted", wait),
         State::Deleted => (Code::Deleted, "deleted", again),
         _ => return None,
     };
-    let refusal = Refusal::new(code, format!("cluster \"{id}\" is {is}"));
+    let refusal = Refusal::new(code, format!("cluster \"{id}\" is {state_text}"));
     Some(refusal.hint(hint).arg("id", id))
 }
 

@@ -99,7 +99,7 @@ impl<'a> SortedIdIndex<'a> {
         for (x, place) in list.iter().zip(places) {
             shares[place].push(x);
         }
-        let strangers = shares.pop().unwrap_or_default();
-        (shares, strangers)
+        let unmatched = shares.pop().unwrap_or_default();
+        (shares, unmatched)
     }
 }

@@ -153,7 +153,7 @@ impl<'a> Fleet<'a> {
             .copied()
             .filter(|m| m.owner.is_some());
         let owned: Vec<&Machine> = owned.collect();
-        let (mut machines, mut strangers) = ids.group_by_id(&owned, owning_cluster_id);
+        let (mut machines, mut of_unknown_clusters) = ids.group_by_id(&owned, owning_cluster_id);
         for own in &mut machines {
             if !own.is_sorted_by_key(|m| &m.system_id) {
                 own.sort_by_cached_key(|m| (id_prefix(&m.system_id), &m.system_id));
@@ -211,8 +211,11 @@ impl<'a> Fleet<'a> {
             clusters.push(parts.build_cluster(&mut diagnostics));
         }
 
-        strangers.stable_sort_by_key(|m| (owning_cluster_id(m), &m.system_id));
-        for m in strangers.into_iter().filter(|m| is_owned_and_unreleased(m)) {
+        of_unknown_clusters.stable_sort_by_key(|m| (owning_cluster_id(m), &m.system_id));
+        for m in of_unknown_clusters
+            .into_iter()
+            .filter(|m| is_owned_and_unreleased(m))
+        {
             let args = facts! {"cluster": owning_cluster_id(m), "system_id": m.system_id.as_str()};
             diagnostics.push(Diagnostic::new(DiagnosticCode::Unmanaged, args));
         }
@@ -313,9 +316,9 @@ fn belongs_to_earlier_cluster(record: &ClusterObs, spec: &ClusterSpec) -> bool {
         record.deletion_started_ms,
         record.abort_started_ms,
     ];
-    let goes = spec.delete_requested_ms.is_some() || spec.abort_requested_ms.is_some();
+    let is_ending = spec.delete_requested_ms.is_some() || spec.abort_requested_ms.is_some();
     let last = moments.into_iter().max().flatten();
     let is_older = last.is_some_and(|t| t < spec.requested_ms);
     let is_begun = record.requested_ms == Some(spec.requested_ms);
-    record.is_deleted() && !goes && !is_begun && (is_older || spec.reuses_name)
+    record.is_deleted() && !is_ending && !is_begun && (is_older || spec.reuses_name)
 }

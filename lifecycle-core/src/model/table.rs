@@ -115,7 +115,7 @@ pub(super) fn non_empty_fields_except(value: &impl serde::Serialize, excluded: &
 
 fn is_empty_value(value: &Value) -> bool {
     match value {
-        Value::Bool(is) => !is,
+        Value::Bool(flag) => !flag,
         Value::String(text) => text == "none",
         Value::Array(list) => list.is_empty(),
         Value::Object(map) => map.is_empty(),

@@ -74,9 +74,11 @@ impl<'s> GuardContext<'s> {
     }
 
     fn check_machine_guards(&self, g: &Guard) -> GuardResults<5> {
-        let is = |p: &dyn Fn(&Machine) -> bool| self.machine.is_some_and(p);
+        let machine_satisfies = |p: &dyn Fn(&Machine) -> bool| self.machine.is_some_and(p);
         let is_in = |status: MachineStatus| {
-            is(&|m| m.status == status || (status.is_allocated() && m.status.is_allocated()))
+            machine_satisfies(&|m| {
+                m.status == status || (status.is_allocated() && m.status.is_allocated())
+            })
         };
 
         let is_of = |who: &Owner, o: &Owner| {
@@ -87,8 +89,10 @@ impl<'s> GuardContext<'s> {
         };
         let owner = match &g.owner {
             None => true,
-            Some(OwnerRule::None) => is(&|m| m.owner.is_none()),
-            Some(OwnerRule::Is(who)) => is(&|m| m.owner.as_ref().is_some_and(|o| is_of(who, o))),
+            Some(OwnerRule::None) => machine_satisfies(&|m| m.owner.is_none()),
+            Some(OwnerRule::Is(who)) => {
+                machine_satisfies(&|m| m.owner.as_ref().is_some_and(|o| is_of(who, o)))
+            }
         };
 
         let runs = || {
@@ -103,8 +107,15 @@ impl<'s> GuardContext<'s> {
         [
             (g.status.is_none_or(is_in), "status"),
             (owner, "owner"),
-            (g.locked.is_none_or(|l| is(&|m| m.locked == l)), "locked"),
-            (g.power.is_none_or(|p| is(&|m| m.power == p)), "power"),
+            (
+                g.locked
+                    .is_none_or(|l| machine_satisfies(&|m| m.locked == l)),
+                "locked",
+            ),
+            (
+                g.power.is_none_or(|p| machine_satisfies(&|m| m.power == p)),
+                "power",
+            ),
             (!g.machine_left || !runs() || is_off(), "machine_left"),
         ]
     }

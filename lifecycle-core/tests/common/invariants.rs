@@ -501,12 +501,13 @@ pub fn check_transition(before: &World, after: &World, by_engine: bool) {
         );
     }
     for (c, _) in &clusters_and_gateways(after) {
-        let is = |w: &World| {
+        let deletion_state = |w: &World| {
             let o = w.observed.clusters.get(&c.id);
             let deleted = o.is_some_and(|o| o.state.as_deref() == Some("deleted"));
             (deleted, is_terminating(w, &c.id))
         };
-        let ((was_deleted, was_ending), (deleted, ending)) = (is(before), is(after));
+        let ((was_deleted, was_ending), (deleted, ending)) =
+            (deletion_state(before), deletion_state(after));
         assert!(
             !was_deleted || deleted,
             "I-L1 {} is back from Deleted",

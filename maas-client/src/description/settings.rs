@@ -64,8 +64,8 @@ fn changed_settings(
         ),
     ]
     .into_iter()
-    .filter_map(|(name, is, should)| Some((name, is.unwrap_or_default(), should.clone()?)))
-    .filter(|(_, is, should)| is != should)
+    .filter_map(|(name, actual, should)| Some((name, actual.unwrap_or_default(), should.clone()?)))
+    .filter(|(_, actual, should)| actual != should)
     .collect()
 }
 
@@ -230,8 +230,9 @@ fn power_parameters_match(region: &RegionObjects, wanted: &MachineDescription) -
     let Some(wanted) = &wanted.power_parameters else {
         return true;
     };
-    let is = region.power.as_ref().map(PowerParameters::expose_all);
-    let has = |(name, value): (&String, _)| is.and_then(|is| is.get(name)) == Some(value);
+    let actual = region.power.as_ref().map(PowerParameters::expose_all);
+    let has =
+        |(name, value): (&String, _)| actual.and_then(|actual| actual.get(name)) == Some(value);
     wanted.expose_all().iter().all(has)
 }
 
@@ -244,9 +245,9 @@ pub(super) fn plan_setting_steps(
     let mut steps = Vec::new();
     let mut differences = Vec::new();
     let mut update = MachineUpdate::new();
-    for (name, is, should) in changed_settings(machine, wanted) {
+    for (name, actual, should) in changed_settings(machine, wanted) {
         region.validate_setting(name, &should)?;
-        differences.push(Difference::new(name, Some(is), Some(should.clone())));
+        differences.push(Difference::new(name, Some(actual), Some(should.clone())));
         match name {
             "hostname" => update.hostname = Some(should),
             "domain" => update.domain = Some(should),

@@ -104,7 +104,7 @@ impl Snapshot {
         external_changes: &BTreeSet<Component>,
     ) -> MachineDescription {
         let mut wanted = self.rollback_description();
-        let mut is = now.to_description();
+        let mut actual = now.to_description();
         settings::preserve_external_changes(&mut wanted, &now.machine, external_changes);
 
         if let (Some(before), Some(now)) = (&self.storage, &now.storage) {
@@ -112,7 +112,7 @@ impl Snapshot {
             dependents.extend(now.hardware_dependents(external_changes));
             let disks = externally_changed_hardware(&dependents);
             before.retain_devices_on_disks(&mut wanted, |disk| !disks.contains(disk));
-            now.retain_devices_on_disks(&mut is, |disk| disks.contains(disk));
+            now.retain_devices_on_disks(&mut actual, |disk| disks.contains(disk));
 
             let boots = if external_changes.contains(&Component::BootDisk) {
                 now.boot_disk()
@@ -120,12 +120,12 @@ impl Snapshot {
                 before.boot_disk()
             };
             let all = wanted.disks.get_or_insert_default();
-            all.append(is.disks.get_or_insert_default());
+            all.append(actual.disks.get_or_insert_default());
             all.iter_mut()
                 .for_each(|disk| disk.boot = Some(&*disk.name) == boots);
-            wanted.raids.append(&mut is.raids);
-            wanted.volume_groups.append(&mut is.volume_groups);
-            wanted.bcaches.append(&mut is.bcaches);
+            wanted.raids.append(&mut actual.raids);
+            wanted.volume_groups.append(&mut actual.volume_groups);
+            wanted.bcaches.append(&mut actual.bcaches);
         }
 
         if let (Some(before), Some(now)) = (&self.network, &now.network) {
@@ -133,13 +133,13 @@ impl Snapshot {
             dependents.extend(now.hardware_dependents(external_changes));
             let nics = externally_changed_hardware(&dependents);
             before.retain_interfaces_on_nics(&mut wanted, |nic| !nics.contains(nic));
-            now.retain_interfaces_on_nics(&mut is, |nic| nics.contains(nic));
+            now.retain_interfaces_on_nics(&mut actual, |nic| nics.contains(nic));
 
             let all = wanted.interfaces.get_or_insert_default();
-            all.append(is.interfaces.get_or_insert_default());
-            wanted.bonds.append(&mut is.bonds);
-            wanted.vlans.append(&mut is.vlans);
-            wanted.bridges.append(&mut is.bridges);
+            all.append(actual.interfaces.get_or_insert_default());
+            wanted.bonds.append(&mut actual.bonds);
+            wanted.vlans.append(&mut actual.vlans);
+            wanted.bridges.append(&mut actual.bridges);
         }
 
         wanted

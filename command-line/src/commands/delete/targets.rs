@@ -161,13 +161,13 @@ impl DeleteArguments {
                 continue;
             }
 
-            let is = kind.noun_phrase();
+            let noun_phrase = kind.noun_phrase();
             let is_not = own.noun_phrase();
             let delete = command!("delete", kind.word(), name);
             return Error::invalid_input(format!(
-                "\"{name}\" is the name of {is}, not of {is_not}"
+                "\"{name}\" is the name of {noun_phrase}, not of {is_not}"
             ))
-            .with_hint(format!("to delete {is}, run `{delete}`"));
+            .with_hint(format!("to delete {noun_phrase}, run `{delete}`"));
         }
         error
     }

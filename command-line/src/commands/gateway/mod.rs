@@ -163,12 +163,12 @@ pub(crate) async fn print_gateway_status(
 
 fn format_gateway_for_watch_output(gateway: &Gateway) -> WatchLine {
     let status = &gateway.status;
-    let is = |is: bool| if is { "" } else { "not " };
+    let negation_unless = |holds: bool| if holds { "" } else { "not " };
     let state = format!(
         "{}, {}connected, {}ready",
         status.state,
-        is(status.is_active),
-        is(status.is_ready)
+        negation_unless(status.is_active),
+        negation_unless(status.is_ready)
     );
     let name = &gateway.metadata.name;
     let uid = &gateway.metadata.uid;

@@ -28,7 +28,9 @@ async fn api_commands_list_show_and_create_maas_objects() {
     ];
     let (code, out, err) = palette_maas(&power).await;
     assert_eq!(code, 0, "{err}");
-    assert!(out.contains("***") && !out.contains("virsh-pass"), "{out}");
+    let (_, shown, _) = palette_maas(&[&power[..], &["--show-secrets"]].concat()).await;
+    let password = |text: &str| text.parse::<serde_json::Value>().unwrap()["power_pass"].clone();
+    assert_eq!([password(&out), password(&shown)], ["***", "pw"]);
 
     let described = "up stairs -- with ünïcode\tand a tab";
     let create = [

@@ -28,10 +28,10 @@ async fn hardware_and_age_filters_select_machines_and_images() {
         assert_eq!((code, &*out), (0, names), "{words}: {err}");
     }
     let (_, out, _) = maas("machines list --older-than 0s").await;
-    assert!(out.contains("INSTALLED") && out.contains("T"), "{out}");
-    let (_, out, _) = maas("machines list --older-than 0s -o json").await;
-    let rows: serde_json::Value = serde_json::from_str(&out).unwrap();
-    assert!(rows[0]["installed"].is_string(), "{out}");
+    let (_, json, _) = maas("machines list --older-than 0s -o json").await;
+    let rows: serde_json::Value = serde_json::from_str(&json).unwrap();
+    let date = &rows[0]["installed"].as_str().unwrap()[..10];
+    assert!(out.contains("INSTALLED") && out.contains(date), "{out}");
     // Addresses can move between machines, so a mutation must not resolve them.
     testbed.history().clear();
     let (code, _, err) = maas("machine release 10.10.0.22").await;

@@ -236,8 +236,8 @@ fn wait_for_etcd(at: &RuleContext<'_, '_>, out: &mut DecisionDraft<'_>) -> RuleF
 
     let is_node = |id: &str| at.cluster.nodes().any(|node| node.id == id);
     let members = at.cluster.etcd.members.iter();
-    let mut strangers = members.filter(|m| m.is_healthy_voter());
-    if let Some(m) = strangers.find(|m| !member_node_name(m).is_some_and(is_node)) {
+    let mut healthy_voters = members.filter(|m| m.is_healthy_voter());
+    if let Some(m) = healthy_voters.find(|m| !member_node_name(m).is_some_and(is_node)) {
         let text = "control-plane changes are on hold: {member} is a healthy etcd member, but has no Kubernetes node";
         let todo = "restart the kubelet on that machine, or remove the member from etcd";
         let facts = facts! {"member": member_node_name(m).unwrap_or(&m.member_id)};

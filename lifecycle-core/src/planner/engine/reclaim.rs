@@ -241,8 +241,9 @@ fn collect_pool_candidates<'f, 'a>(
 
     let class = demand_class_of(cluster, pool);
     let surplus = !pool.is_cp && !starts_drain && pool.live > pool.size;
-    let goes = |node: &NodeView<'_>| !suspension::is_protected_from_drain(out, pool, node);
-    let victim = surplus.then(|| pool.first_removal_candidate(goes).map(|v| v.id));
+    let may_be_drained =
+        |node: &NodeView<'_>| !suspension::is_protected_from_drain(out, pool, node);
+    let victim = surplus.then(|| pool.first_removal_candidate(may_be_drained).map(|v| v.id));
 
     let before = list.len();
     for node in pool

@@ -75,8 +75,8 @@ impl RuleContext<'_, '_> {
                 && !suspension::is_protected_from_drain(out, self.pool, y)
         };
         let is_spare = || is_surplus && !self.pool.nodes.iter().any(other);
-        let goes = || is_unwanted(node) || node.is_maintenance_requested || is_spare();
-        !self.cluster.spec.paused && node.left_alone.is_none() && goes()
+        let must_leave = || is_unwanted(node) || node.is_maintenance_requested || is_spare();
+        !self.cluster.spec.paused && node.left_alone.is_none() && must_leave()
     }
 
     /// Returns whether too few nodes are available without this draining node.
@@ -121,9 +121,9 @@ impl RuleContext<'_, '_> {
                 .pool
                 .first_removal_candidate(|node| node.unhealthy)
                 .is_some();
-        let goes =
+        let must_leave =
             |node: &NodeView<'_>| is_lost(node) && (none_goes || !node.is_power_state_known());
-        count_nodes(&self.pool.nodes, goes)
+        count_nodes(&self.pool.nodes, must_leave)
     }
 
     /// Counts the nodes that remain available after the drains decided so far.

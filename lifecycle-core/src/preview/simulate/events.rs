@@ -119,9 +119,9 @@ impl Simulation {
             .filter(|member| member.is_healthy_voter())
             .count();
         let mut members = members.iter();
-        let goes =
+        let loses_voter =
             members.any(|member| member.member_id == *member_id && member.is_healthy_voter());
-        healthy <= voters / 2 || (goes && healthy - 1 <= (voters - 1) / 2)
+        healthy <= voters / 2 || (loses_voter && healthy - 1 <= (voters - 1) / 2)
     }
 
     /// Returns the node if its machine is still Deployed.

@@ -348,18 +348,18 @@ fn without_an_endpoint_a_drained_node_may_have_left_etcd_already() {
 
 #[test]
 fn dead_member_without_a_node_is_removed_after_five_minutes() {
-    for (ms, goes) in [(299_999, false), (300_000, true)] {
+    for (ms, is_due) in [(299_999, false), (300_000, true)] {
         let mut w = control_plane_world(3, 0);
         add_etcd_member(&mut w, "c", "cp-9", false, Tri::False);
         let ghosts = &mut w.memory.clusters.entry("c".into()).or_default().ghosts;
         ghosts.insert("e-cp-9".into(), T0 - ms);
-        assert_eq!(has_action(w, "remove_etcd_member"), goes, "{ms} ms");
+        assert_eq!(has_action(w, "remove_etcd_member"), is_due, "{ms} ms");
     }
 }
 
 #[test]
 fn allocation_without_a_node_is_released_after_two_minutes() {
-    for (ms, goes) in [(119_999, false), (120_000, true)] {
+    for (ms, is_due) in [(119_999, false), (120_000, true)] {
         let mut w = worker_world(3, 1);
         let m = machine_mut(&mut w, "f1");
         m.status = MachineStatus::Allocated;
@@ -373,7 +373,7 @@ fn allocation_without_a_node_is_released_after_two_minutes() {
             .entry("f1".into())
             .or_default()
             .orphan_since_ms = Some(T0 - ms);
-        assert_eq!(has_action(w, "/release"), goes, "{ms} ms");
+        assert_eq!(has_action(w, "/release"), is_due, "{ms} ms");
     }
 }
 

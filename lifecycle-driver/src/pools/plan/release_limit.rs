@@ -240,8 +240,8 @@ impl ReleaseLimiter {
             let allocation = allocation_key(machine);
             let pool = owner.pool.as_deref().unwrap_or_default();
             let node = nodes.get(&*machine.system_id);
-            let is = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
-            let is_ready = is(|node| node.ready.is_true());
+            let node_satisfies = |test: fn(&Node) -> bool| node.is_some_and(|node| test(node));
+            let is_ready = node_satisfies(|node| node.ready.is_true());
             // A lock or maintenance stops a drain, even if MAAS still has its annotation.
             let is_protected = machine.locked || machine.is_out_of_service();
             let is_draining = machine.leaving.is_set() && !is_protected;
@@ -255,10 +255,12 @@ impl ReleaseLimiter {
                 is_outdated: spec
                     .pool(pool)
                     .is_none_or(|pool| revision.is_some_and(|revision| *revision != pool.revision)),
-                needs_replacing: is(|node| node.must_go.is_some() || node.failed.is_some()),
+                needs_replacing: node_satisfies(|node| {
+                    node.must_go.is_some() || node.failed.is_some()
+                }),
                 is_pinned: is_protected
-                    || is(|node| node.must_stay.is_some())
-                    || is(|node| node.cordoned) && !is_draining,
+                    || node_satisfies(|node| node.must_stay.is_some())
+                    || node_satisfies(|node| node.cordoned) && !is_draining,
                 is_leaving: is_draining || victims.contains(&*machine.system_id),
                 allocation,
                 pool,

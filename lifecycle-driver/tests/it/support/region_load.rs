@@ -96,7 +96,7 @@ pub(crate) async fn complete_pool_load(region: usize) -> (Vec<(&'static str, u64
     let document = large_pool(1, "jammy");
     deploy_unmanaged_machines(&testbed).await;
     let machines = testbed.region().machines().into_iter();
-    let strangers = machines.filter(|it| it.status == "Deployed").count() as u64 - 1;
+    let unmanaged = machines.filter(|it| it.status == "Deployed").count() as u64 - 1;
 
     // Free machines would count too.
     for free in testbed
@@ -134,7 +134,7 @@ pub(crate) async fn complete_pool_load(region: usize) -> (Vec<(&'static str, u64
     record("service");
     new_driver().delete("lab").await.unwrap();
     record("delete");
-    (loads, strangers)
+    (loads, unmanaged)
 }
 
 /// A rolling update of one machine at a time.

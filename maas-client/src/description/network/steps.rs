@@ -84,14 +84,14 @@ impl Network {
         let made = made.iter().filter(|(_, kind)| *kind != Kind::Physical);
 
         let mut to_delete: BTreeSet<&str> = BTreeSet::new();
-        for (interface, is) in made.clone() {
+        for (interface, actual) in made.clone() {
             let is_right = match wanted.get(interface.name.as_str()) {
-                Some(should) => is.satisfies(&should.kind),
+                Some(should) => actual.satisfies(&should.kind),
                 None => !is_unwanted(&interface.name),
             };
             let in_the_way = wanted
                 .values()
-                .any(|other| other.name != interface.name && other.kind.conflicts_with(is));
+                .any(|other| other.name != interface.name && other.kind.conflicts_with(actual));
             if !is_right || in_the_way {
                 to_delete.insert(&interface.name);
             }
@@ -100,9 +100,9 @@ impl Network {
         loop {
             let more: Vec<_> = made
                 .clone()
-                .filter(|(interface, is)| {
+                .filter(|(interface, actual)| {
                     !to_delete.contains(interface.name.as_str())
-                        && is
+                        && actual
                             .parent_names()
                             .iter()
                             .any(|below| to_delete.contains(below.as_str()))
@@ -116,10 +116,15 @@ impl Network {
         }
 
         for interface in wanted.values() {
-            let goes = |name: &&String| {
+            let is_to_be_deleted = |name: &&String| {
                 to_delete.contains(name.as_str()) && !wanted.contains_key(name.as_str())
             };
-            if let Some(below) = interface.kind.parent_names().into_iter().find(goes) {
+            if let Some(below) = interface
+                .kind
+                .parent_names()
+                .into_iter()
+                .find(is_to_be_deleted)
+            {
                 return Err(deleted_dependency_error(&interface.name, below));
             }
         }
@@ -170,11 +175,11 @@ impl Network {
             let of_parent = parents
                 .first()
                 .and_then(|parent| vlans.get(*parent).copied().flatten());
-            let is = vlans.get(name).copied().flatten();
+            let actual = vlans.get(name).copied().flatten();
             let vlan = if self.replaces_all_members(interface) {
-                interface.vlan.or(of_parent).or(is)
+                interface.vlan.or(of_parent).or(actual)
             } else {
-                interface.vlan.or(is).or(of_parent)
+                interface.vlan.or(actual).or(of_parent)
             };
             if interface.vlan.is_some() {
                 chosen.insert(name);
@@ -281,12 +286,12 @@ impl Network {
 
     /// Whether the interface gets different members. It then moves to their VLAN, unless it has an address elsewhere.
     fn replaces_all_members(&self, wanted: &DesiredInterface) -> bool {
-        self.find_interface(&wanted.name).is_some_and(|is| {
-            let kind = interface_kind(is);
+        self.find_interface(&wanted.name).is_some_and(|actual| {
+            let kind = interface_kind(actual);
             let before = kind.parent_names();
             let below = wanted.kind.parent_names();
             let stays = wanted.links.is_none()
-                && address_assignments(is)
+                && address_assignments(actual)
                     .iter()
                     .any(|(address, _)| address.subnet.is_some());
             kind.uses_parents_exclusively()
@@ -302,10 +307,10 @@ impl Network {
         to_delete: &BTreeSet<&str>,
     ) -> Option<&Interface> {
         self.interfaces.iter().find(|other| {
-            let is = interface_kind(other);
+            let actual = interface_kind(other);
             !to_delete.contains(other.name.as_str())
-                && is.uses_parents_exclusively()
-                && is.parent_names().iter().any(|below| *below == name)
+                && actual.uses_parents_exclusively()
+                && actual.parent_names().iter().any(|below| *below == name)
         })
     }
 
@@ -348,7 +353,7 @@ impl<'a> Planner<'a> {
     }
 
     fn push_step(&mut self, name: &str, what: String, action: Action) {
-        let is = self
+        let actual = self
             .network
             .find_interface(name)
             .map(|interface| self.network.format_present_interface(interface));
@@ -372,7 +377,7 @@ impl<'a> Planner<'a> {
         self.steps.push(Step {
             what,
             action: step::Action::Interface(name.to_owned(), action),
-            differences: vec![Difference::new(name, is, should)],
+            differences: vec![Difference::new(name, actual, should)],
         });
     }
 
@@ -383,8 +388,8 @@ impl<'a> Planner<'a> {
         wanted: &str,
     ) {
         let differences = others.map(|other| {
-            let is = self.network.format_present_interface(other);
-            Difference::new(other.name.as_str(), Some(is), Some(wanted.to_owned()))
+            let actual = self.network.format_present_interface(other);
+            Difference::new(other.name.as_str(), Some(actual), Some(wanted.to_owned()))
         });
         if let Some(step) = self.steps.last_mut() {
             step.differences.extend(differences);
@@ -409,10 +414,10 @@ impl<'a> Planner<'a> {
     /// Moves the members of an interface to its VLAN, creates it, and configures it.
     fn plan_interface_setup(&mut self, wanted: &DesiredInterface) {
         let name = wanted.name.as_str();
-        let is = self.kept_interface(name);
+        let actual = self.kept_interface(name);
 
         for parent in wanted.kind.parent_names() {
-            let is_new = is.is_none() && wanted.kind.uses_parents_exclusively();
+            let is_new = actual.is_none() && wanted.kind.uses_parents_exclusively();
             if is_new && !self.wanted.contains_key(parent.as_str()) {
                 self.move_member_to_vlan(parent, name);
             }
@@ -420,8 +425,8 @@ impl<'a> Planner<'a> {
 
         let vlan = self.vlans.get(name).copied().flatten();
         let before = self.network.find_interface(name);
-        let mut present: Vec<(Address, i64)> = is.map(address_assignments).unwrap_or_default();
-        if is.is_none() {
+        let mut present: Vec<(Address, i64)> = actual.map(address_assignments).unwrap_or_default();
+        if actual.is_none() {
             self.plan_creation(wanted, vlan);
             if wanted.kind.uses_parents_exclusively() {
                 let parts = wanted.kind.parent_names().into_iter();
@@ -429,7 +434,10 @@ impl<'a> Planner<'a> {
                 let addressed = parts.filter(|part| !address_assignments(part).is_empty());
                 self.record_side_effects(addressed, &format!("member of {name}, no IP address"));
             }
-        } else if is.and_then(|is| is.vlan.as_ref()).map(|vlan| vlan.id) != vlan
+        } else if actual
+            .and_then(|actual| actual.vlan.as_ref())
+            .map(|vlan| vlan.id)
+            != vlan
             && let Some(vlan) = vlan
             && self
                 .network
@@ -446,14 +454,14 @@ impl<'a> Planner<'a> {
             );
         }
 
-        if let Some(is) = is {
-            self.plan_bond_mode_change(is, &wanted.kind);
-            self.plan_parameter_changes(is, &wanted.parameters);
+        if let Some(actual) = actual {
+            self.plan_bond_mode_change(actual, &wanted.kind);
+            self.plan_parameter_changes(actual, &wanted.parameters);
         }
 
         // A recreated interface keeps the settings that the description omits.
-        let old = if is.is_none() { before } else { None };
-        if wanted.inherits_mtu && is.and_then(configured_mtu).is_some() {
+        let old = if actual.is_none() { before } else { None };
+        if wanted.inherits_mtu && actual.and_then(configured_mtu).is_some() {
             self.push_step(name, format!("clear the MTU of {name}"), Action::Mtu(None));
         }
         let old_mtu = old
@@ -461,8 +469,8 @@ impl<'a> Planner<'a> {
             .filter(|_| !wanted.inherits_mtu);
         let mtu = wanted.mtu.or_else(|| u32::try_from(old_mtu?).ok());
         if let Some(mtu) = mtu
-            && is.is_none_or(|is| {
-                configured_mtu(is).unwrap_or_else(|| self.effective_mtu(name, None))
+            && actual.is_none_or(|actual| {
+                configured_mtu(actual).unwrap_or_else(|| self.effective_mtu(name, None))
                     != i64::from(mtu)
             })
         {
@@ -499,7 +507,7 @@ impl<'a> Planner<'a> {
         in_order.sort_by_key(|(_, address)| (address.ip.is_none(), address.subnet.is_none()));
         let mut missing = BTreeMap::new();
         for (place, address) in in_order {
-            let does = |(is, _): &(Address, i64)| is.satisfies(address);
+            let does = |(actual, _): &(Address, i64)| actual.satisfies(address);
             match present.iter().position(does) {
                 Some(found) => drop(present.remove(found)),
                 None => drop(missing.insert(place, address.clone())),
@@ -542,26 +550,26 @@ impl<'a> Planner<'a> {
         self.push_step(name, what, Action::Create(kind, vlan, parameters));
     }
 
-    fn plan_bond_mode_change(&mut self, is: &Interface, wanted: &Kind) {
+    fn plan_bond_mode_change(&mut self, actual: &Interface, wanted: &Kind) {
         if let Kind::Bond {
             mode: Some(mode), ..
         } = wanted
-            && interface_kind(is) != *wanted
+            && interface_kind(actual) != *wanted
         {
-            let what = format!("set the mode of {} to {mode}", is.name);
+            let what = format!("set the mode of {} to {mode}", actual.name);
             let action = Action::Configure(Parameters::of_bond_mode(mode));
-            self.push_step(&is.name, what, action);
+            self.push_step(&actual.name, what, action);
         }
     }
 
-    fn plan_parameter_changes(&mut self, is: &Interface, wanted: &Parameters) {
-        let present = Parameters::of_interface(is);
+    fn plan_parameter_changes(&mut self, actual: &Interface, wanted: &Parameters) {
+        let present = Parameters::of_interface(actual);
         let changes = wanted.changes_from(&present);
         if changes.is_empty() {
             return;
         }
 
-        let name = &is.name;
+        let name = &actual.name;
         let before = present.limited_to(&changes);
         let difference = Difference::new(
             format!("{name} parameters"),
@@ -581,11 +589,11 @@ impl<'a> Planner<'a> {
         let of_vlan = vlan.and_then(|vlan| self.network.vlan_by_id(vlan));
         let own = own.or(of_vlan.map(|vlan| vlan.mtu)).unwrap_or(DEFAULT_MTU);
         let is_on_it = |other: &&String| {
-            let is = self.kept_interface(other);
+            let actual = self.kept_interface(other);
             let wanted = self.wanted.get(other.as_str());
             let kind = wanted
                 .map(|desired| desired.kind.clone())
-                .or_else(|| is.map(interface_kind));
+                .or_else(|| actual.map(interface_kind));
             kind.is_some_and(|kind| kind.parent_names().iter().any(|below| *below == name))
         };
         let above = self.vlans.keys().filter(is_on_it).map(|other| {
@@ -593,10 +601,10 @@ impl<'a> Planner<'a> {
                 .wanted
                 .get(other.as_str())
                 .and_then(|desired| desired.mtu);
-            let is = self.network.find_interface(other);
+            let actual = self.network.find_interface(other);
             let set = wanted
                 .map(i64::from)
-                .or_else(|| is.and_then(configured_mtu));
+                .or_else(|| actual.and_then(configured_mtu));
             self.effective_mtu(other, set)
         });
         above.fold(own, i64::max)
@@ -615,16 +623,16 @@ impl<'a> Planner<'a> {
 
     /// Moves a member that the description omits to the VLAN of its new bond or bridge.
     fn move_member_to_vlan(&mut self, nic: &str, bond_or_bridge: &str) {
-        let Some(is) = self.network.find_interface(nic) else {
+        let Some(actual) = self.network.find_interface(nic) else {
             return;
         };
         let vlan = self.vlans.get(nic).copied().flatten();
-        if is.vlan.as_ref().map(|vlan| vlan.id) != vlan
+        if actual.vlan.as_ref().map(|vlan| vlan.id) != vlan
             && let Some(vlan) = vlan
         {
             let target = self.network.vlan_name(Some(vlan));
             let what = format!("move {nic} to VLAN {target} to match {bond_or_bridge}");
-            self.plan_vlan_move(nic, &interface_kind(is), vlan, what);
+            self.plan_vlan_move(nic, &interface_kind(actual), vlan, what);
         }
     }
 }

@@ -40,15 +40,18 @@ fn selector_kind(disk: &DiskDescription) -> SelectorKind {
 
 /// Whether a disk matches all selectors of an entry.
 fn matches_selectors(disk: &DiskDescription, found: &BlockDevice) -> bool {
-    let is_text = |wanted: &Option<String>, is: &Option<String>| {
-        wanted
-            .as_ref()
-            .is_none_or(|wanted| is.as_ref().is_some_and(|is| is_same_identifier(wanted, is)))
+    let is_text = |wanted: &Option<String>, actual: &Option<String>| {
+        wanted.as_ref().is_none_or(|wanted| {
+            actual
+                .as_ref()
+                .is_some_and(|actual| is_same_identifier(wanted, actual))
+        })
     };
     let has_path = |wanted: &String| {
         let named = DiskIdentity::new(None, None, Some(wanted));
-        let is = DiskIdentity::new(None, None, found.id_path.as_deref());
-        let is_same = named.is_some_and(|named| is.is_some_and(|is| named.is_same(&is)));
+        let actual = DiskIdentity::new(None, None, found.id_path.as_deref());
+        let is_same =
+            named.is_some_and(|named| actual.is_some_and(|actual| named.is_same(&actual)));
         is_same || found.id_path.as_ref() == Some(wanted)
     };
     (selector_kind(disk) != SelectorKind::Name || found.name == disk.name)

@@ -142,11 +142,13 @@ impl Storage {
         let omits_filesystem_settings = match (&present.filesystem, &described.filesystem) {
             (None, _) => false,
             (Some(_), None) => true,
-            (Some(is), Some(should)) => {
-                let is_same_type = is.fstype == should.fstype;
-                is.mount_point.is_some() && should.mount_point.is_none()
-                    || is_same_type && is.label.is_some() && should.label.is_none()
-                    || is_same_type && is.mount_options.is_some() && should.mount_options.is_none()
+            (Some(actual), Some(should)) => {
+                let is_same_type = actual.fstype == should.fstype;
+                actual.mount_point.is_some() && should.mount_point.is_none()
+                    || is_same_type && actual.label.is_some() && should.label.is_none()
+                    || is_same_type
+                        && actual.mount_options.is_some()
+                        && should.mount_options.is_none()
             }
         };
         omits_filesystem_settings || !self.tags_of(present).is_empty()

@@ -281,16 +281,16 @@ impl<'a> Planner<'a> {
     }
 
     /// Whether an existing device satisfies the described device of the same name.
-    fn satisfies(&self, name: &str, is: &Device, should: &Device) -> bool {
+    fn satisfies(&self, name: &str, actual: &Device, should: &Device) -> bool {
         let is_near = |wanted: Option<u64>, holder: &str| match wanted {
-            Some(wanted) => is.size.abs_diff(wanted) <= ALIGNMENT,
+            Some(wanted) => actual.size.abs_diff(wanted) <= ALIGNMENT,
             // Another partition or volume that is kept may use the remaining space.
             None => {
                 self.storage.free_bytes(holder) < ALIGNMENT
                     || self.has_retained_sibling(name, holder)
             }
         };
-        match (&is.kind, &should.kind) {
+        match (&actual.kind, &should.kind) {
             (
                 Kind::Partition { disk, bootable, .. },
                 Kind::Partition {
@@ -305,9 +305,9 @@ impl<'a> Planner<'a> {
             (Kind::Volume { group, .. }, Kind::Volume { size, .. }) => is_near(*size, group),
             // The cache mode is changed in place.
             (Kind::Bcache { .. }, Kind::Bcache { .. }) => {
-                is.kind.parent_names() == should.kind.parent_names()
+                actual.kind.parent_names() == should.kind.parent_names()
             }
-            (is, should) => is == should,
+            (actual, should) => actual == should,
         }
     }
 
@@ -359,11 +359,16 @@ impl<'a> Planner<'a> {
     /// Fails before any change if a device that the description omits would be deleted.
     fn reject_implicit_deletions(&self) -> Result<(), Error> {
         for (name, device) in self.wanted {
-            let goes = |below: &&String| {
+            let is_to_be_deleted = |below: &&String| {
                 self.to_delete.contains(below.as_str())
                     && !self.described.contains_key(below.as_str())
             };
-            if let Some(below) = device.kind.parent_names().into_iter().find(goes) {
+            if let Some(below) = device
+                .kind
+                .parent_names()
+                .into_iter()
+                .find(is_to_be_deleted)
+            {
                 return Err(deleted_dependency_error(name, below));
             }
         }
@@ -455,7 +460,7 @@ impl<'a> Planner<'a> {
 
     /// Returns the final filesystem of a device.
     fn final_filesystem(&self, name: &str) -> Option<FilesystemDescription> {
-        let is = match self.kept_device(name) {
+        let actual = match self.kept_device(name) {
             Some(device) => device.filesystem.as_ref(),
             None => self.inherited_filesystem(name),
         };
@@ -467,22 +472,22 @@ impl<'a> Planner<'a> {
             .and_then(|device| device.filesystem.as_ref());
         let Some(should) = described else {
             let stays = !is_exact && !self.uses.contains_key(name);
-            return if stays { is.cloned() } else { None };
+            return if stays { actual.cloned() } else { None };
         };
 
         let mut filesystem = should.clone();
         // A new type keeps the label and the mount point, unless the device gets another purpose.
-        let is_comparable = |is: &&FilesystemDescription| {
-            is.fstype == should.fstype
-                || is.fstype != "swap"
+        let is_comparable = |actual: &&FilesystemDescription| {
+            actual.fstype == should.fstype
+                || actual.fstype != "swap"
                     && should.fstype != "swap"
-                    && (should.mount_point.is_none() || should.mount_point == is.mount_point)
-                    && !self.is_mount_point_reassigned(name, is)
+                    && (should.mount_point.is_none() || should.mount_point == actual.mount_point)
+                    && !self.is_mount_point_reassigned(name, actual)
         };
-        if let Some(is) = is.filter(is_comparable).filter(|_| !is_exact) {
-            filesystem.label = should.label.clone().or_else(|| is.label.clone());
+        if let Some(actual) = actual.filter(is_comparable).filter(|_| !is_exact) {
+            filesystem.label = should.label.clone().or_else(|| actual.label.clone());
             if should.mount_point.is_none() {
-                filesystem.mount_point.clone_from(&is.mount_point);
+                filesystem.mount_point.clone_from(&actual.mount_point);
             }
 
             // Mount options depend on the type.
@@ -490,8 +495,8 @@ impl<'a> Planner<'a> {
                 .mount_point
                 .as_ref()
                 .is_some_and(|path| !path.is_empty());
-            if is.fstype == should.fstype && is_mounted && should.mount_options.is_none() {
-                filesystem.mount_options.clone_from(&is.mount_options);
+            if actual.fstype == should.fstype && is_mounted && should.mount_options.is_none() {
+                filesystem.mount_options.clone_from(&actual.mount_options);
             }
         }
 
@@ -583,7 +588,7 @@ impl<'a> Planner<'a> {
 
     /// Builds a step that records the device's current and final state.
     fn build_step(&self, name: &str, what: &str, action: Action) -> Step {
-        let is = self.storage.devices.get(name).map(ToString::to_string);
+        let actual = self.storage.devices.get(name).map(ToString::to_string);
         let should = self.described.get(name).copied();
         let should = should.or_else(|| self.kept_device(name)).map(|device| {
             let device = device.with_filesystem(self.final_filesystem(name));
@@ -592,7 +597,7 @@ impl<'a> Planner<'a> {
         Step {
             what: what.to_owned(),
             action: step::Action::Device(name.to_owned(), action),
-            differences: vec![Difference::new(name, is, should)],
+            differences: vec![Difference::new(name, actual, should)],
         }
     }
 
@@ -603,20 +608,20 @@ impl<'a> Planner<'a> {
             if self.to_delete.contains(name.as_str()) {
                 continue;
             }
-            let Some(is) = &device.filesystem else {
+            let Some(actual) = &device.filesystem else {
                 continue;
             };
             let should = self.final_filesystem(name);
             let is_kept = should
                 .as_ref()
-                .is_some_and(|should| filesystem_matches(is, should));
+                .is_some_and(|should| filesystem_matches(actual, should));
             let place = |found: &FilesystemDescription| {
                 (found.mount_point.clone(), found.mount_options.clone())
             };
             let is_moved = should
                 .as_ref()
-                .is_none_or(|should| place(should) != place(is));
-            if is.mount_point.is_some() && (is_moved || !is_kept) {
+                .is_none_or(|should| place(should) != place(actual));
+            if actual.mount_point.is_some() && (is_moved || !is_kept) {
                 steps.push(self.build_step(name, &format!("unmount {name}"), Action::Unmount));
             }
             if !is_kept {
@@ -690,18 +695,18 @@ impl<'a> Planner<'a> {
         }
 
         for (name, device) in self.wanted {
-            let is = self.kept_device(name);
-            if is.is_none() {
+            let actual = self.kept_device(name);
+            if actual.is_none() {
                 capacity.add_new(name, &device.kind)?;
                 self.plan_creation(name, device.kind.clone(), steps);
             }
 
-            for tag in self.storage.tags_to_restore(name, is) {
+            for tag in self.storage.tags_to_restore(name, actual) {
                 steps.push(self.tag_step(name, tag));
             }
 
-            if let (Some(is), Kind::Bcache { mode, .. }) = (is, &device.kind)
-                && is.kind != device.kind
+            if let (Some(actual), Kind::Bcache { mode, .. }) = (actual, &device.kind)
+                && actual.kind != device.kind
             {
                 let what = format!("set the cache mode of {name} to {mode}");
                 steps.push(self.build_step(name, &what, Action::CacheMode(mode.clone())));
@@ -710,9 +715,9 @@ impl<'a> Planner<'a> {
             let Some(should) = self.final_filesystem(name) else {
                 continue;
             };
-            let is = is.and_then(|device| device.filesystem.as_ref());
-            let is = is.filter(|is| filesystem_matches(is, &should));
-            if is.is_none() {
+            let actual = actual.and_then(|device| device.filesystem.as_ref());
+            let actual = actual.filter(|actual| filesystem_matches(actual, &should));
+            if actual.is_none() {
                 let what = format!("format {name} as {}", should.fstype);
                 steps.push(self.build_step(name, &what, Action::Format(should.clone())));
             }
@@ -721,7 +726,7 @@ impl<'a> Planner<'a> {
                 (found.mount_point.clone(), found.mount_options.clone())
             };
             if let Some(at) = &should.mount_point
-                && is.is_none_or(|is| place(is) != place(&should))
+                && actual.is_none_or(|actual| place(actual) != place(&should))
             {
                 let what = if at == "none" {
                     format!("use {name} as swap space")
@@ -736,6 +741,6 @@ impl<'a> Planner<'a> {
 }
 
 /// Whether the existing filesystem matches the description without reformatting.
-fn filesystem_matches(is: &FilesystemDescription, should: &FilesystemDescription) -> bool {
-    (&is.fstype, &is.label) == (&should.fstype, &should.label)
+fn filesystem_matches(actual: &FilesystemDescription, should: &FilesystemDescription) -> bool {
+    (&actual.fstype, &actual.label) == (&should.fstype, &should.label)
 }

@@ -286,7 +286,7 @@ pub(super) fn resolve_parent_ids(
         let mut children = network.children(parents[0]);
         children.any(|child| kinds.contains(&child.kind) && Some(child.id) != own)
     };
-    let is = |kind: Kind| {
+    let is_of_kind = |kind: Kind| {
         let parent = network.interface(parents[0]);
         parent.is_some_and(|parent| parent.kind == kind)
     };
@@ -294,14 +294,14 @@ pub(super) fn resolve_parent_ids(
         Kind::Physical if !parents.is_empty() => "A physical interface cannot have parents.",
         Kind::Bond if parents.is_empty() => "A bond interface must have one or more parents.",
         Kind::Bridge if parents.len() != 1 => "A bridge interface must have exactly one parent.",
-        Kind::Bridge if is(Kind::Bridge) => {
+        Kind::Bridge if is_of_kind(Kind::Bridge) => {
             "A bridge interface can't have another bridge interface as parent."
         }
         Kind::Bridge if has_child(&[Kind::Bond, Kind::Bridge]) => {
             "A bridge interface can't have a parent that is already in a bond or a bridge."
         }
         Kind::Vlan if parents.len() != 1 => "A VLAN interface must have exactly one parent.",
-        Kind::Vlan if is(Kind::Vlan) => {
+        Kind::Vlan if is_of_kind(Kind::Vlan) => {
             "A VLAN interface can't have another VLAN interface as parent."
         }
         Kind::Vlan if has_child(&[Kind::Bond]) => {

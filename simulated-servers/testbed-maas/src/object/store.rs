@@ -85,7 +85,7 @@ impl State {
 
     /// The index of the object that a path names.
     pub(crate) fn resolve_path(&self, kind: &Kind, arguments: &[String]) -> Result<usize, Reply> {
-        let is = |object: &Value, key: &str, text: &str| {
+        let has_value = |object: &Value, key: &str, text: &str| {
             object[key] == text || equals_parsed_integer(&object[key], text)
         };
         if let ([specifier], "Subnet") = (arguments, kind.model) {
@@ -110,14 +110,14 @@ impl State {
                     object[field] == *id
                         && keys_for(kind, wanted)
                             .iter()
-                            .any(|key| is(object, key, wanted))
+                            .any(|key| has_value(object, key, wanted))
                 })
             }
             ([wanted], Some(_)) => self.find_index_by(kind, "id", wanted),
             ([wanted], None) => self.find_index_by(kind, "", wanted),
             (several, _) => self.objects_of(kind).iter().position(|object| {
                 let mut pairs = kind.keys.iter().zip(several);
-                pairs.all(|(key, wanted)| is(object, key, wanted))
+                pairs.all(|(key, wanted)| has_value(object, key, wanted))
             }),
         };
         found.ok_or_else(|| kind.not_found(arguments))

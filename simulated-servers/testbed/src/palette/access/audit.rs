@@ -66,15 +66,16 @@ pub(crate) fn list(state: &State, call: &Call) -> HandlerResult {
     let time = |name: &str| call.query_param(name)?.parse::<jiff::Timestamp>().ok();
     let start = time("startTime");
     let end = time("endTime");
-    let is = |name: &str, found: &str| call.query_param(name).is_none_or(|wanted| wanted == found);
+    let matches_parameter =
+        |name: &str, found: &str| call.query_param(name).is_none_or(|wanted| wanted == found);
     let found = state.audits.iter().rev().filter(|record| {
         start.is_none_or(|at| record.at_ms >= at.as_millisecond())
             && end.is_none_or(|at| record.at_ms <= at.as_millisecond())
-            && is("userUid", &record.user)
-            && is("projectUid", record.project.as_deref().unwrap_or_default())
-            && is("resourceKind", &record.kind)
-            && is("resourceUid", &record.resource)
-            && is("actionType", record.action)
+            && matches_parameter("userUid", &record.user)
+            && matches_parameter("projectUid", record.project.as_deref().unwrap_or_default())
+            && matches_parameter("resourceKind", &record.kind)
+            && matches_parameter("resourceUid", &record.resource)
+            && matches_parameter("actionType", record.action)
     });
     call.list_reply(
         state,

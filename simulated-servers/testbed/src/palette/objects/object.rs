@@ -207,10 +207,10 @@ pub(crate) fn text_matches(condition: &Value, found: &str) -> bool {
         _ => text.to_owned(),
     };
     let found = fold(found);
-    let holds = |operator: &str, is: fn(&str, &str) -> bool| {
+    let holds = |operator: &str, compare: fn(&str, &str) -> bool| {
         condition[operator]
             .as_str()
-            .is_none_or(|wanted| is(&found, &fold(wanted)))
+            .is_none_or(|wanted| compare(&found, &fold(wanted)))
     };
     holds("eq", |found, wanted| found == wanted)
         && holds("ne", |found, wanted| found != wanted)
