@@ -1,4 +1,4 @@
-//! Runnable programs that use palette-maas.
+//! Code that the demo and the live tests share.
 
 mod table;
 

@@ -19,7 +19,7 @@ use crate::servers::Servers;
 use crate::show::Reporter;
 
 /// The default document, embedded in the binary.
-const DEFAULT_DOCUMENT: &str = include_str!("../../../cluster.yaml");
+const DEFAULT_DOCUMENT: &str = include_str!("../../../examples/cluster.yaml");
 
 /// A force delete is certain to be rejected this soon after a deletion starts, because the minimum wait is 15 minutes.
 const EARLY_FORCE_WINDOW_MS: i64 = 10 * 60_000;
