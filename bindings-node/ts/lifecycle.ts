@@ -26,7 +26,8 @@ import type {
   PreviewOptions, Rebuild, Request, Role, SetPreview, State, Strategy, World,
 } from './lifecycle-types.js';
 import type { Machine as MaasMachine } from './maas/machine.js';
-import type { Cluster, ClusterState, ClusterSummary } from './palette/cluster.js';
+import type { Cluster, ClusterState } from './palette/cluster.js';
+import type { ClusterSummary } from './palette/cluster_overview.js';
 import { knownOptions } from './plain-data.js';
 import { withTimeLimit } from './time-limit.js';
 import { inWordsToo } from './words.js';

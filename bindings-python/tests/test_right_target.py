@@ -28,7 +28,8 @@ def test_simulated_environment_hides_the_login_profile(bed, monkeypatch):
 def test_copy_of_a_document_reads_the_same_files(bed, tmp_path, monkeypatch, copy):
     monkeypatch.chdir(tmp_path)
     (tmp_path / "site").mkdir()
-    (tmp_path / "site/pools.yaml").write_text("name: lab\npools: [{name: web, size: 1, image: ubuntu/jammy, user_data: init.yaml}]\n")
+    document = "name: lab\npools: [{name: web, size: 1, image: ubuntu/jammy, user_data: init.yaml}]\n"
+    (tmp_path / "site/pools.yaml").write_text(document)
     (tmp_path / "site/init.yaml").write_text("#cloud-config\npackages: [nginx]\n")
     (tmp_path / "init.yaml").write_text("#cloud-config\npackages: [htop]\n")
     document = PoolsDocument.read("site/pools.yaml")

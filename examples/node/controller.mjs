@@ -88,7 +88,7 @@ const folder = mkdtempSync(join(tmpdir(), 'controller-'));
 async function rollOut(series, strategy) {
   let controller = new Controller(client, join(folder, 'state.json'));
   let [fewest, most] = [2, 0];
-  for (let poll = 0; poll < 100; poll++) {
+  for (let poll = 0; poll < 300; poll++) {
     const now = servers.clock.now().getTime();
     const decision = await controller.reconcile({ id: 'web', role: 'worker', size: 2, revision: series, strategy, arch: 'amd64/generic' }, now);
     const nodes = Object.values(controller.state.nodes);
@@ -100,7 +100,7 @@ async function rollOut(series, strategy) {
     }
     // A restart: only the file remains.
     if (decision.actions.some((action) => action.verb === 'drain')) controller = new Controller(client, controller.file);
-    await servers.clock.advance(300_000);
+    await servers.clock.advance(60_000);
   }
   throw new Error('the rollout did not finish');
 }

@@ -85,7 +85,7 @@ def roll_out(servers: testbed.Testbed, file: Path, series: str, strategy: str) -
     pool = {"id": "web", "role": "worker", "size": 2, "revision": series, "strategy": strategy, "arch": "amd64/generic"}
     client = maas.Client.from_env()
     controller, fewest, most = Controller(client, file), 2, 0
-    for _ in range(100):
+    for _ in range(300):
         decision = controller.reconcile(pool, int(servers.clock.now().timestamp() * 1000))
         nodes = controller.state["nodes"].values()
         fewest, most = min(fewest, sum(node.get("ready", False) for node in nodes)), max(most, len(nodes))
@@ -95,7 +95,7 @@ def roll_out(servers: testbed.Testbed, file: Path, series: str, strategy: str) -
             return fewest, most
         if any(action.verb == "drain" for action in decision.actions):
             controller = Controller(client, file)  # A restart: only the file remains.
-        servers.clock.advance(300)
+        servers.clock.advance(60)
     raise TimeoutError([it.message for it in decision.explain])
 
 

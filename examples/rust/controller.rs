@@ -123,7 +123,7 @@ async fn roll_out(servers: &Testbed, file: &Path, pool: PoolSpec) -> Result<(usi
     let key = servers.maas_api_key().parse()?;
     let maas = Client::builder(servers.maas_url()).api_key(key).build()?;
     let (mut controller, mut fewest, mut most) = (Controller::load(file)?, usize::MAX, 0);
-    for _ in 0..100 {
+    for _ in 0..300 {
         let now_ms = servers.clock().now_millis();
         let mut world = controller.observe(&maas, now_ms).await?;
         world.desired.clusters = vec![ClusterSpec::new(NAME).worker(pool.clone())];
@@ -152,7 +152,7 @@ async fn roll_out(servers: &Testbed, file: &Path, pool: PoolSpec) -> Result<(usi
         if decision.actions.iter().any(|it| it.verb.name() == "drain") {
             controller = Controller::load(file)?; // A restart: only the file remains.
         }
-        tokio::time::sleep(Duration::from_secs(300)).await;
+        tokio::time::sleep(Duration::from_secs(60)).await;
     }
     Err("the rollout did not finish".into())
 }

@@ -71,7 +71,7 @@ fn engine_docs_cover_every_rule_and_invariant() {
 fn engine_docs_link_to_existing_files() {
     let page = read_engine_docs();
     let links = page.split("](../../").skip(1);
-    for link in links.map(|rest| rest.split(')').next().unwrap()) {
+    for link in links.map(|rest| rest.split([')', '#']).next().unwrap()) {
         assert!(
             workspace_root().join(link).exists(),
             "docs/development/engine.md names {link}"

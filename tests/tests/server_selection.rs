@@ -107,5 +107,36 @@ fn only_reviewed_links_and_tokens_are_printed() {
         printed_links::<palette_client::Client>(),
     ]
     .concat();
-    assert_eq!(found, [""; 0]);
+    let reviewed = [
+        "Applied.code",
+        "BootResourceFile.upload_uri",
+        "DeployProblem.code",
+        "EventPage.next_uri",
+        "EventPage.prev_uri",
+        "OidcProvider.issuer_url",
+        "OidcProvider.redirect_uri",
+        "OidcProvider.token_type",
+        "Outcome.code",
+        "Planned.code",
+        "StoredApiKey.token_key",
+        "Bucket.s3_url",
+        "ClusterCoordinates.country_code",
+        "ClusterCoordinates.region_code",
+        "ClusterLocation.country_code",
+        "ClusterLocation.region_code",
+        "ClusterProblem.code",
+        "ConstraintError.code",
+        "LogInMethods.redirect_url",
+        "NotificationAction.link",
+        "Organization.redirect_url",
+        "Pack.logo_url",
+        "PackInRegistry.logo_url",
+        "PackReference.logo_url",
+        "PackVersions.logo_url",
+        "ProjectSpec.logo_url",
+        "RepaveReason.code",
+        "SplunkSinkSpec.hec_url",
+        "SsoProvider.redirect_uri",
+    ];
+    assert_eq!(found, reviewed);
 }

@@ -200,10 +200,12 @@ fn each_feature_reexports_its_optional_crate() {
                 format!("#[cfg(all(feature = \"{feature}\", not(api_record)))]\npub mod {module};");
             let file = workspace_dir().join(format!("palette-maas/src/{module}.rs"));
             // A module documents a selection, and exports everything.
-            let has_module = source.contains(&declared)
-                && fs::read_to_string(file)
-                    .unwrap()
-                    .contains(&format!("#[doc(hidden)]\npub use {name}::*;"));
+            let export = match name.as_str() {
+                "machine_conversion" => "pub use machine_conversion::machine_from_maas;".to_owned(),
+                _ => format!("#[doc(hidden)]\npub use {name}::*;"),
+            };
+            let has_module =
+                source.contains(&declared) && fs::read_to_string(file).unwrap().contains(&export);
             assert!(
                 source.contains(&shown) || has_module,
                 "`{feature}` does not show {name}"
@@ -211,7 +213,7 @@ fn each_feature_reexports_its_optional_crate() {
             checked += 1;
         }
     }
-    assert_eq!(checked, 6);
+    assert_eq!(checked, 7);
 }
 
 /// The only parts of the driver that may import a back end other than their own.

@@ -114,6 +114,8 @@ export interface CreateBootResource {
   size?: number | undefined;
   /** The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to version 3.7. */
   content?: string | Uint8Array | undefined;
+  /** Keep the earlier versions of an image of this name. Default: `false`, so MAAS deletes them at once. */
+  keep_old?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }
@@ -209,7 +211,8 @@ export class BootResources extends Calls {
    * Uploads a custom image from a file. Requires admin permissions.
    *
    * For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
-   * resumed. If MAAS already has the image with the same content, that image is returned unchanged.
+   * resumed. If MAAS already has the image with the same content, that image is returned unchanged. Other content
+   * becomes a new version of the image. The call returns once every region controller has a complete copy.
    *
    * @throws `INVALID_INPUT` if the file cannot be read. `BAD_REQUEST` if MAAS rejects the name, architecture or file
    * type.

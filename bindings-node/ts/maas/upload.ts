@@ -13,6 +13,11 @@ export interface UploadOptions {
   base_image?: string | undefined;
   /** The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded. */
   sha256?: string | undefined;
+  /**
+   * Keep the earlier versions of an image of this name, so that it stays usable if the upload is interrupted. They
+   * use disk space until you delete the image. With `false`, MAAS deletes them before the upload. Default: `true`.
+   */
+  keep_old?: boolean | undefined;
   /** Additional request values that this version has no field for, keyed by their path in the request. */
   extra?: Record<string, unknown>;
 }

@@ -391,6 +391,8 @@ class DiagnosticCode(StrEnum):
     DUPLICATE_ID: Final = "DuplicateId"
     UNKNOWN_POOL: Final = "UnknownPool"
     LIMIT_EXCEEDED: Final = "LimitExceeded"
+    MISSING_FACT: Final = "MissingFact"
+    SAME_REVISION: Final = "SameRevision"
 
 
 class DocumentKind(StrEnum):
@@ -600,6 +602,7 @@ class ErrorCode(StrEnum):
     W_POWER_CUT: Final = "W_POWER_CUT"
     W_PROTECTION_REMOVED: Final = "W_PROTECTION_REMOVED"
     W_REPLACED: Final = "W_REPLACED"
+    W_SAME_REVISION: Final = "W_SAME_REVISION"
     W_SMALL_MEMORY: Final = "W_SMALL_MEMORY"
     W_TESTED_FIRST: Final = "W_TESTED_FIRST"
     W_TESTS_FAILED: Final = "W_TESTS_FAILED"

@@ -2193,6 +2193,11 @@ class MachinePool(Data):
     """The machines' cloud-init user data: either a file path relative to the document, or inline multi-line text.
     Changing the user data's content replaces the pool's machines.
     """
+    user_data_secrets: dict[str, SecretSource] = default({})
+    """Secrets for the user data, by name, such as `{JOIN_TOKEN: {env: KUBEADM_TOKEN}}`. Each deployment reads them and
+    replaces `${NAME}` in `user_data`. A `file` is relative to the document. A new value replaces no machine.
+    Default: none.
+    """
 
 
 class MachineRequirements(Data):
@@ -2483,6 +2488,8 @@ class NodeFacts(TypedDict):
     """
     hook_running: NotRequired[bool]
     """Whether the hook that puts the node into service is running. The node's release waits for it."""
+    is_empty: NotRequired[bool]
+    """Whether no pod runs on the node. Otherwise, a Ready node that has not joined is drained before its release."""
     release_held: NotRequired[bool]
     """Whether the machine must not be released, even if its cluster is being deleted."""
 
@@ -4262,7 +4269,7 @@ CheckOutcome = Literal['passed', 'warned', 'failed', 'skipped']
 """The outcome of a preflight check."""
 ClusterChange = Union["ClusterChangeProfile", "ClusterChangePool", "ClusterChangeNewPool", "ClusterChangeRemovedPool", "ClusterChangeSettings", "ClusterChangeAddonProfile"]
 """One difference between a cluster and its document."""
-Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'W_EMPTY_VALUE', 'W_NO_ZONES', 'W_NO_PROGRESS', 'W_NOT_REPORTED', 'W_BINDING_KEPT', 'W_NAMESPACE_KEPT', 'E_NOT_MENTIONED']
+Code = Literal['E_CP_SIZE_EVEN', 'E_CP_SIZE_ZERO', 'E_CP_SIZE_TOO_LARGE', 'E_CP_CONTRACT_SINGLE', 'E_CP_STRATEGY', 'E_CP_MULTI_STEP_LOSS', 'E_NO_SPARE_SINGLE_NODE', 'E_SURGE_AND_UNAVAILABLE_ZERO', 'E_CONTRACT_WOULD_LOSE_CAPACITY', 'E_CAPACITY', 'E_DELETE_NOT_PROVISIONED', 'E_ABORT_ALREADY_PROVISIONED', 'E_FORCE_NOT_DELETING', 'E_FORCE_TOO_EARLY', 'E_FORBIDDEN_ROLE', 'E_UPDATE_WHILE_PROVISIONING', 'E_TERMINATING', 'E_DELETED', 'E_REPAVE_NOT_APPROVED', 'E_PCG_IN_USE', 'E_PCG_SHRINK', 'E_PCG_SIZE', 'E_PCG_RESIZE_BUSY', 'E_PCG_UNHEALTHY', 'E_PCG_MISSING', 'E_VERSION_SKEW', 'E_VERSION_SKIP', 'E_DOWNGRADE', 'E_IP_SHORT', 'E_CIDR_OVERLAP', 'E_CIDR_TOO_SMALL', 'E_CIDR_NOT_CANONICAL', 'E_NO_PROXY', 'E_VIP_IN_CIDR', 'E_VIP_OUTSIDE_SUBNET', 'E_STALE_INPUT', 'E_POOL_LAST_CP', 'E_POOL_DUPLICATE', 'E_AZ_UNKNOWN', 'E_TAINT_EFFECT', 'E_LABEL_SYNTAX', 'E_NAME_TAKEN', 'E_NOT_FOUND', 'E_LIMIT', 'E_UNSUPPORTED', 'E_UNKNOWN_FIELD', 'E_DUPLICATE_FIELD', 'E_REQUIRED', 'E_TYPE', 'E_SYNTAX', 'E_INVALID', 'W_NO_SPARE', 'W_MACHINE_UNFIT', 'W_FREE_FOR_A_MOMENT', 'W_SMALL_MEMORY', 'W_IP_PEAK', 'W_IP_HEADROOM', 'W_PODS_SHARED', 'W_MAAS_DEFAULT_SUBNET', 'W_ORPHANS', 'W_CUSTOM_ROUNDED_TO_ZERO', 'W_TOLERANCE_ZERO', 'W_BELOW_FLOOR', 'W_BELOW_SIZE', 'W_ZONE_SPREAD', 'W_LEFT_OUT', 'W_WOULD_WAIT', 'W_PACK_VALUES', 'E_MAX_STEPS', 'E_PAUSED', 'E_FROZEN', 'E_QUORUM_LOST', 'E_STUCK', 'TOO_MANY_LOST', 'W_LOCAL_VOLUMES', 'W_MANUAL_POWER', 'W_EMPTY_VALUE', 'W_NO_ZONES', 'W_NO_PROGRESS', 'W_NOT_REPORTED', 'W_BINDING_KEPT', 'W_NAMESPACE_KEPT', 'E_NOT_MENTIONED', 'W_SAME_REVISION']
 """The stable code of a refusal or a warning."""
 ConditionCode = Literal['Degraded', 'QuorumLost', 'EtcdUnknown', 'EtcdNotObservable', 'MassFailure', 'ObservationStale', 'CapacityShort', 'RepavePendingApproval', 'Paused', 'Frozen', 'BlockedByPcg', 'QueuedBehindPcg', 'MachineLocked', 'ReturnStuck', 'CannotRemediate', 'InvalidSpec', 'PaletteError', 'ZoneSkewTolerated', 'PendingStuck', 'DrainBlocked', 'OutOfService', 'MayStillRun', 'LeftBehind', 'OutsideWindow']
 """Types of status conditions for clusters and gateways."""
@@ -4272,7 +4279,7 @@ DeleteAction = Literal['delete', 'abort']
 """The operation that removes a cluster."""
 DeployMode = Literal['init', 'join_control_plane', 'join_worker']
 """How a newly deployed node enters its cluster."""
-DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded']
+DiagnosticCode = Literal['ClockWentBackwards', 'ClockJumpedForward', 'ClockHwmReset', 'ObservationFromFuture', 'Unmanaged', 'MachineNotListed', 'TimeInFuture', 'MachineOwnedTwice', 'DuplicateId', 'UnknownPool', 'LimitExceeded', 'MissingFact', 'SameRevision']
 """Types of inconsistency in the engine's input."""
 DocumentKind = Literal['cluster', 'gateway', 'pools', 'profile']
 """The kind of a document: cluster, gateway, machine pools or cluster profile."""

@@ -57,7 +57,14 @@ fn template_names_and_kubeadm_config(document: &ClusterDocument) -> Option<Value
 fn stored_documents_generate_the_same_templates_as_earlier_releases() {
     let text = include_str!("../../../tests/fixtures/stored-revisions/revisions.json");
     let stored: Value = serde_json::from_str(text).unwrap();
-    for stored in stored["clusters"].as_array().unwrap() {
+    let clusters = stored["clusters"].as_array().unwrap();
+    // A document that the earlier release refused has no templates to preserve.
+    let rendered: Vec<_> = clusters
+        .iter()
+        .filter(|it| !it["manifests"].is_null())
+        .collect();
+    assert_eq!(rendered.len(), 9);
+    for stored in rendered {
         let document = ClusterDocument::read(&Node::from_json(&stored["document"])).unwrap();
         let found = template_names_and_kubeadm_config(&document).unwrap_or_default();
         assert_eq!(found, stored["manifests"], "{}", document.name);

@@ -7,10 +7,10 @@ use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use maas_client::{Client, Machine, MachineFilter, NodeStatus, RESERVING_TAG};
+use machine_conversion::machine_from_maas;
 use sdk_transport::{Error, ReadCache};
 
 use super::cache::restrict_filter;
-use super::machine_from_maas;
 
 /// The statuses of the machines that are free, or soon will be.
 pub(crate) const UNHELD_STATUSES: [NodeStatus; 3] = [

@@ -1,48 +1,11 @@
 //! Builds a MAAS client from code or from environment variables.
 
-use crate::{
-    ApiKey,
-    address::parse_api_base_url,
-    auth::MaasService,
-    compatibility::{self, Feature, Requirement},
-    failure::is_gone,
-    feed::StatusChangeFeed,
-    form::Fields,
-    ignored_options::{by_lookup, by_response},
-    machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
-    missing_nodes,
-    node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
-    request::{self, Anonymous, Body, build_http_request},
-    version::VersionCache,
-};
-use bytes::Bytes;
-use http::{Method, Response};
-use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Message, Redactor,
-    ResponseLog, Suggestion, WaitOptions, Waiter,
-    definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
-    },
-    lenient,
-    list_size::ListSize,
-    message,
-    redact::gives_access,
-};
-use serde::de::DeserializeOwned;
-use serde_json::{Value, value::RawValue};
-use std::{
-    collections::{HashMap, HashSet},
-    fmt,
-    sync::{
-        Arc, Mutex, PoisonError,
-        atomic::{AtomicU64, Ordering},
-    },
-    time::Duration,
-};
-use url::Url;
+use std::{fmt, sync::Arc};
+
+use sdk_transport::{ClientOptions, Error, HttpClient, Redactor, definition::NameCache};
 
 use super::Client;
+use crate::{ApiKey, address::parse_api_base_url, auth::MaasService};
 
 /// A builder for a MAAS [`Client`].
 ///
@@ -62,9 +25,9 @@ use super::Client;
 #[derive(Clone)]
 #[must_use]
 pub struct ClientBuilder {
-    url: String,
-    key: Option<ApiKey>,
-    options: ClientOptions,
+    pub(super) url: String,
+    pub(super) key: Option<ApiKey>,
+    pub(super) options: ClientOptions,
 }
 
 impl ClientBuilder {

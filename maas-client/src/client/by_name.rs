@@ -1,48 +1,22 @@
 //! Lets callers use names: of calls in the bindings, and of objects in arguments.
 
-use crate::{
-    ApiKey,
-    address::parse_api_base_url,
-    auth::MaasService,
-    compatibility::{self, Feature, Requirement},
-    failure::is_gone,
-    feed::StatusChangeFeed,
-    form::Fields,
-    ignored_options::{by_lookup, by_response},
-    machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
-    missing_nodes,
-    node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
-    request::{self, Anonymous, Body, build_http_request},
-    version::VersionCache,
-};
-use bytes::Bytes;
-use http::{Method, Response};
+use std::sync::{Mutex, PoisonError};
+
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Message, Redactor,
-    ResponseLog, Suggestion, WaitOptions, Waiter,
+    Error, Message, Suggestion,
     definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
+        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, Record, Type,
+        normal, normal_element,
     },
-    lenient,
     list_size::ListSize,
     message,
-    redact::gives_access,
 };
-use serde::de::DeserializeOwned;
-use serde_json::{Value, value::RawValue};
-use std::{
-    collections::{HashMap, HashSet},
-    fmt,
-    sync::{
-        Arc, Mutex, PoisonError,
-        atomic::{AtomicU64, Ordering},
-    },
-    time::Duration,
-};
-use url::Url;
 
 use super::Client;
+use crate::{
+    missing_nodes,
+    node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
+};
 
 impl Api for Client {
     const BLOCKS: &'static [&'static Block<Self>] = crate::CALLS;

@@ -5,7 +5,7 @@ mod by_name;
 mod send;
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::HashMap,
     fmt,
     sync::{
         Arc, Mutex, PoisonError,
@@ -17,34 +17,16 @@ use std::{
 use bytes::Bytes;
 use http::{Method, Response};
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Message, Redactor,
-    ResponseLog, Suggestion, WaitOptions, Waiter,
-    definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
-    },
-    lenient,
-    list_size::ListSize,
-    message,
-    redact::gives_access,
+    Call, ChangeLog, ClientOptions, Clock, Error, HttpClient, ResponseLog, WaitOptions, Waiter,
+    definition::NameCache,
 };
-use serde::de::DeserializeOwned;
-use serde_json::{Value, value::RawValue};
 use url::Url;
 
 use crate::{
-    ApiKey,
-    address::parse_api_base_url,
-    auth::MaasService,
-    compatibility::{self, Feature, Requirement},
-    failure::is_gone,
     feed::StatusChangeFeed,
     form::Fields,
-    ignored_options::{by_lookup, by_response},
     machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
-    missing_nodes,
-    node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
-    request::{self, Anonymous, Body, build_http_request},
+    request::{Body, build_http_request},
     version::VersionCache,
 };
 

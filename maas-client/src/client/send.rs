@@ -1,48 +1,29 @@
 //! Sends a call, and decodes its response.
 
-use crate::{
-    ApiKey,
-    address::parse_api_base_url,
-    auth::MaasService,
-    compatibility::{self, Feature, Requirement},
-    failure::is_gone,
-    feed::StatusChangeFeed,
-    form::Fields,
-    ignored_options::{by_lookup, by_response},
-    machine::{Machine, NoMatchCache, ReservedTagCache, WatchState},
-    missing_nodes,
-    node_names::{self, SYSTEM_ID_FIELD, looks_like_system_id},
-    request::{self, Anonymous, Body, build_http_request},
-    version::VersionCache,
-};
+use std::collections::HashSet;
+
 use bytes::Bytes;
 use http::{Method, Response};
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, List, Message, Redactor,
-    ResponseLog, Suggestion, WaitOptions, Waiter,
+    Call, Error, ErrorKind, HttpClient, List,
     definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
+        CallArgs, Definition, NameResolver, Readable, Type, part, read_answer, read_element,
     },
     lenient,
-    list_size::ListSize,
-    message,
     redact::gives_access,
 };
 use serde::de::DeserializeOwned;
 use serde_json::{Value, value::RawValue};
-use std::{
-    collections::{HashMap, HashSet},
-    fmt,
-    sync::{
-        Arc, Mutex, PoisonError,
-        atomic::{AtomicU64, Ordering},
-    },
-    time::Duration,
-};
-use url::Url;
 
 use super::Client;
+use crate::{
+    compatibility::{self, Feature, Requirement},
+    failure::is_gone,
+    form::Fields,
+    ignored_options::{by_lookup, by_response},
+    missing_nodes,
+    request::{self, Anonymous, Body, build_http_request},
+};
 
 impl Client {
     /// Sends an unsigned login request. The login endpoint is outside the API base path.

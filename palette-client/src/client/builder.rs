@@ -1,34 +1,15 @@
 //! Builds a Palette client from code or from environment variables.
 
-use crate::local_fields::LocalFields;
-use crate::{
-    budget::RateLimiter,
-    cursor::Cursor,
-    failure, reading,
-    request::{self, Anonymous},
-    session::Credentials,
-};
-use async_trait::async_trait;
-use bytes::Bytes;
-use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
-use jiff::Timestamp;
-use sdk_transport::slots::SharedCache;
+use std::{fmt, sync::Arc};
+
+use http::HeaderValue;
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
-    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
-    definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
-    },
-    lenient, message,
-    url::parse_base,
+    ClientOptions, Error, HttpClient, Redactor, Secret, definition::NameCache, url::parse_base,
 };
-use serde_json::Value;
-use std::{fmt, sync::Arc, time::Duration};
-use url::Url;
 
 use super::service::PaletteService;
-use super::{API_KEY_HEADER, Client, ProjectScope, Scope};
+use super::{Client, ProjectScope, Scope};
+use crate::{budget::RateLimiter, session::Credentials};
 
 /// A builder for a Palette [`Client`].
 ///
@@ -47,11 +28,11 @@ use super::{API_KEY_HEADER, Client, ProjectScope, Scope};
 /// ```
 #[derive(Clone)]
 pub struct ClientBuilder {
-    url: String,
-    api_key: Option<Secret>,
-    project: Option<String>,
-    rate_limits: bool,
-    options: ClientOptions,
+    pub(super) url: String,
+    pub(super) api_key: Option<Secret>,
+    pub(super) project: Option<String>,
+    pub(super) rate_limits: bool,
+    pub(super) options: ClientOptions,
 }
 
 impl ClientBuilder {

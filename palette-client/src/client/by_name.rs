@@ -1,31 +1,12 @@
 //! Lets callers use names: of calls in the bindings, and of objects in arguments.
 
-use crate::local_fields::LocalFields;
-use crate::{
-    budget::RateLimiter,
-    cursor::Cursor,
-    failure, reading,
-    request::{self, Anonymous},
-    session::Credentials,
-};
-use async_trait::async_trait;
-use bytes::Bytes;
-use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
-use jiff::Timestamp;
-use sdk_transport::slots::SharedCache;
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
-    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
+    Error,
     definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
+        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, Record, Type,
+        normal, normal_element,
     },
-    lenient, message,
-    url::parse_base,
 };
-use serde_json::Value;
-use std::{fmt, sync::Arc, time::Duration};
-use url::Url;
 
 use super::{Client, is_uid};
 

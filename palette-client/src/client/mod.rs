@@ -7,31 +7,19 @@ mod service;
 
 use std::{fmt, sync::Arc, time::Duration};
 
-use async_trait::async_trait;
-use bytes::Bytes;
-use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
+use http::{HeaderName, Method};
 use jiff::Timestamp;
 use sdk_transport::slots::SharedCache;
 use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
-    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
-    definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
-    },
-    lenient, message,
-    url::parse_base,
+    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, HttpClient, Limits, ResponseLog,
+    Secret, Suggestion, WaitOptions, Waiter, definition::NameCache, lenient, message,
 };
 use serde_json::Value;
 
 use url::Url;
 
-use crate::local_fields::LocalFields;
 use crate::{
-    budget::RateLimiter,
-    cursor::Cursor,
-    failure, reading,
-    request::{self, Anonymous},
+    request::{self},
     session::Credentials,
 };
 

@@ -1,33 +1,24 @@
 //! Sends a call in the right scope, and decodes its response.
 
+use std::sync::Arc;
+
+use bytes::Bytes;
+use http::Response;
+use sdk_transport::{
+    Call, Error, ErrorKind, HttpClient, List, Page, Pager,
+    definition::{
+        CallArgs, Definition, NameResolver, Operation, Readable, Type, part, read_answer,
+        read_element,
+    },
+};
+
+use super::{Client, Scope};
 use crate::local_fields::LocalFields;
 use crate::{
-    budget::RateLimiter,
     cursor::Cursor,
-    failure, reading,
+    reading,
     request::{self, Anonymous},
-    session::Credentials,
 };
-use async_trait::async_trait;
-use bytes::Bytes;
-use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
-use jiff::Timestamp;
-use sdk_transport::slots::SharedCache;
-use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
-    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
-    definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
-    },
-    lenient, message,
-    url::parse_base,
-};
-use serde_json::Value;
-use std::{fmt, sync::Arc, time::Duration};
-use url::Url;
-
-use super::{Client, PROJECT_HEADER, Scope};
 
 /// The API's maximum page size, which is also its default.
 const PAGE_SIZE: &str = "50";

@@ -1,31 +1,13 @@
 //! What the transport needs to know about Palette.
 
-use crate::local_fields::LocalFields;
-use crate::{
-    budget::RateLimiter,
-    cursor::Cursor,
-    failure, reading,
-    request::{self, Anonymous},
-    session::Credentials,
-};
+use std::sync::Arc;
+
 use async_trait::async_trait;
 use bytes::Bytes;
-use http::{HeaderName, HeaderValue, Method, Request as HttpRequest, Response};
-use jiff::Timestamp;
-use sdk_transport::slots::SharedCache;
-use sdk_transport::{
-    Call, ChangeLog, ClientOptions, Clock, Error, ErrorKind, Failure, HttpClient, Limits, List,
-    Page, Pager, Redactor, ResponseLog, Secret, Service, Suggestion, WaitOptions, Waiter,
-    definition::{
-        Answer, Answered, Api, Block, CallArgs, Definition, LookUp, NameCache, NameResolver,
-        Operation, Readable, Record, Type, normal, normal_element, part, read_answer, read_element,
-    },
-    lenient, message,
-    url::parse_base,
-};
-use serde_json::Value;
-use std::{fmt, sync::Arc, time::Duration};
-use url::Url;
+use http::{Request as HttpRequest, Response};
+use sdk_transport::{Call, Clock, Error, Failure, Service};
+
+use crate::{budget::RateLimiter, failure, request::Anonymous, session::Credentials};
 
 /// Authenticates Palette requests and classifies their errors.
 pub(super) struct PaletteService {

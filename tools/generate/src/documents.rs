@@ -256,6 +256,11 @@ impl<'a> ReferenceWriter<'a> {
                 {
                     "map of secrets".to_owned()
                 }
+                "object"
+                    if Self::ref_name(&schema["additionalProperties"]) == Some("SecretSource") =>
+                {
+                    "map of secret sources".to_owned()
+                }
                 "object" if schema["additionalProperties"] == true => "mapping".to_owned(),
                 "object" if schema["properties"].is_null() => {
                     format!(

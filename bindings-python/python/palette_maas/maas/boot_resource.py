@@ -236,6 +236,7 @@ class BootResources(Calls):
         sha256: str | None = None,
         size: int | None = None,
         content: str | bytes | None = None,
+        keep_old: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
@@ -250,6 +251,8 @@ class BootResources(Calls):
             size: The size of the image, in bytes.
             content: The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to
                 version 3.7.
+            keep_old: Keep the earlier versions of an image of this name. Default: `false`, so MAAS deletes them at
+                once.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -265,6 +268,7 @@ class BootResources(Calls):
             "sha256": sha256,
             "size": size,
             "content": content,
+            "keep_old": keep_old,
             "extra": extra,
         }, timeout)
 
@@ -342,13 +346,15 @@ class BootResources(Calls):
         filetype: str | None = None,
         base_image: str | None = None,
         sha256: str | None = None,
+        keep_old: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
         """Uploads a custom image from a file. Requires admin permissions.
 
         For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
-        resumed. If MAAS already has the image with the same content, that image is returned unchanged.
+        resumed. If MAAS already has the image with the same content, that image is returned unchanged. Other content
+        becomes a new version of the image. The call returns once every region controller has a complete copy.
 
         Args:
             title: The display title of the image.
@@ -356,6 +362,9 @@ class BootResources(Calls):
                 `ddgz`, `ddxz` or `ddraw`.
             base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
             sha256: The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded.
+            keep_old: Keep the earlier versions of an image of this name, so that it stays usable if the upload is
+                interrupted. They use disk space until you delete the image. With `false`, MAAS deletes them before the
+                upload. Default: `true`.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -371,6 +380,7 @@ class BootResources(Calls):
             "filetype": filetype,
             "base_image": base_image,
             "sha256": sha256,
+            "keep_old": keep_old,
             "extra": extra,
         }, timeout)
 
@@ -448,6 +458,7 @@ class AsyncBootResources(Calls):
         sha256: str | None = None,
         size: int | None = None,
         content: str | bytes | None = None,
+        keep_old: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
@@ -462,6 +473,8 @@ class AsyncBootResources(Calls):
             size: The size of the image, in bytes.
             content: The image content, up to 10 MiB. Use `upload` to send a larger image in chunks. Supported up to
                 version 3.7.
+            keep_old: Keep the earlier versions of an image of this name. Default: `false`, so MAAS deletes them at
+                once.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -477,6 +490,7 @@ class AsyncBootResources(Calls):
             "sha256": sha256,
             "size": size,
             "content": content,
+            "keep_old": keep_old,
             "extra": extra,
         }, timeout)
 
@@ -554,13 +568,15 @@ class AsyncBootResources(Calls):
         filetype: str | None = None,
         base_image: str | None = None,
         sha256: str | None = None,
+        keep_old: bool | None = None,
         extra: Mapping[str, Any] | None = None,
         timeout: float | timedelta | None = None,
     ) -> BootResource:
         """Uploads a custom image from a file. Requires admin permissions.
 
         For example, use the name `custom/golden` and the architecture `amd64/generic`. An interrupted upload is
-        resumed. If MAAS already has the image with the same content, that image is returned unchanged.
+        resumed. If MAAS already has the image with the same content, that image is returned unchanged. Other content
+        becomes a new version of the image. The call returns once every region controller has a complete copy.
 
         Args:
             title: The display title of the image.
@@ -568,6 +584,9 @@ class AsyncBootResources(Calls):
                 `ddgz`, `ddxz` or `ddraw`.
             base_image: The base image that provides the kernel, such as `ubuntu/jammy`. Requires version 3.1 or later.
             sha256: The expected SHA-256 checksum, in hexadecimal. An image with another checksum is not uploaded.
+            keep_old: Keep the earlier versions of an image of this name, so that it stays usable if the upload is
+                interrupted. They use disk space until you delete the image. With `false`, MAAS deletes them before the
+                upload. Default: `true`.
             extra: Additional request parameters that this version has no argument for.
             timeout: Maximum time for each attempt, in seconds. Overrides the client's timeout.
 
@@ -583,6 +602,7 @@ class AsyncBootResources(Calls):
             "filetype": filetype,
             "base_image": base_image,
             "sha256": sha256,
+            "keep_old": keep_old,
             "extra": extra,
         }, timeout)
 

@@ -79,10 +79,11 @@ family! {
     driver::SetPreview, driver::Status, driver::UnreadyPack, pools::AdoptedMachines, pools::AdoptionPreview,
     pools::AppliedPools, pools::DisownPreview, pools::DisownedMachines, pools::PoolsPreview, pools::ReleasedPools,
     pools::RepairPreview, pools::RepairedMachines, pools::ServicePreview, pools::ServicedPools, pools::UnhealthyMachine,
-    lifecycle::Admission, lifecycle::Alternative, lifecycle::ClusterSpec, lifecycle::Decision, lifecycle::Desired,
-    lifecycle::Eligibility, lifecycle::Finding, lifecycle::Machine, lifecycle::MachineSet, lifecycle::Observed,
-    lifecycle::Plan, lifecycle::Policy, lifecycle::PoolFigures, lifecycle::PoolSpec, lifecycle::Request,
-    lifecycle::Step, lifecycle::Taint, lifecycle::World,
+    lifecycle::Action, lifecycle::Admission, lifecycle::Alternative, lifecycle::ClusterObs, lifecycle::ClusterSpec,
+    lifecycle::Decision, lifecycle::Desired, lifecycle::Diagnostic, lifecycle::Drain, lifecycle::Eligibility,
+    lifecycle::Finding, lifecycle::Machine, lifecycle::MachineSet, lifecycle::Memory, lifecycle::Node,
+    lifecycle::Observed, lifecycle::Owner, lifecycle::Plan, lifecycle::Policy, lifecycle::PoolFigures,
+    lifecycle::PoolSpec, lifecycle::Request, lifecycle::Step, lifecycle::Taint, lifecycle::Verb, lifecycle::World,
 }
 
 family! {

@@ -24,7 +24,7 @@ use crate::palette::plan::goal::UpdateGoal;
 use crate::palette::plan::proposal::locate_protections;
 use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
 use crate::palette::plan::update::{
-    UpdatePlan, build_bound_plan, settings_match, validate_changes,
+    UpdatePlan, build_bound_plan, build_routine_plan, settings_match, validate_changes,
 };
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::stored_forms::{
@@ -688,14 +688,17 @@ impl Reconciler for UpdateReconciler<'_> {
         if is_due && !has_ended {
             self.relist_machines_if_blocked(status).await;
             let uid = &self.watch.uid;
-            observation.plan =
-                match build_bound_plan(self.context, self.source, uid, Some(&self.binding)).await {
-                    Ok(plan) => Some(Box::new(plan)),
-                    Err(error) if is_transient(&error) || is_missing_cloud_config_error(&error) => {
-                        None
-                    }
-                    Err(error) => return Err(error),
-                };
+            let (context, binding) = (self.context, &self.binding);
+            let plan = if !may_proceed && self.rechecks.is_in_sync() {
+                build_routine_plan(context, self.source, uid, binding, status).await
+            } else {
+                build_bound_plan(context, self.source, uid, Some(binding)).await
+            };
+            observation.plan = match plan {
+                Ok(plan) => Some(Box::new(plan)),
+                Err(error) if is_transient(&error) || is_missing_cloud_config_error(&error) => None,
+                Err(error) => return Err(error),
+            };
         }
 
         if let Some(plan) = &observation.plan {

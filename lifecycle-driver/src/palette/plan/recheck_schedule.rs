@@ -61,9 +61,13 @@ impl RecheckSchedule {
         self.finding == Some(Finding::Unsent)
     }
 
+    pub(crate) fn is_in_sync(&self) -> bool {
+        self.finding == Some(Finding::InSync)
+    }
+
     /// Returns whether a due recheck must be a full one. `quiet_ms` is the time since the last progress.
     pub(crate) fn needs_full_recheck(&self, now_ms: Millis, quiet_ms: Millis) -> bool {
-        self.finding != Some(Finding::InSync) || quiet_ms >= QUIET_MS || now_ms >= self.full_due_ms
+        !self.is_in_sync() || quiet_ms >= QUIET_MS || now_ms >= self.full_due_ms
     }
 
     pub(crate) const fn record_matching_settings(&mut self, now_ms: Millis) {

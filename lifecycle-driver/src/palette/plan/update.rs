@@ -90,13 +90,58 @@ pub(crate) async fn build_bound_plan(
     uid: &str,
     binding: Option<&UpdateBinding>,
 ) -> Result<UpdatePlan, Error> {
+    plan_from_observation(context, source, uid, binding, None).await
+}
+
+/// Plans with the status of the last poll, to find blockers without a list of all the cluster's machines.
+///
+/// A plan with changes may lead to a write, so it is built again from a complete read.
+pub(crate) async fn build_routine_plan(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+    binding: &UpdateBinding,
+    polled: &Status,
+) -> Result<UpdatePlan, Error> {
+    // A watch also tracks the machines of former nodes, which a single poll does not see.
+    let in_use: BTreeSet<_> = polled
+        .nodes
+        .iter()
+        .filter_map(|node| node.system_id.as_ref())
+        .collect();
+    let mut status = polled.clone();
+    status
+        .machines
+        .retain(|machine| in_use.contains(&machine.system_id));
+
+    let plan = Box::pin(plan_from_observation(
+        context,
+        source,
+        uid,
+        Some(binding),
+        Some(status),
+    ))
+    .await?;
+    if plan.diff.changes.steps.is_empty() {
+        return Ok(plan);
+    }
+    Box::pin(build_bound_plan(context, source, uid, Some(binding))).await
+}
+
+async fn plan_from_observation(
+    context: &Context,
+    source: DocumentRef<'_>,
+    uid: &str,
+    binding: Option<&UpdateBinding>,
+    mut polled: Option<Status>,
+) -> Result<UpdatePlan, Error> {
     let stale = Code::StaleInput.as_str();
     let document = source.document;
     let mut attempts = 1;
 
     loop {
         // Boxed because the future is too large for a small stack.
-        let observed = Box::pin(observe_cluster(context, document, uid)).await?;
+        let observed = Box::pin(observe_cluster(context, document, uid, polled.take())).await?;
         let for_stages = (!document.update_order.is_empty()).then(|| observed.clone());
         let mut diff = diff_cluster(context, observed, document, binding);
         if diff.effect.replaces_nodes()
@@ -319,6 +364,7 @@ async fn observe_cluster(
     context: &Context,
     document: &ClusterDocument,
     uid: &str,
+    polled: Option<Status>,
 ) -> Result<ObservedCluster, Error> {
     let context = &context.reading_once();
     let shared_cache = match &context.run_machine_cache {
@@ -335,7 +381,10 @@ async fn observe_cluster(
         stored, profiles, ..
     } = &mut settings;
 
-    let status = poll_status_once(context, &document.name, stored).await?;
+    let status = match polled {
+        Some(status) => status,
+        None => poll_status_once(context, &document.name, stored).await?,
+    };
     let repave_reasons = if status.repave_pending {
         fetch_repave_reasons(context, uid).await?
     } else {
@@ -584,7 +633,7 @@ pub(crate) async fn fetch_planning_input(
     )?;
     let (scoped, observed) = find_cluster_and_project(context, &document.name).await?;
     if let Some(observed) = observed {
-        let observed = observe_cluster(&scoped, document, &observed.uid).await?;
+        let observed = observe_cluster(&scoped, document, &observed.uid, None).await?;
         return Ok(diff_cluster(&scoped, observed, document, None).world);
     }
     let (maas, palette) = tokio::try_join!(

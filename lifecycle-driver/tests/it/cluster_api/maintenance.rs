@@ -129,7 +129,13 @@ async fn hold_warns_if_the_health_check_rounds_down_to_no_node() {
         let management = FakeManagementCluster::start_in_region(&document, 60).await;
         let status = management.driver.status("edge").await.unwrap();
         let node = status.pool("workers").next().unwrap();
-        let selected = MachineSet::Machine(node.system_id.clone().unwrap());
+        let system_id = node.system_id.clone().unwrap();
+        management
+            .testbed
+            .region()
+            .allocate(&system_id, "admin", "")
+            .unwrap();
+        let selected = MachineSet::Machine(system_id);
 
         let (sender, warnings) = std::sync::mpsc::channel();
         let listener = move |warning: &str| sender.send(warning.to_owned()).unwrap();

@@ -249,7 +249,6 @@ fn every_operation_is_generated() {
             .any(|it| source.contains(&format!("{it}{name}(")))
     };
     let builds_a_driver = [
-        "account_api_key",
         "cluster_api",
         "for_gateway",
         "gateway_manifest",

@@ -160,14 +160,10 @@ steps:
 fn every_operation_is_generated() {
     let methods = public_methods(include_str!("../../../src/pools/mod.rs"));
     let is_generated = |name: &str| {
-        let source = include_str!("commands.rs");
+        let source = concat!(include_str!("commands.rs"), include_str!("hooks.rs"));
         source.contains(&format!(".{name}(")) || source.contains(&format!("PoolDriver::{name}("))
     };
-    let exceptions = [
-        ("from_env", "it only builds a client"),
-        ("give_back", "former name of `destroy`"),
-        ("keep", "former name of `reconcile`"),
-    ];
+    let exceptions = [("from_env", "it only builds a client")];
     assert_covered(&methods, is_generated, &exceptions);
 }
 

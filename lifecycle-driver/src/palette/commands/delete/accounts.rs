@@ -1,37 +1,18 @@
 //! Removes the cloud accounts that the driver has created for a cluster.
 
-use crate::deletion::{
-    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    leftover_dns_names, with_erasure_if_planned,
-};
-use crate::gate::{Consent, Permit, Progress, Proposal};
-use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
-use crate::inventory::vm_hosts::check_no_guest_vms;
-use crate::inventory::{is_being_released, is_free};
-use crate::palette::commands::create::{CREATED_FOR_LABEL, find_resource_uid};
+use sdk_transport::{Error, ErrorKind};
+
+use crate::Resource;
+use crate::deletion::Leftover;
+use crate::gate::{Permit, Progress, Proposal};
+use crate::palette::commands::create::CREATED_FOR_LABEL;
 use crate::palette::context::Context;
-use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
 use crate::palette::observe::inventory::list_cloud_accounts;
-use crate::palette::observe::project::{
-    find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
-    try_scope_to_cluster_project,
-};
-use crate::palette::observe::watch::ClusterWatch;
-use crate::palette::optional_routes::none_if_unavailable;
-use crate::palette::plan::awaited::CHECK_PALETTE;
-use crate::palette::plan::effects::{cleanup_effect, deletion_effect, to_affected_resource};
-use crate::palette::plan::maintenance::read_protections;
-use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
-use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::{Awaited, Reporter, Supervisor};
-use crate::status::planning_input::EngineInput;
-use crate::status::{Status, count};
-use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
-use lifecycle_core::{
-    Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, State, admit, moment_text,
-};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
-use std::collections::BTreeSet;
+use crate::palette::observe::project::try_scope_to_cluster_project;
+use crate::palette::plan::effects::cleanup_effect;
+use crate::palette::store::cluster::is_palette_not_found_error;
+use crate::problem::ignore_error_kinds;
+use crate::reconcile::Reporter;
 
 pub(super) fn propose_cleanup(context: &Context, name: &str, accounts: &[Resource]) -> Proposal {
     let mut proposal = Proposal::new(cleanup_effect(context, name, accounts));

@@ -4,46 +4,39 @@ mod accounts;
 mod read_back;
 mod stall;
 
-use std::collections::BTreeSet;
-
-use lifecycle_core::{
-    Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, State, admit, moment_text,
-};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use lifecycle_core::{Code, Request, Role, State, admit};
+use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use self::accounts::{
     delete_unused_cloud_account, find_driver_created_cloud_accounts, find_leftover_cloud_accounts,
     propose_cleanup,
 };
 pub(crate) use self::read_back::drop_already_deleted_resources;
-use self::stall::{StuckCheck, can_force_delete, deletion_timeout_error, pending_repave_warning};
+use self::stall::{
+    StuckCheck, can_force_delete, deletion_timeout_error, describe_unreleased_machines,
+    pending_repave_warning,
+};
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
     leftover_dns_names, with_erasure_if_planned,
 };
-use crate::gate::{Consent, Permit, Progress, Proposal};
+use crate::gate::{Consent, Permit, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::vm_hosts::check_no_guest_vms;
-use crate::inventory::{is_being_released, is_free};
-use crate::palette::commands::create::{CREATED_FOR_LABEL, find_resource_uid};
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
-use crate::palette::observe::inventory::list_cloud_accounts;
-use crate::palette::observe::project::{
-    find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
-    try_scope_to_cluster_project,
-};
+use crate::palette::observe::project::find_cluster_or_fail;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::plan::awaited::CHECK_PALETTE;
-use crate::palette::plan::effects::{cleanup_effect, deletion_effect, to_affected_resource};
+use crate::palette::plan::effects::{deletion_effect, to_affected_resource};
 use crate::palette::plan::maintenance::read_protections;
 use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
-use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
+use crate::problem::{ignore_error_kinds, plan_rejection_to_error};
 use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::status::planning_input::EngineInput;
 use crate::status::{Status, count};
-use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
+use crate::{Operation, Resource, ResourceKind, SavedPlan};
 
 #[derive(Clone, Debug)]
 pub(crate) enum DeletionMode {

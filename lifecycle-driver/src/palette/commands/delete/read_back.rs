@@ -1,37 +1,16 @@
 //! Finds out which resources of a failed operation still exist.
 
-use crate::deletion::{
-    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    leftover_dns_names, with_erasure_if_planned,
-};
-use crate::gate::{Consent, Permit, Progress, Proposal};
-use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
-use crate::inventory::vm_hosts::check_no_guest_vms;
-use crate::inventory::{is_being_released, is_free};
-use crate::palette::commands::create::{CREATED_FOR_LABEL, find_resource_uid};
-use crate::palette::context::Context;
-use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
-use crate::palette::observe::inventory::list_cloud_accounts;
-use crate::palette::observe::project::{
-    find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
-    try_scope_to_cluster_project,
-};
-use crate::palette::observe::watch::ClusterWatch;
-use crate::palette::optional_routes::none_if_unavailable;
-use crate::palette::plan::awaited::CHECK_PALETTE;
-use crate::palette::plan::effects::{cleanup_effect, deletion_effect, to_affected_resource};
-use crate::palette::plan::maintenance::read_protections;
-use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
-use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::{Awaited, Reporter, Supervisor};
-use crate::status::planning_input::EngineInput;
-use crate::status::{Status, count};
-use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
-use lifecycle_core::{
-    Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, State, admit, moment_text,
-};
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use std::collections::BTreeSet;
+
+use sdk_transport::Error;
+
+use super::observe_before_deletion;
+use crate::inventory::{is_being_released, is_free};
+use crate::palette::commands::create::find_resource_uid;
+use crate::palette::context::Context;
+use crate::palette::observe::project::{find_cluster_and_project, select_project_for_new_cluster};
+use crate::problem::none_if_not_found;
+use crate::{Created, Resource, ResourceKind};
 
 pub(crate) async fn drop_already_deleted_resources(
     context: &Context,

@@ -1,37 +1,12 @@
 //! Detects a deletion that makes no progress, and says when it can be forced.
 
-use crate::deletion::{
-    DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    leftover_dns_names, with_erasure_if_planned,
-};
-use crate::gate::{Consent, Permit, Progress, Proposal};
-use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
-use crate::inventory::vm_hosts::check_no_guest_vms;
-use crate::inventory::{is_being_released, is_free};
-use crate::palette::commands::create::{CREATED_FOR_LABEL, find_resource_uid};
-use crate::palette::context::Context;
-use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
-use crate::palette::observe::inventory::list_cloud_accounts;
-use crate::palette::observe::project::{
-    find_cluster_and_project, find_cluster_or_fail, select_project_for_new_cluster,
-    try_scope_to_cluster_project,
-};
-use crate::palette::observe::watch::ClusterWatch;
-use crate::palette::optional_routes::none_if_unavailable;
-use crate::palette::plan::awaited::CHECK_PALETTE;
-use crate::palette::plan::effects::{cleanup_effect, deletion_effect, to_affected_resource};
-use crate::palette::plan::maintenance::read_protections;
-use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not_found_error};
-use crate::problem::{Problem, ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
-use crate::reconcile::{Awaited, Reporter, Supervisor};
-use crate::status::planning_input::EngineInput;
-use crate::status::{Status, count};
-use crate::{Created, EventKind, Operation, Resource, ResourceKind, SavedPlan};
-use lifecycle_core::{
-    Code, FORCE_DELETE_AFTER_MS, Millis, Request, Role, State, admit, moment_text,
-};
+use lifecycle_core::{Code, FORCE_DELETE_AFTER_MS, Millis, moment_text};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
-use std::collections::BTreeSet;
+
+use crate::inventory::is_being_released;
+use crate::problem::Problem;
+use crate::status::Status;
+use crate::{EventKind, Resource, ResourceKind};
 
 /// The time without progress after which a deletion counts as stuck.
 const STUCK_AFTER_MS: Millis = 10 * 60_000;
@@ -102,7 +77,7 @@ pub(super) fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
     resource.kind == ResourceKind::Cluster && !is_forced
 }
 
-fn describe_unreleased_machines(status: &Status) -> String {
+pub(super) fn describe_unreleased_machines(status: &Status) -> String {
     let machines = status.unreleased_machines();
     let machines = machines.map(|machine| format!("{} ({})", machine.hostname, machine.label));
     machines.collect::<Vec<_>>().join(", ")

@@ -5,8 +5,8 @@ use sdk_transport::ErrorKind;
 use serde_json::{Value, json};
 
 use crate::support::event_collection::{format_events, run_with_events};
-use crate::support::pools_fixture::{HOUR, lab_document, start_region};
-use crate::support::simulated_time::watch_options;
+use crate::support::pools_fixture::{HOUR, lab_document};
+use crate::support::simulated_time::{maas_client, testbed_builder, watch_options};
 use crate::support::workers_fixture::WorkersFixture;
 
 fn taints(key: &str) -> Value {
@@ -86,12 +86,13 @@ async fn control_plane_and_etcd_nodes_are_never_released() {
     }
 }
 
-#[tokio::test(start_paused = true)]
+#[tokio::test]
 async fn three_failed_attempts_give_one_warning_and_the_timeout_repeats_the_cause() {
-    let (_testbed, driver, _) = start_region().await;
-    let driver = driver
+    // Each failed machine is quarantined, so the region needs enough of them to last until the timeout.
+    let testbed = testbed_builder().machines(300).start().await.unwrap();
+    let driver = PoolDriver::new(maas_client(&testbed))
         .is_ready(|_| async { Ok(false) })
-        .watch(watch_options().timeout(2 * HOUR));
+        .watch(watch_options().timeout(HOUR));
     let (result, events) =
         run_with_events(driver.apply(&lab_document(1, "jammy", "ready: {within_s: 60}"))).await;
 
