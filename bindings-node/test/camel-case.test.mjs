@@ -14,7 +14,7 @@ const source = process.env.SOURCE ?? join(import.meta.dirname, '../..');
 const camel = (name) => name.replace(/_(.)/g, (_, letter) => letter.toUpperCase());
 const snake = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 /** The types of documents, of the engine's input and of responses, which are data. */
-const DATA = /Document|Fields|ClusterInput|World|Request\b|Desired|NetworkInput|MachineDescription|ErrorInfo|^(\w+ \| )*(Many<.*)?Pick</;
+const DATA = /Document|Fields|ClusterInput|World|Request\b|Desired|NetworkInput|MachineDescription|ErrorInfo|ClusterSummary|MaasMachine|^(\w+ \| )*(Many<.*)?Pick</;
 
 /** The methods whose options are inside one argument of the native call. The second test covers that form. */
 const HAS_NESTED_OPTIONS = ['call', 'updateVariables'];

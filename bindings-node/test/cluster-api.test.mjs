@@ -35,8 +35,8 @@ test('manifests become a document again', () => {
 test('every reason is named', async () => {
   const wanted = await example();
   delete wanted.image;
-  wanted.workers[0].machines.tags = ['a', 'b'];
-  const paths = (error) => error.details.problems.map((problem) => problem.path).join() === '/image,/workers/0/machines/tags';
+  wanted.control_plane.rolling_update = { custom: { max_surge: 1, max_unavailable: 1 } };
+  const paths = (error) => error.details.problems.map((problem) => problem.path).join() === '/control_plane/rolling_update,/image';
   assert.throws(() => manifests(wanted), paths);
   assert.throws(() => manifests(wanted, { namespcae: 'a' }), /namespcae/);
 });

@@ -211,10 +211,21 @@ pub(crate) fn argument_to_json(value: &Bound<'_, PyAny>, name: &str) -> PyResult
 /// Converts all keyword arguments to JSON, replacing models with references to them.
 pub(crate) fn kwargs_to_json(arguments: &Bound<'_, PyAny>) -> PyResult<Map<String, Value>> {
     match argument_to_json(arguments, "")? {
-        Value::Object(arguments) => Ok(arguments),
+        Value::Object(mut arguments) => {
+            arguments.values_mut().for_each(convert_whole_float);
+            Ok(arguments)
+        }
         _ => Err(to_py_err(&Error::invalid_input(
             "arguments must be passed by keyword",
         ))),
+    }
+}
+
+/// pandas reads counts as floats. Nested values keep their type, because they can be free-form data.
+fn convert_whole_float(value: &mut Value) {
+    let float = value.as_f64().filter(|_| value.is_f64());
+    if let Some(whole) = float.and_then(|number| number.to_string().parse::<i64>().ok()) {
+        *value = whole.into();
     }
 }
 

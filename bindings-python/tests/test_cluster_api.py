@@ -38,10 +38,10 @@ def test_manifests_become_a_document_again() -> None:
 def test_every_reason_is_named() -> None:
     document = ClusterDocument.read(EXAMPLES / "cluster.yaml")
     document.image = None
-    document.workers[0].machines.tags = ["a", "b"]
+    document.control_plane.rolling_update = {"custom": {"max_surge": 1, "max_unavailable": 1}}
     with pytest.raises(palette_maas.InvalidInputError) as refused:
         cluster_api.manifests(document)
-    assert [problem["path"] for problem in refused.value.details["problems"]] == ["/image", "/workers/0/machines/tags"]
+    assert [problem["path"] for problem in refused.value.details["problems"]] == ["/control_plane/rolling_update", "/image"]
 
 
 def test_addons_lie_beside_the_document(tmp_path: Path) -> None:

@@ -28,7 +28,6 @@ DIFFERENCES = {
     ],
     "PoolDriver": [
         ("python node", "watch", "former name of `reconcile`"),
-        ("rust", "keep give_back", "former names of `reconcile` and `destroy`"),
         ("rust", "follow check_name status_with_checks servers_around", "building blocks of CLI commands"),
     ],
 }

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from driver_methods import DOCUMENTS
 
-from palette_maas import Error, testbed
+from palette_maas import Error, maas, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
 from palette_maas.pools import PoolDriver, PoolsDocument
 
@@ -149,6 +149,6 @@ def test_plan_of_a_stalled_upgrade_names_the_spare_and_the_nodes(client, driver)
 
 
 def test_fail_fast_ends_the_growth_of_a_pool_that_no_machine_joins(driver, wrap):
-    pools = PoolDriver.from_env(is_ready=lambda _: False, interval=600, timeout=12 * 3600)
+    pools = PoolDriver(maas.Client.from_env(), is_ready=lambda _: False, interval=600, timeout=12 * 3600)
     with pytest.raises(Error, match="3 successive attempts to add a node to pool"):
         pools.apply(wrap(POOLS, PoolsDocument), fail_fast=True).result()

@@ -70,7 +70,7 @@ class Controller {
 
   /** @param {lifecycle.PoolSpec} pool @param {number} now */
   async reconcile(pool, now) {
-    const desired = { schema_version: 1, clusters: [{ id: NAME, workers: [pool] }] };
+    const desired = { schema_version: 1, clusters: [{ id: NAME, requested_ms: 0, workers: [pool] }] };
     const decision = lifecycle.decide({ now_ms: now, desired, observed: await this.observe(now), memory: this.state.memory });
     this.state.memory = decision.memory;
     for (const diagnostic of decision.diagnostics) console.warn('warning:', diagnostic);
@@ -90,7 +90,8 @@ async function rollOut(series, strategy) {
   let [fewest, most] = [2, 0];
   for (let poll = 0; poll < 300; poll++) {
     const now = servers.clock.now().getTime();
-    const decision = await controller.reconcile({ id: 'web', role: 'worker', size: 2, revision: series, strategy, arch: 'amd64/generic' }, now);
+    const pool = { id: 'web', role: 'worker', size: 2, revision: series, strategy };
+    const decision = await controller.reconcile({ ...pool, resource_pool: 'default', arch: 'amd64/generic' }, now);
     const nodes = Object.values(controller.state.nodes);
     [fewest, most] = [Math.min(fewest, nodes.filter((node) => node.ready).length), Math.max(most, nodes.length)];
     if (decision.status.clusters[NAME].state === 'running') {

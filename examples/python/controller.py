@@ -68,7 +68,7 @@ class Controller:
             print("not handled:", action)
 
     def reconcile(self, pool: dict[str, Any], now_ms: int) -> Decision:
-        desired = {"schema_version": 1, "clusters": [{"id": NAME, "workers": [pool]}]}
+        desired = {"schema_version": 1, "clusters": [{"id": NAME, "requested_ms": 0, "workers": [pool]}]}
         world = {"now_ms": now_ms, "desired": desired, "observed": self.observe(now_ms), "memory": self.state["memory"]}
         decision = lifecycle.decide(world)
         self.state["memory"] = decision.memory
@@ -82,7 +82,8 @@ class Controller:
 
 def roll_out(servers: testbed.Testbed, file: Path, series: str, strategy: str) -> tuple[int, int]:
     """Returns the fewest ready nodes and the most machines on the way."""
-    pool = {"id": "web", "role": "worker", "size": 2, "revision": series, "strategy": strategy, "arch": "amd64/generic"}
+    pool = {"id": "web", "role": "worker", "size": 2, "revision": series, "strategy": strategy}
+    pool |= {"resource_pool": "default", "arch": "amd64/generic"}
     client = maas.Client.from_env()
     controller, fewest, most = Controller(client, file), 2, 0
     for _ in range(300):
@@ -96,7 +97,7 @@ def roll_out(servers: testbed.Testbed, file: Path, series: str, strategy: str) -
         if any(action.verb == "drain" for action in decision.actions):
             controller = Controller(client, file)  # A restart: only the file remains.
         servers.clock.advance(60)
-    raise TimeoutError([it.message for it in decision.explain])
+    raise TimeoutError("the rollout did not finish")
 
 
 def main() -> None:

@@ -230,6 +230,14 @@ const CROSS_BACK_END_MODULES: &[&str] = &[
     "palette/driver.rs",
 ];
 
+fn source_folder(package: &cargo_metadata::Package) -> PathBuf {
+    let library = package.targets.iter().find(|target| target.is_lib());
+    match library.and_then(|target| target.src_path.parent()) {
+        Some(folder) => folder.into(),
+        None => package.manifest_path.with_file_name("src").into(),
+    }
+}
+
 fn rust_source_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).unwrap();
     let paths = entries.map(|entry| entry.unwrap().path());
@@ -267,12 +275,12 @@ fn driver_back_ends_do_not_import_each_other() {
 #[test]
 fn crates_with_tests_disabled_contain_no_unit_tests() {
     for package in workspace_metadata().workspace_packages() {
-        let folder = package.manifest_path.with_file_name("src");
+        let folder = source_folder(package);
         let mut targets = package.targets.iter();
         if targets.any(|it| it.test && it.src_path.starts_with(&folder)) {
             continue;
         }
-        for file in rust_source_files(folder.as_std_path()) {
+        for file in rust_source_files(&folder) {
             let text = fs::read_to_string(&file).unwrap();
             let name = file.display();
             assert!(!text.contains("#[cfg(test)]"), "{name}: `test = false`");
@@ -370,7 +378,6 @@ fn clients_do_not_depend_on_the_engine_testbed_bindings_or_openssl() {
 #[test]
 fn crates_that_import_record_enable_its_feature() {
     for package in workspace_metadata().workspace_packages() {
-        let folder = package.manifest_path.parent().unwrap().as_std_path();
         let names = |file: &PathBuf| {
             let text = fs::read_to_string(file).unwrap();
             let imports = text.split("\nuse sdk_transport::").skip(1);
@@ -381,7 +388,7 @@ fn crates_that_import_record_enable_its_feature() {
                     .any(|it| it == "record")
             })
         };
-        if !rust_source_files(&folder.join("src")).iter().any(names) {
+        if !rust_source_files(&source_folder(package)).iter().any(names) {
             continue;
         }
         let mut dependencies = package.dependencies.iter();

@@ -20,9 +20,9 @@ import json
 from collections.abc import AsyncIterable, Iterable, Mapping, Sequence
 from datetime import timedelta
 from numbers import Real
-from typing import TYPE_CHECKING, Any, overload
+from typing import Any, overload
 
-from . import _native, errors
+from . import _native, errors, maas, palette
 from ._calls import checked
 from ._data import given
 from ._document_set import DocumentSet
@@ -52,9 +52,6 @@ from .lifecycle_types import (
     Strategy,
     World,
 )
-
-if TYPE_CHECKING:
-    from . import maas, palette
 
 __all__ = [
     "Eligibility",
@@ -217,7 +214,7 @@ def can_force_delete(deleting_for: float | timedelta, *, state: State | str | pa
 
 
 @checked
-def can_delete_gateway(clusters: int | Iterable[object]) -> Eligibility:
+def can_delete_gateway(clusters: int | Sequence[object] | Iterable[object]) -> Eligibility:
     """Returns whether a gateway can be deleted, given the number or the list of the clusters that use it."""
     if isinstance(clusters, AsyncIterable):
         raise errors.InvalidInputError("`clusters`: the list has not been read yet; pass `[it async for it in clusters]`")

@@ -41,7 +41,7 @@ impl ClientBuilder {
     /// `SPECTROCLOUD_HOST` and `SPECTROCLOUD_APIKEY` are accepted as aliases. A host without a scheme uses `https://`.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) if a required variable is missing. The error names the variable.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if a required variable is missing. The error names the variable.
     pub fn from_env() -> Result<Self, Error> {
         Self::from_vars(sdk_transport::environment::text)
     }
@@ -137,8 +137,8 @@ impl ClientBuilder {
     /// Builds the client. Does not send a request.
     ///
     /// # Errors
-    /// [`InvalidInput`](ErrorKind::InvalidInput) if an option is malformed; the error names the option.
-    /// [`Tls`](ErrorKind::Tls) if the certificates cannot be loaded.
+    /// [`InvalidInput`](sdk_transport::ErrorKind::InvalidInput) if an option is malformed; the error names the option.
+    /// [`Tls`](sdk_transport::ErrorKind::Tls) if the certificates cannot be loaded.
     pub fn build(self) -> Result<Client, Error> {
         for name in ["ApiKey", "Authorization", "ProjectUid"] {
             if self.options.headers.contains_key(name) {

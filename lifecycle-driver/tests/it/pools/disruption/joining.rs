@@ -88,11 +88,12 @@ async fn control_plane_and_etcd_nodes_are_never_released() {
 
 #[tokio::test]
 async fn three_failed_attempts_give_one_warning_and_the_timeout_repeats_the_cause() {
-    // Each failed machine is quarantined, so the region needs enough of them to last until the timeout.
-    let testbed = testbed_builder().machines(300).start().await.unwrap();
+    // The timeout falls after the third attempt, and before the delay between attempts ends the run as stuck.
+    let builder = testbed_builder().timings(testbed::Timings::default());
+    let testbed = builder.machines(300).start().await.unwrap();
     let driver = PoolDriver::new(maas_client(&testbed))
         .is_ready(|_| async { Ok(false) })
-        .watch(watch_options().timeout(HOUR));
+        .watch(watch_options().timeout(HOUR * 5 / 4));
     let (result, events) =
         run_with_events(driver.apply(&lab_document(1, "jammy", "ready: {within_s: 60}"))).await;
 
