@@ -518,7 +518,15 @@ impl ActionTarget {
 
         let is_service = self.service.is_some();
         let has_service_hook_failed = is_service && self.memory.has_hook_failed;
-        if !self.is_healthy || has_service_hook_failed {
+        // A cancelled request undoes its hook, as it undoes its cordon. No later step would, once the machine recovers.
+        let is_request_cancelled = self.attempt.as_ref().is_some_and(|attempt| {
+            matches!(attempt.trigger, Trigger::User | Trigger::Label)
+                && matches!(
+                    attempt.phase,
+                    repair::Phase::Finishing(repair::Ending::Cancelled(_))
+                )
+        });
+        if !(self.is_healthy || is_request_cancelled) || has_service_hook_failed {
             return Ok(Outcome::Done);
         }
         match self.call_hook(Hook::AfterService).await {

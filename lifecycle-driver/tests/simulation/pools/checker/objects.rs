@@ -175,11 +175,13 @@ impl Checker {
             ["metadata", "resourceVersion" | "managedFields"] => true,
             // A restart sets it, and then restores the earlier value.
             ["metadata", "annotations", AUTOSCALER] => {
-                *after == "true" || *after == self.settings.autoscaler_annotation(node)
+                *after == "true"
+                    || *after == self.settings.autoscaler_annotation(node)
+                    || is_restored && *after == "false"
             }
+            ["metadata", "annotations" | "labels", OWN_KEY] => is_restored,
             ["metadata", "annotations", key] => key.starts_with("palette-maas."),
             ["metadata", "labels", RESTART_LABEL] => after.is_null(),
-            ["metadata", "labels", OWN_KEY] => is_restored,
             ["spec", "unschedulable"] => matches!(write.kind, Kind::Cordon | Kind::Uncordon),
             ["spec", "taints", FENCE] => matches!(write.kind, Kind::Fence | Kind::Unfence),
             ["spec", "taints", key] => is_restored && key.starts_with(OWN_KEY),
