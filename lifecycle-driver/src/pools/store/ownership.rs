@@ -227,6 +227,12 @@ pub(crate) fn node_name(pool: &str, system_id: &str) -> String {
     format!("{pool}-{system_id}")
 }
 
+/// Returns the system ID in a [`node_name`].
+pub(crate) fn system_id_in_node_name<'a>(pool: &str, node: &'a str) -> Option<&'a str> {
+    let id = node.strip_prefix(&node_name(pool, ""))?;
+    id.chars().all(char::is_alphanumeric).then_some(id)
+}
+
 /// Renames nodes to which two controllers gave the same name. The machine that was allocated first keeps it.
 pub(crate) fn deduplicate_node_names(machines: &[Member], owners: &mut BTreeMap<String, Owner>) {
     let mut order: Vec<&Member> = machines.iter().collect();

@@ -260,6 +260,10 @@ fn pool_edit(field: &str) -> Value {
         ("machines", minimum) => json!({"machines": {minimum: 2}}),
         ("image", _) => json!({"image": "ubuntu/noble"}),
         ("user_data", _) => json!({"user_data": "#cloud-config\npackages: [jq]\n"}),
+        ("user_data_secrets", _) => json!({
+            "user_data": "#cloud-config\nhostname: ${NAME}\n",
+            "user_data_secrets": {"NAME": {"env": "CARGO_PKG_NAME"}},
+        }),
         ("in_memory", _) => json!({"in_memory": true, "machines": {"resource_pool": ""}}),
         ("tests", _) => json!({"tests": ["memtester"]}),
         ("rolling_update", "") => json!({"rolling_update": "contract_first"}),

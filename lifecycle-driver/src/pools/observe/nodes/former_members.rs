@@ -5,7 +5,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use crate::pools::context::Context;
 use crate::pools::observe::snapshot::Snapshot;
-use crate::pools::store::ownership::node_name;
+use crate::pools::store::ownership::system_id_in_node_name;
 use crate::pools::store::read_member;
 use crate::problem::ignore_error_kinds;
 
@@ -22,10 +22,8 @@ pub(crate) async fn keep_nodes_of_protected_machines(
 
     let mut kept = Vec::new();
     for (node, _) in &workers.left_over {
-        let id = node.id.strip_prefix(&node_name(&node.pool, ""));
-        let Some(id) =
-            id.filter(|id| node.system_id.is_none() && id.chars().all(char::is_alphanumeric))
-        else {
+        let id = system_id_in_node_name(&node.pool, &node.id);
+        let Some(id) = id.filter(|_| node.system_id.is_none()) else {
             continue;
         };
 

@@ -110,6 +110,8 @@ impl Checker {
                             .map(|it| it.to_string())
                     }
                 };
+                self.settings
+                    .record_restored_annotation(&before[name], &after[name]);
                 let node = pod["spec"]["nodeName"].as_str().unwrap_or(name);
                 let node = before.get(node);
                 (unnamed, node.is_some_and(|it| is_recent(&uid(it))))

@@ -88,6 +88,14 @@ impl Settings {
             .into()
     }
 
+    /// The annotation that a new Node gets back is the user's, so a later restart must restore it too.
+    pub(super) fn record_restored_annotation(&mut self, before: &Value, after: &Value) {
+        let value = |node: &Value| node["metadata"]["annotations"][AUTOSCALER].clone();
+        if value(before).is_null() && value(after) == "false" {
+            self.annotated.insert(uid(after));
+        }
+    }
+
     pub(super) fn was_customized(&self, host: &Host) -> bool {
         self.customized.contains(host.id())
     }

@@ -16,9 +16,11 @@ use maas_client::NodeStatus;
 use self::system_uuid::SystemUuid;
 use crate::kubernetes::core_v1::Node;
 use crate::pools::store::addresses::lacks_auto_address;
+use crate::pools::store::annotations::parse_owner;
 use crate::pools::store::machine_queries::addresses_of;
 use crate::pools::store::member::Member;
 use crate::pools::store::node::owner::node_path_of;
+use crate::pools::store::ownership::system_id_in_node_name;
 
 /// The prefix of a provider ID such as `maas:///default/p77gwg`.
 const PROVIDER_ID_PREFIX: &str = "maas://";
@@ -122,6 +124,7 @@ impl<'a> Index<'a> {
             .or_else(|| self.find_by_name(node))
             .or_else(|| self.find_by_address(node))
             .or_else(|| self.find_by_earlier_match(node))
+            .or_else(|| self.find_released_host(node))
             .unwrap_or_else(|| self.find_by_shared_uuid(node));
         match hosts.len() {
             1 => (evidence, hosts),
@@ -217,6 +220,16 @@ impl<'a> Index<'a> {
                 && !has_other_addresses(machine, node)
         });
         (!owners.is_empty()).then_some((Evidence::EarlierMatch, owners))
+    }
+
+    /// A release clears a machine's addresses and annotations, but its Node can stay Ready for almost a minute.
+    fn find_released_host(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
+        let owner = parse_owner(&node.metadata.annotations)?;
+        let system_id = system_id_in_node_name(owner.pool.as_ref()?, owner.node.as_ref()?)?;
+        let machine = *self.by_system_id.get(system_id)?;
+        let is_released = machine.node_path.is_none() && !may_run_kubelet(machine);
+        let is_ruled_out = has_other_uuid(machine, node) || has_other_addresses(machine, node);
+        (is_released && !is_ruled_out).then(|| (Evidence::EarlierMatch, vec![machine]))
     }
 
     fn find_by_shared_uuid(&self, node: &Node) -> (Evidence, Vec<&'a Member>) {

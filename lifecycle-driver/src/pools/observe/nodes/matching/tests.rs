@@ -314,3 +314,19 @@ fn machine_without_an_installed_system_is_never_ambiguous() {
         assert_matches(&[machine], &nodes, "");
     }
 }
+
+#[test]
+fn released_machine_matches_the_node_whose_annotation_has_its_system_id() {
+    let with_id = |mut machine: Machine| {
+        "id0a".clone_into(&mut machine.system_id);
+        [machine]
+    };
+    let nodes = [annotated_for(
+        "web-id0a",
+        node("worker", "10.0.0.1", UUID_A),
+    )];
+    assert_matches(&with_id(free("a", "")), &nodes, "a=worker");
+    assert_matches(&with_id(free("a", UUID_OTHER)), &nodes, "");
+    // Someone else has deployed the machine since.
+    assert_matches(&with_id(machine("a", "", "")), &nodes, "");
+}
