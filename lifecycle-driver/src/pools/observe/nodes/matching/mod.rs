@@ -222,14 +222,15 @@ impl<'a> Index<'a> {
         (!owners.is_empty()).then_some((Evidence::EarlierMatch, owners))
     }
 
-    /// A release clears a machine's addresses and annotations, but its Node can stay Ready for almost a minute.
+    /// A release clears a machine's annotations, but its Node can stay Ready for almost a minute. The addresses of a free
+    /// machine are those of its commissioning, so they rule nothing out.
     fn find_released_host(&self, node: &Node) -> Option<(Evidence, Vec<&'a Member>)> {
         let owner = parse_owner(&node.metadata.annotations)?;
         let system_id = system_id_in_node_name(owner.pool.as_ref()?, owner.node.as_ref()?)?;
         let machine = *self.by_system_id.get(system_id)?;
         let is_released = machine.node_path.is_none() && !may_run_kubelet(machine);
-        let is_ruled_out = has_other_uuid(machine, node) || has_other_addresses(machine, node);
-        (is_released && !is_ruled_out).then(|| (Evidence::EarlierMatch, vec![machine]))
+        (is_released && !has_other_uuid(machine, node))
+            .then(|| (Evidence::EarlierMatch, vec![machine]))
     }
 
     fn find_by_shared_uuid(&self, node: &Node) -> (Evidence, Vec<&'a Member>) {

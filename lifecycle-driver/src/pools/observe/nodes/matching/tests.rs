@@ -325,7 +325,9 @@ fn released_machine_matches_the_node_whose_annotation_has_its_system_id() {
         "web-id0a",
         node("worker", "10.0.0.1", UUID_A),
     )];
-    assert_matches(&with_id(free("a", "")), &nodes, "a=worker");
+    let mut released = machine("a", "10.0.0.41", "");
+    released.status = NodeStatus::Ready;
+    assert_matches(&with_id(released), &nodes, "a=worker");
     assert_matches(&with_id(free("a", UUID_OTHER)), &nodes, "");
     // Someone else has deployed the machine since.
     assert_matches(&with_id(machine("a", "", "")), &nodes, "");
