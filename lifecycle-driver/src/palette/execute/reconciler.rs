@@ -21,10 +21,11 @@ use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::{ClusterDiff, PendingRepave, UpdateRequest};
 use crate::palette::plan::goal::UpdateGoal;
+use crate::palette::plan::observation::settings_match;
 use crate::palette::plan::proposal::locate_protections;
 use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
 use crate::palette::plan::update::{
-    UpdatePlan, build_bound_plan, build_routine_plan, settings_match, validate_changes,
+    UpdatePlan, build_bound_plan, build_routine_plan, validate_changes,
 };
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::stored_forms::{

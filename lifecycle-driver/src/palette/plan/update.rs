@@ -1,27 +1,24 @@
-//! Update planning: reads a cluster, compares it with its document, and validates the update. Makes no writes.
+//! Update planning: builds the diff of an observed cluster, and validates the update. Makes no writes.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
-    ClusterSpec, Code, Machine, Plan, Refusal, Request, SubjectPath, Subnet, World, admit, arg,
-    cluster_pool_key,
+    ClusterSpec, Code, Plan, Refusal, Request, SubjectPath, World, admit, arg, cluster_pool_key,
 };
-use palette_client::RepaveReason;
 use sdk_transport::{Error, Suggestion, message};
 
 use super::binding::UpdateBinding;
-use super::diff::{ChangeSet, ClusterDiff, DiffSources, PendingRepave};
+use super::diff::{ChangeSet, ClusterDiff, PendingRepave};
 use super::effects::Update;
 use super::gateway_pool::single_route_warning;
-use super::maintenance::{read_maintenance, warn_if_maintenance_machines_allocatable};
-use super::profiles::compare::{ProfileComparison, all_value_changes};
-use super::profiles::requests::check_repave;
+use super::maintenance::warn_if_maintenance_machines_allocatable;
+use super::observation::{ObservedCluster, compare_settings, observe_cluster};
+use super::profiles::compare::all_value_changes;
 use super::profiles::settings::resolved_versions;
 use super::sections::cluster_settings::reject_other_back_end;
-use super::sections::node_pools::keep_current_autoscaled_sizes;
-use super::sections::{adjust_for_pending_repave, check_kubernetes_version, compute_changes};
+use super::sections::{adjust_for_pending_repave, check_kubernetes_version};
 use super::stages::{delay_growth_of_waiting_pools, record_delayed_pools, split_update_by_order};
 use super::validation::overridable;
 use super::zones::missing_zones_warnings;
@@ -29,29 +26,22 @@ use crate::gate::Protections;
 use crate::inventory::MaasInventory;
 use crate::inventory::region_erasure::expected_erasure;
 use crate::inventory::reservations::check_reservations;
-use crate::inventory::vm_hosts::Guests;
 use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
-use crate::palette::observe::cluster::fetch_repave_reasons;
-use crate::palette::observe::inventory::{
-    PaletteInventory, fetch_maas_inventory, fetch_maas_inventory_with,
-};
+use crate::palette::observe::inventory::{PaletteInventory, fetch_maas_inventory};
 use crate::palette::observe::project::find_cluster_and_project;
-use crate::palette::observe::settings::{ObservedSettings, observe_settings};
-use crate::palette::observe::watch::poll_status_once;
+use crate::palette::observe::settings::ObservedSettings;
 use crate::palette::store::cluster::StoredCluster;
 use crate::palette::store::gateway_cluster::{
     adapt_plan_to_gateway, adapt_problem_to_gateway, is_gateway_cluster,
 };
 use crate::palette::store::node_pool_spec::{desired_autoscaling_bounds, pool_from_palette};
 use crate::palette::store::profiles::{CLUSTER_PROFILE, ObservedProfiles};
-use crate::plan::digest::DigestKey;
 use crate::plan::plan_update;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::preflight::constraints::ignored_constraint_warnings;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
-use crate::status::pools_by_system_id;
 use crate::{Change, ClusterPreview, DocumentRef, Problem, Status};
 
 /// The maximum number of reads when slow responses make the engine's input stale.
@@ -294,170 +284,6 @@ pub(crate) fn blocked_plan_error(blockers: &[Problem]) -> Option<Error> {
         " to start anyway and let Palette wait"
     ];
     (!blockers.is_empty()).then(|| problems_to_error(blockers).with_hint(hint))
-}
-
-/// The data from MAAS and Palette about an existing cluster and the resources that its document names.
-#[derive(Clone)]
-pub(crate) struct ObservedCluster {
-    digest_key: Option<DigestKey>,
-    settings: ObservedSettings,
-    region: ObservedRegion,
-    status: Status,
-    repave_reasons: Vec<RepaveReason>,
-    in_maintenance: BTreeSet<String>,
-}
-
-/// Empty if MAAS is unknown.
-#[derive(Clone, Default)]
-struct ObservedRegion {
-    machines: Vec<Machine>,
-    reserved: Vec<Machine>,
-    subnets: Vec<Subnet>,
-    guests: Guests,
-}
-
-/// Returns whether Palette's settings match the document. Unlike a plan, this reads nothing from MAAS.
-pub(crate) async fn settings_match(
-    context: &Context,
-    document: &ClusterDocument,
-    uid: &str,
-    status: &Status,
-) -> Result<bool, Error> {
-    let settings = Box::pin(observe_settings(&context.reading_once(), document, uid)).await?;
-    let (_, changes) = compare_settings(&settings, status, document);
-    Ok(changes.steps.is_empty() && !changes.problems.iter().any(Problem::is_error))
-}
-
-/// Returns the document with its autoscaled sizes and its profile resolved, and the changes that lead to it.
-fn compare_settings(
-    settings: &ObservedSettings,
-    status: &Status,
-    document: &ClusterDocument,
-) -> (ClusterDocument, ChangeSet) {
-    let ObservedSettings {
-        stored,
-        details,
-        profiles,
-        gateways,
-        locations,
-    } = settings;
-    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, stored);
-    if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
-        scaled.cluster_profile = Some(resolved.entry.desired.clone());
-    }
-
-    let sources = DiffSources {
-        stored,
-        details,
-        gateways,
-        profiles,
-        locations,
-        status,
-    };
-    let mut changes = compute_changes(&sources, &scaled);
-    changes.problems.extend(profiles.missing.iter().cloned());
-    changes.problems.extend(size_warnings);
-    (scaled, changes)
-}
-
-async fn observe_cluster(
-    context: &Context,
-    document: &ClusterDocument,
-    uid: &str,
-    polled: Option<Status>,
-) -> Result<ObservedCluster, Error> {
-    let context = &context.reading_once();
-    let shared_cache = match &context.run_machine_cache {
-        Some(cache) if context.machine_cache.is_unused().await => Some(cache),
-        _ => None,
-    };
-    let cache = shared_cache.unwrap_or(&context.machine_cache);
-    let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
-        Box::pin(observe_settings(context, document, uid)),
-        fetch_maas_inventory_with(context, document, cache),
-        read_maintenance(context),
-    )?;
-    let ObservedSettings {
-        stored, profiles, ..
-    } = &mut settings;
-
-    let status = match polled {
-        Some(status) => status,
-        None => poll_status_once(context, &document.name, stored).await?,
-    };
-    let repave_reasons = if status.repave_pending {
-        fetch_repave_reasons(context, uid).await?
-    } else {
-        Vec::new()
-    };
-
-    // The answer does not cover a pending repave, or a cluster that a template manages.
-    if !status.repave_pending
-        && stored.template_uid.is_none()
-        && let Some(resolved) = profiles
-            .resolved
-            .iter_mut()
-            .find(|resolved| !resolved.entry.is_addon())
-        && ProfileComparison::new(resolved)
-            .update
-            .needs_profile_request
-    {
-        resolved.is_repave_required =
-            match Box::pin(check_repave(&context.palette, uid, resolved)).await {
-                Err(error) if error.is_retryable() => return Err(error),
-                // Validation explains a rejected profile better.
-                answer => answer.unwrap_or(None),
-            };
-    }
-
-    // Every write follows a list of the operation's own.
-    let has_changes = || {
-        !compare_settings(&settings, &status, document)
-            .1
-            .steps
-            .is_empty()
-    };
-    if shared_cache.is_some() && (status.repave_pending || has_changes()) {
-        maas = Box::pin(fetch_maas_inventory(context, document)).await?;
-    }
-
-    let region = match context.maas.client().zip(maas) {
-        Some((client, inventory)) => observe_region(client, inventory, document, &status).await?,
-        None => ObservedRegion::default(),
-    };
-
-    // A gateway's document has no secrets, and its installation uses no key.
-    let digest_key = if is_gateway_cluster(document) {
-        None
-    } else {
-        context.digest_key().await?
-    };
-
-    Ok(ObservedCluster {
-        digest_key,
-        settings,
-        region,
-        status,
-        repave_reasons,
-        in_maintenance,
-    })
-}
-
-async fn observe_region(
-    maas: &maas_client::Client,
-    mut inventory: MaasInventory,
-    document: &ClusterDocument,
-    status: &Status,
-) -> Result<ObservedRegion, Error> {
-    inventory.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
-    let machines = status.unreleased_machines();
-    let system_ids = machines.map(|machine| &*machine.system_id).collect();
-    Ok(ObservedRegion {
-        guests: Guests::list_on_hosts(maas, &inventory.vm_hosts, &system_ids).await?,
-        machines: inventory.machines?,
-        reserved: inventory.reserved,
-        subnets: inventory.subnets?,
-    })
 }
 
 fn diff_cluster(

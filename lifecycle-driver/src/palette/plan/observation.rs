@@ -1,0 +1,191 @@
+//! Reads what the plan of an update needs from Palette and MAAS, and compares the settings with the document.
+
+use std::collections::BTreeSet;
+
+use lifecycle_core::spec::ClusterDocument;
+use lifecycle_core::{Machine, Subnet};
+use palette_client::RepaveReason;
+use sdk_transport::Error;
+
+use super::diff::{ChangeSet, DiffSources};
+use super::maintenance::read_maintenance;
+use super::profiles::compare::ProfileComparison;
+use super::profiles::requests::check_repave;
+use super::sections::compute_changes;
+use super::sections::node_pools::keep_current_autoscaled_sizes;
+use crate::inventory::MaasInventory;
+use crate::inventory::vm_hosts::Guests;
+use crate::palette::context::Context;
+use crate::palette::observe::cluster::fetch_repave_reasons;
+use crate::palette::observe::inventory::{fetch_maas_inventory, fetch_maas_inventory_with};
+use crate::palette::observe::settings::{ObservedSettings, observe_settings};
+use crate::palette::observe::watch::poll_status_once;
+use crate::palette::store::gateway_cluster::is_gateway_cluster;
+use crate::palette::store::profiles::CLUSTER_PROFILE;
+use crate::plan::digest::DigestKey;
+use crate::status::pools_by_system_id;
+use crate::{Problem, Status};
+
+/// The data from MAAS and Palette about an existing cluster and the resources that its document names.
+#[derive(Clone)]
+pub(super) struct ObservedCluster {
+    pub(super) digest_key: Option<DigestKey>,
+    pub(super) settings: ObservedSettings,
+    pub(super) region: ObservedRegion,
+    pub(super) status: Status,
+    pub(super) repave_reasons: Vec<RepaveReason>,
+    pub(super) in_maintenance: BTreeSet<String>,
+}
+
+/// Empty if MAAS is unknown.
+#[derive(Clone, Default)]
+pub(super) struct ObservedRegion {
+    pub(super) machines: Vec<Machine>,
+    pub(super) reserved: Vec<Machine>,
+    pub(super) subnets: Vec<Subnet>,
+    pub(super) guests: Guests,
+}
+
+/// Returns whether Palette's settings match the document. Unlike a plan, this reads nothing from MAAS.
+pub(crate) async fn settings_match(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+    status: &Status,
+) -> Result<bool, Error> {
+    let settings = Box::pin(observe_settings(&context.reading_once(), document, uid)).await?;
+    let (_, changes) = compare_settings(&settings, status, document);
+    Ok(changes.steps.is_empty() && !changes.problems.iter().any(Problem::is_error))
+}
+
+/// Returns the document with its autoscaled sizes and its profile resolved, and the changes that lead to it.
+pub(super) fn compare_settings(
+    settings: &ObservedSettings,
+    status: &Status,
+    document: &ClusterDocument,
+) -> (ClusterDocument, ChangeSet) {
+    let ObservedSettings {
+        stored,
+        details,
+        profiles,
+        gateways,
+        locations,
+    } = settings;
+    let (mut scaled, size_warnings) = keep_current_autoscaled_sizes(document, stored);
+    if let Some(resolved) = profiles.at(CLUSTER_PROFILE) {
+        scaled.cluster_profile = Some(resolved.entry.desired.clone());
+    }
+
+    let sources = DiffSources {
+        stored,
+        details,
+        gateways,
+        profiles,
+        locations,
+        status,
+    };
+    let mut changes = compute_changes(&sources, &scaled);
+    changes.problems.extend(profiles.missing.iter().cloned());
+    changes.problems.extend(size_warnings);
+    (scaled, changes)
+}
+
+pub(super) async fn observe_cluster(
+    context: &Context,
+    document: &ClusterDocument,
+    uid: &str,
+    polled: Option<Status>,
+) -> Result<ObservedCluster, Error> {
+    let context = &context.reading_once();
+    let shared_cache = match &context.run_machine_cache {
+        Some(cache) if context.machine_cache.is_unused().await => Some(cache),
+        _ => None,
+    };
+    let cache = shared_cache.unwrap_or(&context.machine_cache);
+    let (mut settings, mut maas, in_maintenance) = tokio::try_join!(
+        Box::pin(observe_settings(context, document, uid)),
+        fetch_maas_inventory_with(context, document, cache),
+        read_maintenance(context),
+    )?;
+    let ObservedSettings {
+        stored, profiles, ..
+    } = &mut settings;
+
+    let status = match polled {
+        Some(status) => status,
+        None => poll_status_once(context, &document.name, stored).await?,
+    };
+    let repave_reasons = if status.repave_pending {
+        fetch_repave_reasons(context, uid).await?
+    } else {
+        Vec::new()
+    };
+
+    // The answer does not cover a pending repave, or a cluster that a template manages.
+    if !status.repave_pending
+        && stored.template_uid.is_none()
+        && let Some(resolved) = profiles
+            .resolved
+            .iter_mut()
+            .find(|resolved| !resolved.entry.is_addon())
+        && ProfileComparison::new(resolved)
+            .update
+            .needs_profile_request
+    {
+        resolved.is_repave_required =
+            match Box::pin(check_repave(&context.palette, uid, resolved)).await {
+                Err(error) if error.is_retryable() => return Err(error),
+                // Validation explains a rejected profile better.
+                answer => answer.unwrap_or(None),
+            };
+    }
+
+    // Every write follows a list of the operation's own.
+    let has_changes = || {
+        !compare_settings(&settings, &status, document)
+            .1
+            .steps
+            .is_empty()
+    };
+    if shared_cache.is_some() && (status.repave_pending || has_changes()) {
+        maas = Box::pin(fetch_maas_inventory(context, document)).await?;
+    }
+
+    let region = match context.maas.client().zip(maas) {
+        Some((client, inventory)) => observe_region(client, inventory, document, &status).await?,
+        None => ObservedRegion::default(),
+    };
+
+    // A gateway's document has no secrets, and its installation uses no key.
+    let digest_key = if is_gateway_cluster(document) {
+        None
+    } else {
+        context.digest_key().await?
+    };
+
+    Ok(ObservedCluster {
+        digest_key,
+        settings,
+        region,
+        status,
+        repave_reasons,
+        in_maintenance,
+    })
+}
+
+async fn observe_region(
+    maas: &maas_client::Client,
+    mut inventory: MaasInventory,
+    document: &ClusterDocument,
+    status: &Status,
+) -> Result<ObservedRegion, Error> {
+    inventory.exclude_replaced_vm_hosts(&document.plan(), &pools_by_system_id(&status.nodes));
+    let machines = status.unreleased_machines();
+    let system_ids = machines.map(|machine| &*machine.system_id).collect();
+    Ok(ObservedRegion {
+        guests: Guests::list_on_hosts(maas, &inventory.vm_hosts, &system_ids).await?,
+        machines: inventory.machines?,
+        reserved: inventory.reserved,
+        subnets: inventory.subnets?,
+    })
+}
