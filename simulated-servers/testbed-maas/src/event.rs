@@ -183,20 +183,22 @@ pub(crate) fn query_events(state: &State, call: &Call) -> HandlerResult {
             })
     };
 
-    let matching = state.events.iter().filter(is_wanted);
-    // With `after`, return the oldest matching events, so that a polling client misses none.
-    let page: Vec<&Event> = match (after, before) {
-        (Some(after), _) => {
-            let newer = matching.filter(|event| event.id_as_i64() > after);
-            let mut page: Vec<&Event> = newer.take(limit).collect();
-            page.reverse();
-            page
-        }
-        (None, before) => matching
-            .rev()
-            .filter(|event| before.is_none_or(|before| event.id_as_i64() < before))
-            .take(limit)
-            .collect(),
+    // The log is sorted by ID.
+    let count_up_to = |id: i64| {
+        state
+            .events
+            .partition_point(|event| event.id_as_i64() <= id)
+    };
+    let page: Vec<&Event> = if let Some(after) = after {
+        // Return the oldest matching events, so that a polling client misses none.
+        let newer = state.events[count_up_to(after)..].iter();
+        let mut page: Vec<&Event> = newer.filter(is_wanted).take(limit).collect();
+        page.reverse();
+        page
+    } else {
+        let end = count_up_to(before.map_or(i64::MAX, |before| before.saturating_sub(1)));
+        let older = state.events[..end].iter().rev();
+        older.filter(is_wanted).take(limit).collect()
     };
 
     // Always link to the next page, because new events may arrive.

@@ -51,6 +51,7 @@ const USER_ENTITLEMENTS: &[&str] = &[
     "can_view_global_entities",
 ];
 
+#[derive(Clone)]
 struct Group {
     name: String,
     description: String,
@@ -73,6 +74,7 @@ impl Group {
     }
 }
 
+#[derive(Clone)]
 pub(crate) struct Groups {
     by_id: BTreeMap<u64, Group>,
     last_id: u64,

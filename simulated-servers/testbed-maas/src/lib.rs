@@ -49,6 +49,7 @@ mod saved_region;
 mod script_result;
 mod script_run;
 mod sequence;
+mod snapshot;
 mod state;
 mod status;
 mod storage;
@@ -79,6 +80,8 @@ pub use self::power::PowerCut;
 use self::release::Erasure;
 use self::reply::Reply;
 pub use self::saved_region::{SavedObject, SavedRegion};
+#[doc(hidden)]
+pub use self::snapshot::RegionSnapshot;
 use self::state::{FailingTest, State};
 pub use self::summary::{MachineSummary, VmHostSummary};
 pub use self::timings::{Beginning, Timings};

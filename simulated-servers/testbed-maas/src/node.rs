@@ -253,7 +253,7 @@ impl Node {
 }
 
 /// All nodes in insertion order, indexed by system ID.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Nodes {
     list: Vec<Node>,
     places: HashMap<String, usize>,

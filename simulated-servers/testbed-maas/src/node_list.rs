@@ -1,5 +1,7 @@
 //! Node collections: filtered lists and bulk operations.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value, json};
 
 use super::call::{Call, all_values, last_value};
@@ -56,11 +58,19 @@ fn list(state: &State, call: &Call, kind: Option<Kind>) -> HandlerResult {
     let user = call.user()?;
     let filters = state.version.read_filters(&call.query)?;
     let constraints = Constraints::parse(state, &filters, ConstraintPurpose::List)?;
-    Ok(node_list_response(state, |node| {
+    let is_listed = |node: &Node| {
         kind.is_none_or(|kind| kind == node.kind)
             && node.is_visible_to(user)
             && constraints.matches(node)
-    }))
+    };
+
+    let ids = all_values(&filters, "id");
+    if ids.is_empty() {
+        return Ok(node_list_response(state, is_listed));
+    }
+    let places: BTreeSet<usize> = ids.iter().filter_map(|id| state.node_index(id)).collect();
+    let nodes = places.into_iter().map(|at| &state.nodes[at]);
+    Ok(state.node_list_reply(nodes.filter(|node| is_listed(node))))
 }
 
 /// Handles `op=list_allocated`: lists the caller's machines, optionally filtered by system ID.

@@ -40,7 +40,7 @@ impl ApiKey {
 }
 
 /// Nonces seen, with the wall time at which each arrived.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Nonces(HashMap<(String, String, String), i64>);
 
 impl Nonces {

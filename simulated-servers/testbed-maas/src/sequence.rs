@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 /// The ID sequences of all object types, and the generator of random identifiers.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Sequences {
     last: HashMap<&'static str, u64>,
     rng: fastrand::Rng,

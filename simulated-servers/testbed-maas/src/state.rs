@@ -93,6 +93,7 @@ pub(crate) struct FailingTest {
 }
 
 /// The complete state of the simulated region.
+#[derive(Clone)]
 pub(crate) struct State {
     /// The time of the current request or timer, in simulated microseconds.
     pub(crate) now: i64,

@@ -46,6 +46,7 @@ pub(crate) struct NodeAddress<'s> {
     /// The link mode, or `None` for a discovered address.
     mode: Option<LinkMode>,
     ip: &'s str,
+    parsed: IpAddr,
 }
 
 /// The codes and names of allocation types.
@@ -73,6 +74,7 @@ impl State {
                             subnet,
                             mode,
                             ip,
+                            parsed: address,
                         });
                     }
                 }
@@ -83,12 +85,8 @@ impl State {
 
     /// Returns the sorted node addresses in a network. An assigned address overrides a discovered duplicate.
     pub(crate) fn addresses_in(&self, network: &IpNet) -> Vec<NodeAddress<'_>> {
-        let is_within = |address: &NodeAddress| {
-            let ip = address.ip.parse::<IpAddr>();
-            ip.is_ok_and(|ip| network.contains(&ip))
-        };
         let mut addresses = self.addresses();
-        addresses.retain(is_within);
+        addresses.retain(|address| network.contains(&address.parsed));
         addresses.sort_by_key(|address| (address.number, address.discovered));
         addresses.dedup_by_key(|address| address.number);
         addresses

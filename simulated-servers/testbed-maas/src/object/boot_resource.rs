@@ -16,7 +16,15 @@ use crate::state::State;
 use crate::storage::layout::invalid_choice_message;
 
 /// The running hashes of incomplete uploads, by file ID.
-pub(crate) type UploadHashes = HashMap<u64, Box<dyn Context>>;
+pub(crate) type UploadHashes = HashMap<u64, RunningHash>;
+
+pub(crate) struct RunningHash(Box<dyn Context>);
+
+impl Clone for RunningHash {
+    fn clone(&self) -> Self {
+        Self(self.0.fork())
+    }
+}
 
 /// The ID sequence for image files.
 const FILE_ID_SEQUENCE: &str = "boot-resource-files";
@@ -378,10 +386,10 @@ fn upload(state: &mut State, call: &Call) -> HandlerResult {
     }
 
     if let Some(sha256) = sha256() {
-        let hash = state
+        let RunningHash(hash) = state
             .uploads
             .entry(number)
-            .or_insert_with(|| sha256.start());
+            .or_insert_with(|| RunningHash(sha256.start()));
         hash.update(data);
         if received == size {
             let found = hex(hash.fork_finish().as_ref());

@@ -14,7 +14,7 @@ use crate::state::is_number;
 use crate::state::{State, array_items, equals_parsed_integer};
 
 /// All generic objects by the path of their kind.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Store {
     objects: HashMap<&'static str, Vec<Value>>,
     /// Counts mutable accesses, to invalidate caches.

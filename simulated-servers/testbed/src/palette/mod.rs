@@ -34,6 +34,7 @@ mod inspection;
 mod objects;
 mod profiles;
 mod rules;
+mod snapshot;
 mod specification;
 mod state;
 mod trouble;
@@ -62,6 +63,8 @@ use self::gateways::gateway;
 pub use self::gateways::gateway::GatewayState;
 use self::profiles::profile;
 pub use self::rules::{AnnotationUpdates, DiskSize, GatewayReads, GatewayResize, Rules};
+#[doc(hidden)]
+pub use self::snapshot::Snapshot;
 use self::specification::{spec, swagger};
 use self::state::State;
 pub(crate) use self::trouble::InjectedTrouble;

@@ -24,6 +24,7 @@ use super::rules::Rules;
 use crate::maas::MachineSummary;
 
 /// The complete state of the simulated Palette.
+#[derive(Clone)]
 pub(crate) struct State {
     /// The simulated time of the current request or step.
     pub(crate) now_ms: i64,

@@ -35,7 +35,7 @@ const REQUESTS_PER_SECOND: [(&str, f64); 24] = [
 const BURST_FACTOR: f64 = 5.0;
 
 /// The token buckets. Disabled by default, because a fast simulated clock makes clients poll far more often than usual.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct RateLimiter {
     pub(crate) is_on: bool,
     /// The waits that virtual time has skipped. They refill the buckets too, or no client could wait for a token.
