@@ -52,12 +52,12 @@ class Data(dict[str, Any]):
 
     @classmethod
     def _shaped(cls, fields: dict[str, Any]) -> Any:
-        hints = _hints(cls)
+        converters = _field_converters(cls)
         made: dict[str, Any] = dict.__new__(cls)
         made.update(fields)
         for key, value in fields.items():
-            if isinstance(value, (dict, list)):
-                made[key] = _converter(hints.get(key, Any))(value)
+            if isinstance(value, (dict, list)) and key in converters:
+                made[key] = converters[key](value)
         return made
 
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
@@ -188,14 +188,38 @@ def _converter(hint: Any) -> Callable[[Any], Any]:
     """Interprets a type hint once, and returns the function that converts a dict or a list of that type."""
     origin, arguments = get_origin(hint), get_args(hint)
     if origin in (Union, types.UnionType):
-        return lambda value: shaped(next((option for option in arguments if _fits(option, value)), Any), value)
+        return _union_converter(arguments)
     if origin is list:
-        return lambda value: [shaped(arguments[0], it) for it in value] if isinstance(value, list) else value
+        convert = _converter(arguments[0])
+        return lambda value: [convert(it) if isinstance(it, (dict, list)) else it for it in value] if isinstance(value, list) else value
     if origin is dict:
         return lambda value: {key: shaped(arguments[1], it) for key, it in value.items()} if isinstance(value, dict) else value
     if _is_data(hint):
         return lambda value: hint._shaped(value) if isinstance(value, dict) else value
     return lambda value: value
+
+
+@functools.cache
+def _field_converters(cls: type[Data]) -> dict[str, Callable[[Any], Any]]:
+    return {key: _converter(hint) for key, hint in _hints(cls).items()}
+
+
+def _union_converter(options: tuple[Any, ...]) -> Callable[[Any], Any]:
+    """Remembers the option that each combination of tags selects."""
+    known: dict[str, tuple[Any, ...]] = {}
+    for option in filter(_is_data, options):
+        known |= {key: known.get(key, ()) + literals for key, literals in _tags(option).items()}
+    selected: dict[object, Callable[[Any], Any]] = {}
+
+    def convert(value: Any) -> Any:
+        tags: object = list
+        if isinstance(value, dict):
+            tags = tuple([(key, value[key] if value[key] in known[key] else ...) for key in known if key in value])
+        if tags not in selected:
+            selected[tags] = _converter(next((option for option in options if _fits(option, value)), Any))
+        return selected[tags](value)
+
+    return convert
 
 
 def plain(value: Any) -> Any:

@@ -1,4 +1,5 @@
 //! Entry point of the planner, and the order in which its rules run.
+use super::spare_machine::could_use_spare_machine;
 use crate::prelude::*;
 use crate::{
     Code, ConditionCode, Decision, Diagnostic, DiagnosticCode, Planner, RecordField, State,
@@ -67,26 +68,34 @@ pub(crate) enum ExplainLevel {
     Everything,
     /// Keep only the explanations that rules produce themselves. Used for simulation steps.
     Actions,
+    /// Like `Actions`, but without message texts. Used for simulations of which only the totals are kept.
+    Facts,
     /// Like `Actions`, and also omit polling wake-ups. Used once a simulation is idle.
     Deadlines,
 }
 
+/// What a simulation needs to know about a decision, besides its content.
+#[derive(Default)]
+pub(crate) struct DecisionNotes {
+    /// The names of the worker pools whose turn it is, if the world has one cluster.
+    pub(crate) turns: Vec<String>,
+    pub(crate) could_use_spare_machine: bool,
+}
+
 /// Like [`decide_by`], but subjects keep their node IDs, so that a preview can still use them as keys.
-///
-/// If the world has one cluster, this also returns the names of the worker pools whose turn it is.
 pub(crate) fn decide_at_level(
     planner: Planner,
     world: &World,
     omitted: &OmittedNodes,
     explain_level: ExplainLevel,
-) -> (Decision, Vec<String>) {
+) -> (Decision, DecisionNotes) {
     if let Some(diagnostic) = check_fleet_limits(world) {
         let decision = Decision {
             memory: world.memory.clone(),
             diagnostics: vec![diagnostic],
             ..Decision::default()
         };
-        return (decision, Vec::new());
+        return (decision, DecisionNotes::default());
     }
     let synthetic = SyntheticSpecs::new(world);
     let fleet = Fleet::with_omitted_nodes(world, &synthetic, planner, omitted);
@@ -135,6 +144,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
         let pools = fleet.clusters.iter().map(|c| c.pools.len()).sum();
         let mut out = DecisionDraft::new(fleet.index.now, pools, fleet.index.world.names());
         out.omits_polling = explain_level == ExplainLevel::Deadlines;
+        out.omits_messages = explain_level == ExplainLevel::Facts;
         Self {
             fleet,
             explain_level,
@@ -145,7 +155,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
         }
     }
 
-    fn into_decision(mut self) -> (Decision, Vec<String>) {
+    fn into_decision(mut self) -> (Decision, DecisionNotes) {
         let fleet = self.fleet;
         self.out.diagnostics.extend_from_slice(&fleet.diagnostics);
         self.out.diagnostics.append(&mut self.clock.diagnostics);
@@ -191,6 +201,11 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             _ => Vec::new(),
         };
 
+        let notes = DecisionNotes {
+            turns,
+            could_use_spare_machine: could_use_spare_machine(fleet, &self.states, &self.out),
+        };
+
         let decision = Decision {
             actions: self.out.actions,
             memory: memory::without_empty_entries(fleet, self.out.memory, self.out.pools),
@@ -199,7 +214,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
             explain: self.out.explain,
             diagnostics: self.out.diagnostics,
         };
-        (decision, turns)
+        (decision, notes)
     }
 
     fn plan_cluster_or_gateway(&mut self, cluster_at: usize, c: &Cluster<'a>) {

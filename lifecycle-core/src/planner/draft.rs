@@ -32,8 +32,12 @@ pub(crate) struct DecisionDraft<'a> {
     pub(crate) is_breaker_open: bool,
     /// The actions that the guards allow for the current cluster.
     pub(crate) permit: PermittedActions,
+    /// Whether the allocator has left a demand without a machine.
+    pub(crate) has_unserved_demands: bool,
     /// Whether to omit polling wake-ups and keep only deadlines.
     pub(crate) omits_polling: bool,
+    /// Whether explanations have an empty message, because nobody will read it.
+    pub(crate) omits_messages: bool,
     /// Numbers of the pools whose rollout is waiting for an external cause.
     pub(crate) waiting: BTreeSet<usize>,
     /// Indexes of the current cluster's worker pools whose turn it is to update, in that order.
@@ -121,14 +125,7 @@ impl<'a> DecisionDraft<'a> {
         text: &str,
         facts: Args,
     ) {
-        self.add_explanation(build_explanation(
-            self.names,
-            Verdict::Did,
-            about,
-            text,
-            facts,
-            NO_UNBLOCK_CONDITION,
-        ));
+        self.explain_as(Verdict::Did, about, text, facts, NO_UNBLOCK_CONDITION);
     }
 
     /// Explains a wait that ends without intervention.
@@ -139,14 +136,7 @@ impl<'a> DecisionDraft<'a> {
         facts: Args,
         until: impl Until,
     ) {
-        self.add_explanation(build_explanation(
-            self.names,
-            Verdict::Waiting,
-            about,
-            text,
-            facts,
-            until,
-        ));
+        self.explain_as(Verdict::Waiting, about, text, facts, until);
     }
 
     /// Explains a wait that needs an operator.
@@ -157,14 +147,7 @@ impl<'a> DecisionDraft<'a> {
         facts: Args,
         until: impl Until,
     ) {
-        self.add_explanation(build_explanation(
-            self.names,
-            Verdict::Blocked,
-            about,
-            text,
-            facts,
-            until,
-        ));
+        self.explain_as(Verdict::Blocked, about, text, facts, until);
     }
 
     /// Explains an operation that the engine declines.
@@ -174,13 +157,20 @@ impl<'a> DecisionDraft<'a> {
         text: &str,
         facts: Args,
     ) {
+        self.explain_as(Verdict::Refused, about, text, facts, NO_UNBLOCK_CONDITION);
+    }
+
+    fn explain_as(
+        &mut self,
+        verdict: Verdict,
+        about: (impl Into<String>, Rule),
+        text: &str,
+        facts: Args,
+        until: impl Until,
+    ) {
+        let text = if self.omits_messages { "" } else { text };
         self.add_explanation(build_explanation(
-            self.names,
-            Verdict::Refused,
-            about,
-            text,
-            facts,
-            NO_UNBLOCK_CONDITION,
+            self.names, verdict, about, text, facts, until,
         ));
     }
 

@@ -10,7 +10,7 @@
 //! | `cluster_api`, `rolling_update` | Model of Cluster API's rules, which Palette follows |
 //! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette`, `caller_facts` | Rules that both planners share |
 //! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator`, `reservation` | Rule inputs and outputs, guards, and machine allocation |
-//! | `rule`, `explain`, `shortage`, `waits`, `windows`, `wakeup`, `status`, `input_warnings` | Explanations, wake-up times, status and warnings |
+//! | `rule`, `explain`, `shortage`, `waits`, `windows`, `wakeup`, `status`, `input_warnings`, `spare_machine` | Explanations, wake-up times, status, warnings and notes for previews |
 pub(crate) mod actions;
 pub(crate) mod allocator;
 mod caller_facts;
@@ -35,6 +35,7 @@ mod reservation;
 mod rolling_update;
 pub(crate) mod rule;
 pub(crate) mod shortage;
+mod spare_machine;
 pub(crate) mod status;
 pub(crate) mod suspension;
 pub(crate) mod waits;

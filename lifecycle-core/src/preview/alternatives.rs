@@ -13,22 +13,19 @@ pub(super) fn simulate_alternatives(
     request: Option<&Request>,
     options: &PreviewOptions,
     plan: &Plan,
+    is_spare_machine_useless: bool,
     is_cancelled: IsCancelled<'_>,
 ) -> Vec<Alternative> {
     let judged = |change: Change, world: &World, request: Option<&Request>| {
         let scope = PreviewInputs::new(world, request, options);
         let plan = if scope.refused.is_empty() {
-            scope.run_simulation(Pace::P50, PlanDetail::Totals, is_cancelled)
+            scope
+                .run_simulation(Pace::P50, PlanDetail::Totals, is_cancelled)
+                .plan
         } else {
             Plan::default()
         };
-        Alternative {
-            change,
-            feasible: plan.feasible,
-            duration_p50_s: plan.duration_p50_s,
-            peak_machines: plan.peak_machines,
-            min_available: plan.min_available,
-        }
+        to_alternative(change, &plan)
     };
 
     let mut out = Vec::new();
@@ -39,12 +36,26 @@ pub(super) fn simulate_alternatives(
     }
 
     if let Some(spare) = build_spare_machine(initial, request, plan) {
-        let mut more = initial.clone();
-        more.observed.machines.push(spare);
-        out.push(judged(Change::OneMoreSpare, &more, request));
+        out.push(if is_spare_machine_useless {
+            to_alternative(Change::OneMoreSpare, plan)
+        } else {
+            let mut more = initial.clone();
+            more.observed.machines.push(spare);
+            judged(Change::OneMoreSpare, &more, request)
+        });
     }
 
     out
+}
+
+fn to_alternative(change: Change, plan: &Plan) -> Alternative {
+    Alternative {
+        change,
+        feasible: plan.feasible,
+        duration_p50_s: plan.duration_p50_s,
+        peak_machines: plan.peak_machines.clone(),
+        min_available: plan.min_available.clone(),
+    }
 }
 
 /// Swaps Expand First and Contract First in the request, or else in the desired state. Returns false if no pool can be

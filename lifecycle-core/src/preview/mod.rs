@@ -111,10 +111,14 @@ pub fn preview_cancellable(
     let mut scope = PreviewInputs::new(world, request, options);
     scope.ignore_windows_if_blocked(is_cancelled);
 
+    let mut is_spare_machine_useless = false;
     let mut plan = if scope.refused.is_empty() {
-        let mut plan = scope.run_simulation(Pace::P50, PlanDetail::Steps, is_cancelled);
+        let outcome = scope.run_simulation(Pace::P50, PlanDetail::Steps, is_cancelled);
+        is_spare_machine_useless = outcome.is_spare_machine_useless;
+        let mut plan = outcome.plan;
         plan.duration_p90_s = scope
             .run_simulation(Pace::P90, PlanDetail::Totals, is_cancelled)
+            .plan
             .duration_p50_s;
         for blocker in &mut plan.blockers {
             halt::add_blocker_details(blocker, &scope.world);
@@ -130,7 +134,14 @@ pub fn preview_cancellable(
 
     plan.risks.splice(0..0, scope.warned.iter().cloned());
     if options.alternatives && !is_cancelled() && scope.are_alternatives_useful(request, &plan) {
-        plan.alternatives = simulate_alternatives(world, request, options, &plan, is_cancelled);
+        plan.alternatives = simulate_alternatives(
+            world,
+            request,
+            options,
+            &plan,
+            is_spare_machine_useless,
+            is_cancelled,
+        );
     }
 
     let explanations = plan.steps.iter_mut().flat_map(|step| &mut step.why);
@@ -151,6 +162,13 @@ enum PlanDetail {
     Steps,
     /// Only feasibility, duration and the other totals.
     Totals,
+}
+
+#[derive(Default)]
+struct SimulationOutcome {
+    plan: Plan,
+    /// Whether one more spare machine is known to give the same totals.
+    is_spare_machine_useless: bool,
 }
 
 /// The inputs of one preview, after admission.
@@ -310,6 +328,7 @@ impl PreviewInputs {
             && windows.iter().any(Option::is_some)
             && self
                 .run_simulation(Pace::P50, PlanDetail::Totals, is_cancelled)
+                .plan
                 .feasible
         {
             for (cluster, windows) in self.world.desired.clusters.iter_mut().zip(windows) {
@@ -340,14 +359,17 @@ impl PreviewInputs {
         pace: Pace,
         detail: PlanDetail,
         is_cancelled: IsCancelled<'_>,
-    ) -> Plan {
+    ) -> SimulationOutcome {
         if is_cancelled() {
-            return Plan::default();
+            return SimulationOutcome::default();
         }
         if self.by_controllers {
             let rollout =
                 rollout::Rollout::new(&self.world, &self.before, self.subject.as_deref(), pace);
-            return rollout.run(self.max_steps, is_cancelled);
+            return SimulationOutcome {
+                plan: rollout.run(self.max_steps, is_cancelled),
+                is_spare_machine_useless: false,
+            };
         }
 
         let mut sim = Simulation::new(self.world.clone(), pace).with_sorted_nodes();
@@ -364,10 +386,10 @@ impl PreviewInputs {
         let mut steps = 0;
         let mut working_set = WorkingSet::new(&sim.world, self.planner);
         while !is_cancelled() {
-            let explain_level = if idle_polls < MAX_IDLE_POLLS {
-                ExplainLevel::Actions
-            } else {
-                ExplainLevel::Deadlines
+            let explain_level = match detail {
+                _ if idle_polls >= MAX_IDLE_POLLS => ExplainLevel::Deadlines,
+                PlanDetail::Steps => ExplainLevel::Actions,
+                PlanDetail::Totals => ExplainLevel::Facts,
             };
             let mut decision = working_set.decide(&mut sim.world, explain_level);
             figures.sample_decision(&sim.world, &decision, working_set.parked_node_count());
@@ -440,7 +462,10 @@ impl PreviewInputs {
         working_set.restore_full_world(&mut sim.world);
         figures.write_into_plan(&mut plan, &sim.world, halted);
         plan.duration_p50_s = to_u32(end.saturating_sub(start) / 1000);
-        plan
+        SimulationOutcome {
+            is_spare_machine_useless: plan.feasible && working_set.is_spare_machine_useless(),
+            plan,
+        }
     }
 
     /// Returns a warning for each change that awaits approval.

@@ -116,6 +116,8 @@ pub(super) struct WorkingSet {
     changed: BTreeSet<String>,
     /// Drains and allocations since the last refill. `None` before the first one.
     used: Option<(u32, u32)>,
+    /// Whether one more free machine could have changed any decision so far.
+    could_use_spare_machine: bool,
 }
 
 /// What [`WorkingSet::take_idle_nodes_and_machines`] learned about the world.
@@ -148,13 +150,21 @@ impl WorkingSet {
         self.parked.node_count()
     }
 
+    /// Whether the simulation would have been the same with one more machine like the others.
+    pub(super) fn is_spare_machine_useless(&self) -> bool {
+        !self.could_use_spare_machine && self.groups.machines.len() == 1
+    }
+
     /// Returns the decision for the complete world. If an attempt reaches something omitted, it is repeated with more.
     pub(super) fn decide(&mut self, world: &mut World, level: ExplainLevel) -> Decision {
         loop {
-            let (decision, turns) = decide_at_level(self.planner, world, &self.omitted, level);
-            let missed =
-                self.parked
-                    .pools_to_unpark(&decision, &turns, world.policy.max_pools_rolling);
+            let (decision, notes) = decide_at_level(self.planner, world, &self.omitted, level);
+            self.could_use_spare_machine |= notes.could_use_spare_machine;
+            let missed = self.parked.pools_to_unpark(
+                &decision,
+                &notes.turns,
+                world.policy.max_pools_rolling,
+            );
             if missed.is_empty() && !self.widen_exhausted_windows(&decision.actions) {
                 return decision;
             }

@@ -1,8 +1,9 @@
 //! A preview omits the idle nodes of large pools. Its steps must be those of `decide` on the complete world.
 
 use lifecycle_core::{
-    Action, ClusterSpec, Millis, Pace, PoolSpec, PreviewOptions, RolloutOptions, Simulation, State,
-    Strategy, World, decide, plan_rollout, preview, preview_cancellable, running_world,
+    Action, Change, ClusterSpec, Erase, MachineStatus, Millis, OnNoSpare, Pace, PoolSpec,
+    PreviewOptions, RolloutOptions, Simulation, State, Strategy, World, decide, plan_rollout,
+    preview, preview_cancellable, running_world,
 };
 use proptest::prelude::*;
 
@@ -82,6 +83,74 @@ proptest! {
             prop_assert_eq!(plan.steps.len(), expected.len());
         }
     }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(if std::env::var_os("PROVE").is_some() { 2000 } else { 48 }))]
+
+    #[test]
+    fn alternative_with_a_spare_machine_has_the_totals_of_such_a_world(
+        large in pool_change("large", 24..30),
+        small in prop::option::of(pool_change("small", 0..6)),
+        control_plane in prop::option::of(prop::sample::select(&[1_u32, 3][..])),
+        expands in prop::bool::weighted(0.8),
+        on_no_spare in prop::sample::select(&[OnNoSpare::Wait, OnNoSpare::FallbackContract][..]),
+        erase in prop::sample::select(&[Erase::None, Erase::Secure][..]),
+        max_pools_rolling in 1..3_u32,
+        spare_machines in prop_oneof![0..4_u32, 0..16_u32],
+    ) {
+        let (mut before, mut after): (Vec<_>, Vec<_>) = [large].into_iter().chain(small).unzip();
+        for pool in before.iter_mut().chain(&mut after) {
+            pool.azs.clear();
+            (pool.on_no_spare, pool.erase) = (on_no_spare, erase);
+            if expands {
+                pool.strategy = Strategy::ExpandFirst;
+            }
+        }
+        let control_plane = control_plane.map(|size| PoolSpec::control_plane("cp", size));
+        let cluster = ClusterSpec { workers: before, control_plane, ..ClusterSpec::new("lab") };
+        let mut world = running_world(&cluster).spare_machines(spare_machines).build().unwrap();
+        let desired = &mut world.desired.clusters[0];
+        desired.workers = after;
+        if let Some(pool) = &mut desired.control_plane {
+            pool.revision = "new".to_owned();
+        }
+        world.policy.max_pools_rolling = max_pools_rolling;
+
+        let alternatives = preview(&world, None, &PreviewOptions::default()).alternatives;
+        if let Some(reported) = alternatives.iter().find(|it| it.change == Change::OneMoreSpare) {
+            let mut spare = world.observed.machines[0].clone();
+            (spare.system_id, spare.status, spare.owner) = ("one-more".to_owned(), MachineStatus::Ready, None);
+            world.observed.machines.push(spare);
+            let plan = preview(&world, None, &PreviewOptions { alternatives: false, ..PreviewOptions::default() });
+            prop_assert_eq!(
+                (reported.feasible, reported.duration_p50_s, &reported.peak_machines, &reported.min_available),
+                (plan.feasible, plan.duration_p50_s, &plan.peak_machines, &plan.min_available)
+            );
+        }
+    }
+}
+
+#[test]
+fn rollout_that_never_lacks_a_machine_is_not_simulated_again_with_one_more() {
+    let cluster = ClusterSpec::new("lab").worker(PoolSpec::worker("workers", 30));
+    let mut world = running_world(&cluster).spare_machines(1).build().unwrap();
+    world.desired.clusters[0].workers[0].revision = "new".to_owned();
+    let [without, with] = [false, true].map(|alternatives| {
+        let decisions = std::cell::Cell::new(0);
+        let options = PreviewOptions {
+            alternatives,
+            ..PreviewOptions::default()
+        };
+        let plan = preview_cancellable(&world, None, &options, &|| {
+            decisions.set(decisions.get() + 1);
+            false
+        });
+        assert!(plan.feasible);
+        decisions.get()
+    });
+    // Two simulations give the plan, and a third gives the other strategy.
+    assert!(4 * with < 7 * without, "{with} and {without}");
 }
 
 #[test]

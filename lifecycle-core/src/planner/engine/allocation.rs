@@ -70,6 +70,7 @@ pub(crate) fn allocate_machines(
     serve_all(&started, &mut allocator, out);
     serve_all(&demands[surge..], &mut allocator, out);
 
+    out.has_unserved_demands = !unserved.is_empty();
     let mut needs: BTreeMap<(usize, usize), u32> = BTreeMap::new();
     for (d, _) in &unserved {
         let need = needs.entry(d.cluster_and_pool_index()).or_insert(0);
