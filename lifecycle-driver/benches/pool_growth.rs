@@ -21,6 +21,8 @@ use serde_json::json;
 use testbed::Testbed;
 
 const POOL_SIZE: usize = 3;
+/// Spare machines, and machines of other users.
+const OTHER_MACHINES: usize = 40;
 const MAX_GROWTH: f64 = 15.0;
 
 static SIMULATOR_TIME: Mutex<Duration> = Mutex::new(Duration::ZERO);
@@ -49,7 +51,7 @@ impl Transport for TimedTransport {
 async fn create(pools: usize) -> (f64, f64) {
     let builder = Testbed::builder().paused(true).healthy(true).seed(5);
     let testbed = builder
-        .machines(40 + 2 * POOL_SIZE * pools)
+        .machines(OTHER_MACHINES + POOL_SIZE * pools)
         .start()
         .await
         .unwrap();
@@ -63,8 +65,7 @@ async fn create(pools: usize) -> (f64, f64) {
         .transport(TimedTransport(virtual_network::direct_transport(&testbed)))
         .clock(Clock::new(move || now.now(), sleep));
 
-    let pool =
-        |number| json!({"name": format!("p{number}"), "size": POOL_SIZE, "image": "ubuntu/jammy"});
+    let pool = |number| json!({"name": format!("p{number}"), "size": POOL_SIZE, "image": "ubuntu/jammy", "machines": {"resource_pool": ""}});
     let document = json!({"name": "fleet", "pools": Vec::from_iter((0..pools).map(pool))});
     let document = PoolsDocument::parse(&document.to_string(), "pools.json").unwrap();
 

@@ -94,7 +94,7 @@ pub(crate) async fn begin_maintenance(
     let free = found
         .iter()
         .filter(|machine| machine.status == NodeStatus::Ready);
-    let free: Vec<_> = free.map(|member| &**member).collect();
+    let free: Vec<_> = free.map(Member::as_machine).collect();
     ctx.require_right(Right::EditMachines, "maintenance mode", &free)
         .await?;
 

@@ -72,7 +72,7 @@ pub(crate) async fn find_missing_right(
             let machines: Vec<_> = snapshot
                 .pool_members(&pool.name)
                 .chain(&free)
-                .map(|member| &**member)
+                .map(Member::as_machine)
                 .collect();
             let subject = format!("`{field}` in pool \"{}\"", pool.name);
             if let Some(error) = rights.find_denial(right, &subject, &machines).await? {

@@ -410,7 +410,7 @@ pub(crate) async fn find_pools_or_cluster_of_machine(
     hostname: &str,
 ) -> Result<ServiceTargets, Error> {
     let found = find_machine(ctx, hostname).await?;
-    let Some(owner) = found.and_then(|machine| machine.assignment) else {
+    let Some(owner) = found.and_then(|machine| machine.assignment.clone()) else {
         let message = format!("{hostname} is not a member of any machine pool");
         return Err(Error::new(ErrorKind::NotFound, message));
     };

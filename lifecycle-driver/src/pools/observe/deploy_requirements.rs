@@ -7,6 +7,7 @@ use lifecycle_core::spec::MachinePool;
 use maas_client::{DeployFacts, Machine, NodeStatus};
 use sdk_transport::Error;
 
+use super::deploy_checks::DeployChecks;
 use super::deploy_obstacles::{DeployObstacles, find_missing_images, find_unusable_secrets};
 use super::hardware_tests::list_test_scripts;
 use super::revision::has_desired_revision;
@@ -20,8 +21,7 @@ const FACTS_TTL_MS: Millis = 300_000;
 
 #[derive(Default)]
 pub(crate) struct DeployRequirements {
-    /// Images and free addresses, with the time when they were read.
-    pub(crate) facts: Option<(Millis, DeployFacts)>,
+    pub(crate) checks: Option<DeployChecks>,
     /// The pools whose `tests` include a script that erases disks.
     pub(crate) destructively_tested: BTreeSet<String>,
     missing_images: DeployObstacles,
@@ -46,8 +46,8 @@ impl DeployRequirements {
             .pools
             .iter()
             .any(|pool| pool_needs_machine(pool, snapshot, desired));
-        let is_stale = |(at_ms, _): &(Millis, _)| snapshot.at_ms - at_ms > FACTS_TTL_MS;
-        if is_short && !machines.is_empty() && self.facts.as_ref().is_none_or(is_stale) {
+        let is_stale = |checks: &DeployChecks| snapshot.at_ms - checks.read_ms > FACTS_TTL_MS;
+        if is_short && !machines.is_empty() && self.checks.as_ref().is_none_or(is_stale) {
             for pool in &document.pools {
                 if list_test_scripts(ctx, &pool.tests)
                     .await?
@@ -60,21 +60,21 @@ impl DeployRequirements {
                 }
             }
 
-            let all: Vec<&Machine> = machines.iter().map(|(machine, _)| &***machine).collect();
-            self.facts = Some((snapshot.at_ms, DeployFacts::gather(&ctx.maas, all).await?));
+            let all: Vec<&Machine> = machines
+                .iter()
+                .map(|(machine, _)| machine.as_machine())
+                .collect();
+            let facts = DeployFacts::gather(&ctx.maas, all).await?;
+            self.checks = Some(DeployChecks::new(snapshot.at_ms, facts));
         }
 
         self.unusable_secrets = find_unusable_secrets(desired);
-        let facts = self.facts.as_ref().filter(|facts| !is_stale(facts));
+        let checks = self.checks.as_ref().filter(|checks| !is_stale(checks));
+        let images: BTreeSet<&str> = document.pools.iter().map(|pool| &*pool.image).collect();
         let are_images_stale = self
             .images_read_ms
             .is_none_or(|at_ms| snapshot.at_ms - at_ms > FACTS_TTL_MS);
-        if facts.is_some_and(|(_, facts)| {
-            document
-                .pools
-                .iter()
-                .all(|pool| facts.has_image(&pool.image))
-        }) {
+        if checks.is_some_and(|checks| images.iter().all(|image| checks.has_image(image))) {
             self.missing_images.clear();
         } else if is_short && are_images_stale {
             self.missing_images = find_missing_images(ctx, desired).await?;

@@ -3,6 +3,7 @@
 //! Every command observes through [`Observer`]. A run renews its leases between the steps, so that a slow ready check
 //! cannot delay them.
 
+pub(crate) mod deploy_checks;
 pub(crate) mod deploy_obstacles;
 pub(crate) mod deploy_requirements;
 pub(crate) mod hardware_tests;

@@ -86,18 +86,22 @@ impl Protections {
     ) -> Result<(), Error> {
         self.settings = settings.clone();
         self.lists = DiskLists::default();
+        let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);
+        let machines = snapshot.machines().iter().chain(retiring);
+        let prefix = pool_tag(&settings.name, "");
+        let tags: BTreeSet<&str> = machines
+            .flat_map(|machine| machine.tags_with_prefix(&prefix))
+            .collect();
         for pool in spec.pools().map(|pool| &pool.id) {
             let tag = pool_tag(&settings.name, pool);
             let mut members = snapshot.pool_members(pool);
-            let retiring = snapshot.retiring.values().map(|retiring| &retiring.machine);
-            let mut machines = snapshot.machines().iter().chain(retiring);
             let is_needed = self.tagged_pools.contains(pool)
                 || settings
                     .pools
                     .get(pool)
                     .is_some_and(|written| written.same_machine)
                 || members.any(|member| Protection::is_possible(member, pool, settings))
-                || machines.any(|machine| machine.has_pool_tag(&tag));
+                || tags.contains(&*tag);
             if is_needed && self.lists.read(ctx, &tag).await? {
                 self.tagged_pools.insert(pool.clone());
             }

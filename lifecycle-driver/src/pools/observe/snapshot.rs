@@ -39,8 +39,8 @@ pub(crate) struct Snapshot {
     machines: Vec<Member>,
     /// Indexes into `machines`, by system ID.
     positions: BTreeMap<String, usize>,
-    /// Indexes into `machines`, by pool. Built on first use, and reset when the members change.
-    pool_positions: OnceLock<BTreeMap<String, Vec<usize>>>,
+    /// Built on first use, and reset when `machines` or `owners` change.
+    member_index: OnceLock<MemberIndex>,
     /// The members, by system ID. Pool and node are absent if a controller stopped before annotating the machine.
     pub(crate) owners: BTreeMap<String, Owner>,
     /// The system IDs of the members, and of the Broken, replaced and disowned machines that still have a record.
@@ -87,7 +87,7 @@ impl Snapshot {
             for machine in self.foreign.clone().machines() {
                 self.add_machine(machine.clone(), Some(annotated_owner(&self.name, machine)));
             }
-            deduplicate_node_names(&self.machines, &mut self.owners);
+            self.deduplicate_node_names();
         }
         self
     }
@@ -162,7 +162,7 @@ impl Snapshot {
     }
 
     fn index_machines(&mut self) {
-        self.pool_positions.take();
+        self.member_index.take();
         if self.positions.len() != self.machines.len() {
             self.positions = self
                 .machines
@@ -223,7 +223,7 @@ impl Snapshot {
             self.positions
                 .insert(machine.system_id.clone(), self.machines.len());
             self.machines.push(machine);
-            self.pool_positions.take();
+            self.member_index.take();
         }
     }
 
@@ -269,6 +269,7 @@ impl Snapshot {
     /// Gives each member a unique node name. Two controllers may have chosen the same one.
     pub(crate) fn deduplicate_node_names(&mut self) {
         deduplicate_node_names(&self.machines, &mut self.owners);
+        self.member_index.take();
     }
 
     pub(crate) fn machine(&self, system_id: &str) -> Option<&Member> {
@@ -356,28 +357,25 @@ impl Snapshot {
         })
     }
 
+    fn member_index(&self) -> &MemberIndex {
+        self.member_index
+            .get_or_init(|| MemberIndex::new(&self.machines, &self.owners))
+    }
+
     pub(crate) fn members(&self) -> impl Iterator<Item = (&Member, &Owner)> {
-        let machines = self.machines.iter();
-        machines.filter_map(|machine| Some((machine, self.owners.get(&machine.system_id)?)))
+        let members = self.member_index().all.iter();
+        members.map(|(position, owner)| (&self.machines[*position], owner))
     }
 
     pub(crate) fn member_machines(&self) -> impl Iterator<Item = &Member> {
-        self.members().map(|(machine, _)| machine)
+        let members = self.member_index().all.iter();
+        members.map(|(position, _)| &self.machines[*position])
     }
 
     pub(crate) fn pool_members(&self, pool: &str) -> impl Iterator<Item = &Member> {
-        let positions = self.pool_positions.get_or_init(|| {
-            let mut by_pool = BTreeMap::<_, Vec<_>>::new();
-            for (index, machine) in self.machines.iter().enumerate() {
-                let owner = self.owners.get(&machine.system_id);
-                if let Some(pool) = owner.and_then(|owner| owner.pool.clone()) {
-                    by_pool.entry(pool).or_default().push(index);
-                }
-            }
-            by_pool
-        });
-        let positions = positions.get(pool).into_iter().flatten();
-        positions.map(|index| &self.machines[*index])
+        let positions = self.member_index().by_pool.get(pool);
+        let positions = positions.map_or(&[][..], Vec::as_slice).iter();
+        positions.map(|position| &self.machines[*position])
     }
 
     pub(crate) fn modifiable_member_machines(&self) -> impl Iterator<Item = &Member> {
@@ -575,6 +573,7 @@ impl Snapshot {
                 .clone()
                 .map(|owner| (machine.system_id.clone(), owner)),
         );
+        self.member_index.take();
         self.update_machine(&machine.system_id, |_| recovered);
     }
 
@@ -680,6 +679,33 @@ impl Snapshot {
                 || self.member_machines().any(is_leftover)
                 || system_ids.any(|system_id| !self.owners.contains_key(system_id))
         })
+    }
+}
+
+/// The positions of the members among the machines. A tick goes through the members dozens of times.
+#[derive(Default)]
+struct MemberIndex {
+    all: Vec<(usize, Owner)>,
+    by_pool: BTreeMap<String, Vec<usize>>,
+}
+
+impl MemberIndex {
+    fn new(machines: &[Member], owners: &BTreeMap<String, Owner>) -> Self {
+        let mut index = Self::default();
+        for (position, machine) in machines.iter().enumerate() {
+            let Some(owner) = owners.get(&machine.system_id) else {
+                continue;
+            };
+            if let Some(pool) = &owner.pool {
+                index
+                    .by_pool
+                    .entry(pool.clone())
+                    .or_default()
+                    .push(position);
+            }
+            index.all.push((position, owner.clone()));
+        }
+        index
     }
 }
 

@@ -8,13 +8,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::spec::MachinePool;
 use lifecycle_core::{Action, Code, Erase, Plan, PlannedAllocation, Verb, World, arg};
-use maas_client::{DeployFacts, DeployOptions, NodeStatus};
+use maas_client::{DeployOptions, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
 use crate::inventory::machine_from_maas;
 use crate::plan::join_names_truncated;
 use crate::plan::settings::pool_of_preferred_machines;
 use crate::pools::context::desired_state::{DesiredState, deploy_options};
+use crate::pools::observe::deploy_checks::DeployChecks;
 use crate::pools::observe::deploy_requirements::{DeployRequirements, candidate_machines};
 use crate::pools::observe::protections::Protections;
 use crate::pools::observe::revision::has_desired_revision;
@@ -176,12 +177,23 @@ pub(crate) fn hide_unusable_machines(
     for pool in &document.pools {
         let tag = pool_tag(&document.name, &pool.name);
         let deployment = deploy_options(pool);
-        let earlier = requirements.iter();
+        let twin = requirements
+            .iter()
+            .find(|other| other.deployment == deployment);
+        let checks = observed.checks.as_ref();
+        let (cache_key, checks) = twin.map_or_else(
+            || {
+                (
+                    requirements.len(),
+                    checks.filter(|checks| checks.has_image(&pool.image)),
+                )
+            },
+            |twin| (twin.cache_key, twin.checks),
+        );
         requirements.push(PoolRequirements {
             pool,
-            cache_key: earlier
-                .take_while(|other| other.deployment != deployment)
-                .count(),
+            cache_key,
+            checks,
             deployment,
             protections,
             tag,
@@ -194,7 +206,6 @@ pub(crate) fn hide_unusable_machines(
             machine,
             leaving_pool,
             is_outdated: !has_desired_revision(machine, desired),
-            facts: observed.facts.as_ref().map(|(_, facts)| facts),
             cache: BTreeMap::new(),
         };
         (&*machine.system_id, candidate)
@@ -228,6 +239,8 @@ struct PoolRequirements<'a> {
     deployment: DeployOptions,
     /// The index of the first pool with the same deployment options.
     cache_key: usize,
+    /// Absent if the image is missing, which the preflight checks report.
+    checks: Option<&'a DeployChecks>,
     /// The tag that reserves machines for this pool.
     tag: String,
     protections: &'a Protections,
@@ -285,28 +298,32 @@ struct Candidate<'a> {
     /// The pool that is about to release the machine. Absent for a free machine.
     leaving_pool: Option<&'a str>,
     is_outdated: bool,
-    facts: Option<&'a DeployFacts>,
     cache: BTreeMap<usize, Option<String>>,
 }
 
 impl Candidate<'_> {
-    /// Returns why MAAS would refuse the deployment. A missing image is reported by the preflight checks.
+    /// Returns why MAAS would refuse the deployment.
     fn unusable_reason(&mut self, requirements: &PoolRequirements<'_>) -> Option<String> {
-        let image = &requirements.pool.image;
-        let facts = self.facts.filter(|facts| facts.has_image(image))?;
+        let checks = requirements.checks?;
         let check = || {
-            let check = facts.check(self.machine, &requirements.deployment);
+            let problems = checks.fatal_problems(self.machine, &requirements.deployment);
             let is_cleared = |code: &str| {
                 let is_unknown = LAYOUT_PROBLEMS.contains(&code) && hides_filesystems(self.machine);
                 self.leaving_pool.is_some() && (CLEARED_BY_RELEASE.contains(&code) || is_unknown)
             };
-            let problems = check.problems.into_iter();
-            let fatal = problems.filter(|problem| problem.fatal && !is_cleared(&problem.code));
+            let fatal = problems
+                .into_iter()
+                .filter(|problem| !is_cleared(&problem.code));
             let fatal: Vec<String> = fatal.map(|problem| problem.message).collect();
             (!fatal.is_empty()).then(|| fatal.join("; "))
         };
         let entry = self.cache.entry(requirements.cache_key);
         entry.or_insert_with(check).clone()
+    }
+
+    /// Whether only a pool's deployment options and `keep_disks` can rule the machine out.
+    fn is_free_for_any_pool(&self) -> bool {
+        self.leaving_pool.is_none() && self.machine.reservation_other_than("").is_none()
     }
 }
 
@@ -341,10 +358,25 @@ fn exclude_unusable_machines(
         .filter_map(|requirement| Some((requirement, spec_of(&requirement.pool.name)?)))
         .collect();
 
+    // One pool stands for all that have its deployment options and keep no disk.
+    let mut keys = BTreeSet::new();
+    let distinct: Vec<_> = requirements
+        .iter()
+        .filter(|it| !it.pool.keep_disks.is_empty() || keys.insert(it.cache_key))
+        .collect();
+
     for observed in &world.observed.machines {
         let Some(mut candidate) = machines.remove(&*observed.system_id) else {
             continue;
         };
+        if candidate.is_free_for_any_pool()
+            && distinct
+                .iter()
+                .all(|it| it.unusable_reason(&mut candidate).is_none())
+        {
+            continue;
+        }
+
         let machine = candidate.machine;
         for (requirements, _) in pools.iter().filter(|(_, spec)| observed.fits(spec)) {
             if let Some(reason) = requirements.unusable_reason(&mut candidate) {

@@ -51,10 +51,25 @@ pub(crate) fn apply_protections(
     let pools: Vec<PoolSpec> = clusters
         .flat_map(|cluster| cluster.workers.clone())
         .collect();
+    let mut nodes_by_pool: BTreeMap<&str, Vec<(usize, &Member)>> = BTreeMap::new();
+    for (position, node) in world.observed.nodes.iter().enumerate() {
+        let member = node.system_id.as_deref().and_then(|id| snapshot.member(id));
+        if let Some((machine, owner)) = member
+            && let Some(pool) = &owner.pool
+            && !RELEASE_STATUSES.contains(&machine.status)
+        {
+            nodes_by_pool
+                .entry(pool)
+                .or_default()
+                .push((position, machine));
+        }
+    }
+
     for pool in &pools {
+        let nodes = nodes_by_pool.remove(&*pool.id).unwrap_or_default();
         holds
             .held
-            .extend(hold_members(protections, pool, snapshot, world));
+            .extend(hold_members(protections, pool, &nodes, snapshot, world));
 
         if pool.size > 0
             && protections
@@ -76,26 +91,23 @@ pub(crate) fn apply_protections(
 }
 
 /// Makes the engine skip the members that have an [`Obstacle`], as it skips locked members. Returns the problems of
-/// those that must leave.
+/// those that must leave. `nodes` has the position in `world` of each member's node.
 fn hold_members(
     protections: &Protections,
     pool: &PoolSpec,
+    nodes: &[(usize, &Member)],
     snapshot: &Snapshot,
     world: &mut World,
 ) -> Vec<Problem> {
     let mut held = Vec::new();
     let members = snapshot.pool_members(&pool.id);
     let members = members.filter(|member| !RELEASE_STATUSES.contains(&member.status));
-    let members: BTreeMap<&str, &Member> =
-        members.map(|member| (&*member.system_id, member)).collect();
-    let has_surplus = members.len() > pool.size as usize;
+    let has_surplus = members.count() > pool.size as usize;
 
     let mut optional = Vec::new();
     let mut skipped = 0;
-    for node in &mut world.observed.nodes {
-        let Some(machine) = node.system_id.as_deref().and_then(|id| members.get(id)) else {
-            continue;
-        };
+    for &(position, machine) in nodes {
+        let node = &mut world.observed.nodes[position];
         if machine.locked || machine.is_in_maintenance || node.out_of_service.is_some() {
             skipped += 1;
             continue;

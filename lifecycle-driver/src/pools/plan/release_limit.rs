@@ -158,13 +158,12 @@ impl ReleaseLimiter {
         self.forget_cancelled_drains(&members);
 
         let mut pending = Pending::default();
-        let pools: BTreeSet<&str> = members.iter().map(|member| member.pool).collect();
-        for pool in pools {
+        let mut pools: BTreeMap<&str, Vec<&LimitedMember<'_>>> = BTreeMap::new();
+        for member in &members {
+            pools.entry(member.pool).or_default().push(member);
+        }
+        for (pool, of_pool) in pools {
             let size = desired.spec.pool(pool).map_or(0, |pool| pool.size);
-            let of_pool: Vec<&LimitedMember<'_>> = members
-                .iter()
-                .filter(|member| member.pool == pool)
-                .collect();
             self.count_pool_releases(&of_pool, size, &mut pending);
         }
 

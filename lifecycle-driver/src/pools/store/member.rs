@@ -3,7 +3,7 @@
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::ops::Deref;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use lifecycle_core::repair::{Incident, Phase};
 use lifecycle_core::{Erase, Millis, Owner, Policy, Rev};
@@ -53,10 +53,14 @@ impl Mark {
 
 /// A member of a pool, or a machine that may become one. The record of a free machine is empty.
 ///
+/// Clones share the record, because every tick copies all machines.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Member(Arc<Record>);
+
 /// It dereferences to the machine as MAAS returned it. [`annotations`](super::annotations) describes each stored value.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Member {
-    machine: Box<Machine>,
+pub(crate) struct Record {
+    machine: Machine,
     /// The version of the server, which decides what the fields of the machine mean.
     pub(crate) maas_version: ServerVersion,
 
@@ -122,7 +126,7 @@ impl Member {
         let repair = repair_incident(&machine);
         let job = JobProgress::parse(annotations);
 
-        Self {
+        Self(Arc::new(Record {
             maas_version,
             assignment: parse_owner(annotations),
             is_in_maintenance: machine.tag_names.contains(&MAINTENANCE_TAG),
@@ -169,20 +173,31 @@ impl Member {
             has_unreadable_job: has(SERVICE) && job.is_none(),
             repair,
             job,
-            machine: Box::new(machine),
-        }
+            machine,
+        }))
+    }
+
+    fn edited(mut self, edit: impl FnOnce(&mut Record)) -> Self {
+        edit(Arc::make_mut(&mut self.0));
+        self
+    }
+
+    /// Whether both are clones of one observation.
+    pub(crate) fn is_same_observation(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.0, &other.0)
+    }
+
+    pub(crate) fn as_machine(&self) -> &Machine {
+        &self.machine
     }
 
     pub(crate) fn into_machine(self) -> Machine {
-        *self.machine
+        Arc::unwrap_or_clone(self.0).machine
     }
 
     /// Palette and Cluster API record on their own objects that a worker has joined.
     pub(crate) fn into_cluster_worker(self, at_ms: Millis) -> Self {
-        Self {
-            joined: Mark::At(at_ms),
-            ..self
-        }
+        self.edited(|record| record.joined = Mark::At(at_ms))
     }
 
     /// Returns the machine as it is after a write.
@@ -190,7 +205,7 @@ impl Member {
         &self,
         updates: impl IntoIterator<Item = (&'k str, String)>,
     ) -> Self {
-        let mut machine = (*self.machine).clone();
+        let mut machine = self.machine.clone();
         machine.workload_annotations.extend(
             updates
                 .into_iter()
@@ -203,22 +218,19 @@ impl Member {
         self.maas_version.runs_from_memory(self)
     }
 
-    pub(crate) fn with_pool_tag(mut self, tag: &str) -> Self {
-        self.machine.tag_names.push(tag.to_owned());
-        self
+    pub(crate) fn with_pool_tag(self, tag: &str) -> Self {
+        self.edited(|record| record.machine.tag_names.push(tag.to_owned()))
     }
 
     pub(crate) fn without_pool_tag(&self, tag: &str) -> Self {
-        let mut member = self.clone();
-        member.machine.tag_names.retain(|name| name != tag);
-        member
+        self.clone()
+            .edited(|record| record.machine.tag_names.retain(|name| name != tag))
     }
 
     /// Returns the machine with the power state that its BMC has just reported.
     pub(crate) fn with_power_state(&self, state: PowerState) -> Self {
-        let mut member = self.clone();
-        member.machine.power_state = state;
-        member
+        self.clone()
+            .edited(|record| record.machine.power_state = state)
     }
 
     /// Returns the name of its machine pool, or an empty string.
@@ -304,6 +316,11 @@ impl Member {
         self.tag_names.iter().any(|name| name == tag)
     }
 
+    pub(crate) fn tags_with_prefix(&self, prefix: &str) -> impl Iterator<Item = &str> {
+        let tags = self.tag_names.iter().map(String::as_str);
+        tags.filter(move |tag| tag.starts_with(prefix))
+    }
+
     pub(crate) fn has_adoption_tag(&self, document: &str) -> bool {
         self.tag_names.contains(&adoption_tag(document))
     }
@@ -355,6 +372,14 @@ fn parse_readmissions(text: &str) -> Vec<(String, Millis)> {
 }
 
 impl Deref for Member {
+    type Target = Record;
+
+    fn deref(&self) -> &Record {
+        &self.0
+    }
+}
+
+impl Deref for Record {
     type Target = Machine;
 
     fn deref(&self) -> &Machine {

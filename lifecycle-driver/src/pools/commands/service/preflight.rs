@@ -156,7 +156,7 @@ impl ServicePlanner<'_> {
         let members = pending
             .iter()
             .filter_map(|job| self.snapshot.machine(&job.system_id));
-        let machines: Vec<_> = members.map(|member| &**member).collect();
+        let machines: Vec<_> = members.map(Member::as_machine).collect();
         let denial = self
             .ctx
             .find_denial(Right::EditMachines, "running hardware tests", &machines)

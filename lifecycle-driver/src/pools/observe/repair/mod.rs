@@ -157,11 +157,12 @@ impl RepairObserver {
         let openings = ctx
             .calendar(desired.document.as_ref())
             .map(|calendar| calendar.openings(snapshot.at_ms, 0));
+        let is_paused = self.is_stopping || self.is_recovering || is_paused(desired, snapshot);
         let new_input = |pool: &str| repair::Pool {
             now_ms: snapshot.at_ms,
             observed_ms: snapshot.at_ms,
             controller: controller.clone().unwrap_or_default(),
-            is_paused: self.is_stopping || self.is_recovering || is_paused(desired, snapshot),
+            is_paused,
             is_cluster_busy: snapshot.cluster.busy_reason.is_some(),
             are_nodes_unknown: snapshot.are_nodes_unknown(),
             maintenance_windows: openings.clone(),
