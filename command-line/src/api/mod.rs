@@ -302,9 +302,10 @@ async fn execute_api_call<A: Api>(
                     given.page = Some(next);
                     continue;
                 }
+                let printed = printer.finish();
                 failed
                     .extend(request.find_failed_machines_in_list_response(printer.buffered_rows()));
-                return report_partial_failures(printer.finish(), &failed);
+                return report_partial_failures(printed, &failed);
             }
             Err(error)
                 if call.ignores_not_found && is_object_not_found_error(&error, call.is_maas) =>

@@ -1,6 +1,7 @@
 //! Prints the response of an API command in the selected format.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write;
 
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
@@ -29,8 +30,8 @@ pub(crate) struct ResponsePrinter<'a> {
     /// A client-side filter for the rows.
     pub(crate) row_filter: Option<RowFilter>,
     rows: Vec<Value>,
-    /// The text of each of `rows`, if JSON is printed row by row. As trees, they would take ten times the memory.
-    row_texts: Option<Vec<Box<str>>>,
+    /// The rows that are not parsed yet, if JSON is printed row by row. As trees, they would take ten times the memory.
+    deferred_rows: Vec<Box<str>>,
     /// What to say if there are no rows.
     empty_message: &'static str,
     /// The names to show for the machines in a batch result.
@@ -83,7 +84,7 @@ impl<'a> ResponsePrinter<'a> {
             is_streaming,
             row_filter: None,
             rows: Vec::new(),
-            row_texts: None,
+            deferred_rows: Vec::new(),
             empty_message: match call.name {
                 "machine.plan" | "machine.apply" => {
                     "No changes: the machine matches the description."
@@ -168,24 +169,21 @@ impl<'a> ResponsePrinter<'a> {
 
     /// Adds one page of a list. A streaming call prints the page immediately.
     pub(crate) fn add_page(&mut self, items: Vec<Box<str>>) -> Result<(), ExitReason> {
-        let defers_rows = self.output.format == Some(Format::Json)
+        if self.output.format == Some(Format::Json)
             && !self.is_streaming
-            && !self.table_writer.sorts();
-        let mut needed = if defers_rows {
-            Some(OUTCOME_FIELDS.map(str::to_owned).into())
-        } else {
-            self.retained_fields.clone()
-        };
+            && !self.table_writer.sorts()
+        {
+            self.deferred_rows.extend(items);
+            return Ok(());
+        }
+
+        let mut needed = self.retained_fields.clone();
         if let Some((needed, filter)) = needed.as_mut().zip(self.row_filter.as_ref()) {
             needed.insert(filter.key.to_owned());
         }
 
         for item in items {
-            let count = self.rows.len();
             self.add_row(parse_row(&item, needed.as_ref())?);
-            if defers_rows && self.rows.len() > count {
-                self.row_texts.get_or_insert_default().push(item);
-            }
         }
         if self.is_streaming && !self.rows.is_empty() {
             let rows = std::mem::take(&mut self.rows);
@@ -227,46 +225,59 @@ impl<'a> ResponsePrinter<'a> {
         Some(row)
     }
 
-    /// Prints the same text as a pretty-printed list of all rows.
-    fn print_json_rows(&self, texts: Vec<Box<str>>) -> Result<(), ExitReason> {
-        let mut start = "[";
-        for text in texts {
-            let rows = [self.to_printed_row(parse_row(&text, None)?)];
-            let list = serde_json::to_string_pretty(&rows)
-                .map_err(|error| Error::decode(error.to_string()))?;
-            self.output.write_text(start)?;
-            self.output
-                .write_text(&list["[".len()..list.len() - "\n]".len()])?;
-            start = ",";
+    /// Prints the same text as a pretty-printed list of all rows, and keeps the outcome of each.
+    fn print_deferred_rows(&mut self) -> Result<(), ExitReason> {
+        // Failures are reported even if the reader has closed the pipe, so every row is parsed.
+        let mut printed = Ok(());
+        let mut list = String::new();
+        for text in std::mem::take(&mut self.deferred_rows) {
+            let Some(row) = self.to_printed_row(parse_row(&text, None)?) else {
+                continue;
+            };
+            let start = if self.rows.is_empty() { "[" } else { "," };
+            self.rows.push(to_outcome(&row));
+            printed = printed.and_then(|()| {
+                list.clear();
+                // `Display` is compiled in serde_json, which is optimised for speed. The generic functions are not.
+                let _infallible = write!(list, "{:#}", Value::Array(vec![row]));
+                list.replace_range(.."[".len(), start);
+                self.output.write_text(&list[..list.len() - "\n]".len()])
+            });
         }
-        self.output.write_text("\n]\n")
+        printed?;
+        self.output.write_text(if self.rows.is_empty() {
+            "[]\n"
+        } else {
+            "\n]\n"
+        })
     }
 
     pub(crate) fn is_streaming(&self) -> bool {
         self.is_streaming
     }
 
+    /// Returns the rows of the list, with at least their outcome. Call [`finish`](Self::finish) first.
     pub(crate) fn buffered_rows(&self) -> &[Value] {
         &self.rows
     }
 
-    pub(crate) fn finish(mut self) -> Result<(), ExitReason> {
+    pub(crate) fn finish(&mut self) -> Result<(), ExitReason> {
         if self.is_streaming {
             return Ok(());
         }
-        if let Some(texts) = self.row_texts.take() {
-            return self.print_json_rows(texts);
+        if !self.deferred_rows.is_empty() {
+            return self.print_deferred_rows();
         }
 
-        let mut rows = std::mem::take(&mut self.rows);
-        self.table_writer.sort(&mut rows);
+        self.table_writer.sort(&mut self.rows);
+        let rows = &self.rows;
         match self.output.format {
             Some(format @ (Format::Json | Format::Yaml | Format::Html)) => {
-                self.output.print_serialized(format, &rows)
+                self.output.print_serialized(format, rows)
             }
             Some(Format::Name) => self
                 .output
-                .print_lines(reusable_names(&self.row, &rows).into_iter()),
+                .print_lines(reusable_names(&self.row, rows).into_iter()),
             Some(Format::Csv) if rows.first().is_some_and(|row| !row.is_object()) => {
                 self.output.print_table(
                     "VALUE:.value",
@@ -275,7 +286,7 @@ impl<'a> ResponsePrinter<'a> {
                         .collect(),
                 )
             }
-            Some(Format::Csv) => self.output.print_text(&self.table_writer.render(&rows)),
+            Some(Format::Csv) => self.output.print_text(&self.table_writer.render(rows)),
             _ if rows.is_empty() => {
                 log!("{}", self.empty_message);
                 Ok(())
@@ -283,7 +294,7 @@ impl<'a> ResponsePrinter<'a> {
             _ if rows.iter().all(|row| !row.is_object()) => self
                 .output
                 .print_lines(rows.iter().map(format_json_as_cell)),
-            _ => self.output.print_text(&self.table_writer.render(&rows)),
+            _ => self.output.print_text(&self.table_writer.render(rows)),
         }
     }
 
@@ -332,6 +343,16 @@ pub(crate) fn is_streaming_call(call: &Definition) -> bool {
 
 /// The fields that are needed to report partial failures, even if no column shows them.
 const OUTCOME_FIELDS: [&str; 5] = ["system_id", "hostname", "code", "message", "unchanged"];
+
+fn to_outcome(row: &Value) -> Value {
+    match row {
+        Value::Object(fields) => OUTCOME_FIELDS
+            .iter()
+            .filter_map(|name| Some((*name, fields.get(*name)?.clone())))
+            .collect(),
+        id => id.clone(),
+    }
+}
 
 /// Returns the name and element type of the list field, if `kind` is a page.
 fn paginated_items_field(kind: &Type) -> Option<(&'static str, &'static Type)> {

@@ -21,6 +21,7 @@ mod text_masking;
 pub(crate) mod watch;
 mod wrapping;
 
+use std::borrow::Cow;
 use std::fmt::Display;
 use std::io::{BufRead, ErrorKind, IsTerminal, Read, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -85,7 +86,7 @@ impl Output {
     pub(crate) fn print_report(&self, text: &str) -> Result<(), ExitReason> {
         self.print_text(&wrap_for(
             &Term::stdout(),
-            escape_control_chars_on_terminal(text),
+            escape_control_chars_on_terminal(text).into_owned(),
         ))
     }
 
@@ -213,11 +214,11 @@ pub(crate) fn log_event(event: &Event) {
 }
 
 /// Escapes control characters if standard output is a terminal. Pipes get the text unchanged.
-fn escape_control_chars_on_terminal(text: &str) -> String {
+fn escape_control_chars_on_terminal(text: &str) -> Cow<'_, str> {
     if std::io::stdout().is_terminal() {
-        escape_control_chars(text)
+        escape_control_chars(text).into()
     } else {
-        text.to_owned()
+        text.into()
     }
 }
 

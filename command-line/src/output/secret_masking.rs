@@ -1,10 +1,11 @@
 //! Masks secrets in API responses and passwords in URLs.
 
 use maas_client::PowerParameters;
+use memchr::memchr2;
 use sdk_transport::Error;
-use sdk_transport::definition::{Record, Type};
+use sdk_transport::definition::{Field, Record, Type};
 use sdk_transport::redact::{MASK, TEXT_MASK};
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::text_masking::{is_credential, mask_credentials, names_secret};
 
@@ -23,7 +24,13 @@ pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
 /// Masks the values whose type says that they are secret.
 fn mask_declared_secrets(kind: &Type, value: &mut Value) {
     let by_record = |record: &Record, value: &mut Value| {
-        for field in record.fields {
+        // Most fields are plain values, and a long list has millions of them.
+        let may_be_secret = |field: &&Field| match field.kind.required().0 {
+            Type::Text => ACCESS_LINKS.contains(&field.name),
+            Type::Boolean | Type::Integer | Type::Count | Type::Number => false,
+            _ => true,
+        };
+        for field in record.fields.iter().filter(may_be_secret) {
             match value.get_mut(field.name) {
                 Some(Value::String(link))
                     if ACCESS_LINKS.contains(&field.name) && !link.is_empty() =>
@@ -71,7 +78,7 @@ fn mask_declared_secrets(kind: &Type, value: &mut Value) {
 /// Masks passwords in URLs and, except in an export, every value whose name says that it is a credential.
 fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
     match value {
-        Value::String(text) if text.contains([':', '=']) => {
+        Value::String(text) if memchr2(b':', b'=', text.as_bytes()).is_some() => {
             if !is_export && let Some(masked) = mask_embedded_json(text) {
                 *text = masked;
                 return;
@@ -93,15 +100,11 @@ fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
             .iter_mut()
             .for_each(|value| mask_undeclared_secrets(value, is_export)),
         Value::Object(fields) => {
-            let name = fields
-                .get("name")
-                .and_then(Value::as_str)
-                .unwrap_or_default();
-            let holds_credential = names_secret(name)
-                || fields.get("is_sensitive") == Some(&json!(true))
-                || fields.get("type") == Some(&json!("password"));
-
+            let holds_credential = !is_export && has_credential_value(fields);
             for (name, value) in fields {
+                if matches!(value, Value::Null | Value::Bool(_) | Value::Number(_)) {
+                    continue;
+                }
                 if !is_export {
                     let is_own_value = holds_credential && VALUE_FIELDS.contains(&name.as_str());
                     mask_named_value(if is_own_value { "password" } else { name }, value);
@@ -111,6 +114,14 @@ fn mask_undeclared_secrets(value: &mut Value, is_export: bool) {
         }
         _ => {}
     }
+}
+
+/// Whether an object says that its value is a credential.
+fn has_credential_value(fields: &Map<String, Value>) -> bool {
+    let text = |name| fields.get(name).and_then(Value::as_str);
+    names_secret(text("name").unwrap_or_default())
+        || fields.get("is_sensitive") == Some(&Value::Bool(true))
+        || text("type") == Some("password")
 }
 
 /// The fields that say whether an object's value is secret. A row needs them until it is masked.
