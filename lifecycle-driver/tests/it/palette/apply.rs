@@ -9,7 +9,9 @@ use palette_client::NodePoolOptions;
 use sdk_transport::ErrorKind;
 
 use crate::support::event_collection::run_with_events;
-use crate::support::palette_fixture::{PaletteFixture, create_cluster, start_palette};
+use crate::support::palette_fixture::{
+    PaletteFixture, create_cluster, start_palette, start_palette_with_cluster,
+};
 use crate::support::profiles_fixture::assert_contains;
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, example_cluster};
@@ -212,9 +214,8 @@ async fn run_until_approval_is_pending<T>(operation: &mut Operation<T>) -> i64 {
 
 #[tokio::test(start_paused = true)]
 async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let next = with_newer_profile(&document);
     fixture.testbed.clock().set_speed(100.0).unwrap();
     let mut update = fixture.driver.update(&next, &UpdateOptions::new());
@@ -262,9 +263,8 @@ async fn update_reports_promptly_that_palette_is_waiting_for_repave_approval() {
 
 #[tokio::test(start_paused = true)]
 async fn concurrent_resize_of_the_same_pool_fails_apply() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut larger = document.clone();
     larger.workers[0].size = 3;
     fixture.testbed.clock().set_speed(300.0).unwrap();
@@ -289,9 +289,8 @@ async fn concurrent_resize_of_the_same_pool_fails_apply() {
 
 #[tokio::test(start_paused = true)]
 async fn another_clients_change_that_replaces_nodes_is_left() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut larger = document.clone();
     larger.workers[0].size = 3;
     fixture.testbed.clock().set_speed(300.0).unwrap();
@@ -343,9 +342,8 @@ async fn resize_pool_externally(fixture: &PaletteFixture, pool: &str, size: u32)
 
 #[tokio::test(start_paused = true)]
 async fn apply_fails_promptly_when_its_spare_machines_are_allocated_elsewhere() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut larger = document.clone();
     larger.workers[0].size = 3;
     fixture.testbed.clock().set_speed(300.0).unwrap();
@@ -375,9 +373,8 @@ async fn apply_fails_promptly_when_its_spare_machines_are_allocated_elsewhere() 
 
 #[tokio::test(start_paused = true)]
 async fn failed_deployment_event_includes_the_maas_reason() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let region = fixture.testbed.region();
     for machine in region
         .machines()

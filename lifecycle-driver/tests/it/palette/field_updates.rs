@@ -14,7 +14,9 @@ use crate::support::fault_injection::inject_fault;
 use crate::support::field_edits::{
     cluster_schema_fields, full_document, parse_cluster, with_changed_field,
 };
-use crate::support::palette_fixture::{create_cluster, project_client, start_palette};
+use crate::support::palette_fixture::{
+    create_cluster, project_client, start_palette, start_palette_with_cluster,
+};
 use crate::support::profiles_fixture::publish_example_profiles;
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::EXAMPLE;
@@ -194,9 +196,8 @@ async fn all_supported_field_changes_converge_in_one_update() {
 
 #[tokio::test(start_paused = true)]
 async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
-    let fixture = start_palette().await;
     let (document, _) = read_cluster(EXAMPLE).unwrap();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let sent = write_summaries(&fixture.testbed);
     let text = EXAMPLE
         .replace("domain: lab.test", "domain: maas")
@@ -239,7 +240,6 @@ async fn unsupported_changes_are_reported_with_line_numbers_before_any_write() {
 /// Either difference would replace all nodes if it were sent to Palette.
 #[tokio::test(start_paused = true)]
 async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document
         .ssh_keys
@@ -248,7 +248,7 @@ async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
     profile.patches.clear();
     profile.packs[0].values =
         "pack:\n  podCIDR: \"10.244.0.0/16\"\n  serviceClusterIpRange: \"10.96.0.0/12\"\n".into();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     document.ssh_keys.reverse();
     document.ssh_keys[0] = "ssh-rsa BBBBB another@laptop".into();
     let packs = &mut document.cluster_profile.as_mut().unwrap().packs;
@@ -263,13 +263,12 @@ async fn cosmetic_edits_to_ssh_keys_and_pack_values_cause_no_update() {
 /// The CIDR is only in the document, not in the profile or in a pack override.
 #[tokio::test(start_paused = true)]
 async fn pod_cidr_is_applied_even_if_the_document_overrides_no_pack_values() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     let profile = document.cluster_profile.as_mut().unwrap();
     profile.packs.clear();
     profile.patches.clear();
     document.network.pod_cidr = Some("10.200.0.0/16".parse().unwrap());
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let preview = fixture.driver.preview_update(&document).await.unwrap();
     assert_eq!(preview.changes, []);
 }
@@ -277,9 +276,8 @@ async fn pod_cidr_is_applied_even_if_the_document_overrides_no_pack_values() {
 /// A renamed pool is a new pool.
 #[tokio::test(start_paused = true)]
 async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     document.workers[0].name = "batch".into();
     document.workers[0].size = 1;
     let updating = fixture.driver.update(&document, &UpdateOptions::new());
@@ -304,10 +302,9 @@ async fn renamed_pool_is_ready_before_the_old_pool_is_removed() {
 /// Palette reads an empty name as "any resource pool".
 #[tokio::test(start_paused = true)]
 async fn node_pool_without_a_maas_resource_pool_can_be_resized() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     document.workers[0].machines.resource_pool.clear();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     document.workers[0].size += 1;
     let updating = fixture.driver.update(&document, &UpdateOptions::new());
     assert_eq!(updating.await.unwrap().look.pool("workers").count(), 3);
@@ -317,11 +314,10 @@ async fn node_pool_without_a_maas_resource_pool_can_be_resized() {
 
 #[tokio::test(start_paused = true)]
 async fn pool_whose_min_and_max_equal_its_size_can_be_resized() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
     let pool = &mut document.workers[0];
     (pool.min_size, pool.max_size) = (Some(pool.size), Some(pool.size));
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut described = fixture.driver.describe("edge-lab").await.unwrap();
     described.workers[0].size += 1;
     let updating = fixture.driver.update(&described, &UpdateOptions::new());
@@ -333,9 +329,8 @@ async fn pool_whose_min_and_max_equal_its_size_can_be_resized() {
 /// Palette allocates machines for the new version after the machine in `remove_first` has been released.
 #[tokio::test(start_paused = true)]
 async fn preview_warns_that_a_scaled_down_machine_may_rejoin_during_an_upgrade() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let look = fixture.driver.status("edge-lab").await.unwrap();
     let bad = look.pool("workers").next().unwrap().name.clone();
     (document.workers[0].size, document.workers[0].remove_first) = (1, vec![bad.clone()]);
@@ -356,9 +351,8 @@ async fn preview_warns_that_a_scaled_down_machine_may_rejoin_during_an_upgrade()
 
 #[tokio::test(start_paused = true)]
 async fn update_preserves_the_size_of_an_autoscaled_pool() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let palette = project_client(&fixture);
     let uid = palette
         .clusters()
@@ -405,9 +399,8 @@ async fn update_preserves_the_size_of_an_autoscaled_pool() {
 
 #[tokio::test(start_paused = true)]
 async fn preview_warns_if_the_backup_policy_cannot_be_read() {
-    let fixture = start_palette().await;
     let (mut document, _) = read_cluster(EXAMPLE).unwrap();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let refuse = FaultKind::Status {
         status: 403,
         retry_after: None,

@@ -5,16 +5,15 @@ use lifecycle_driver::document::read_checked_cluster;
 use lifecycle_driver::{ApplyOptions, EventKind, PLAN_CHANGED, UpdateOptions};
 
 use crate::support::event_collection::run_with_events;
-use crate::support::palette_fixture::{create_cluster, start_palette};
+use crate::support::palette_fixture::start_palette_with_cluster;
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{EXAMPLE, example_cluster};
 
 #[tokio::test(start_paused = true)]
 async fn scale_down_removes_the_nodes_that_the_document_marks_for_removal() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let same = fixture.driver.update(&document, &UpdateOptions::new());
     let look = same.await.unwrap().look;
     let nodes: Vec<String> = look.pool("workers").map(|node| node.name.clone()).collect();
@@ -67,14 +66,13 @@ fn rolled_pools(events: &[EventKind]) -> Vec<&str> {
 
 #[tokio::test(start_paused = true)]
 async fn pools_are_updated_in_the_configured_update_order() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     let machines = document.control_plane.machines.clone();
     let canary = WorkerPoolDocument::new("canary", 1, machines);
     document.workers.push(canary);
     document.update_order = vec!["canary".into()];
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
 
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
@@ -126,7 +124,6 @@ async fn pools_are_updated_in_the_configured_update_order() {
 
 #[tokio::test(start_paused = true)]
 async fn saved_plan_with_a_second_replacement_does_not_cover_an_enlarged_pool() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     (document.control_plane.size, document.workers[0].size) = (1, 1);
     let machines = document.control_plane.machines.clone();
@@ -134,7 +131,7 @@ async fn saved_plan_with_a_second_replacement_does_not_cover_an_enlarged_pool() 
         .workers
         .push(WorkerPoolDocument::new("canary", 1, machines));
     document.update_order = vec!["canary".into()];
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
 
     let mut next = document.clone();
     next.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());

@@ -4,7 +4,9 @@ use lifecycle_core::Pct;
 use lifecycle_driver::ApplyOptions;
 
 use crate::support::event_collection::pause_at_event;
-use crate::support::palette_fixture::{create_cluster, project_client, start_palette};
+use crate::support::palette_fixture::{
+    create_cluster, project_client, start_palette, start_palette_with_cluster,
+};
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::example_cluster;
 
@@ -33,13 +35,12 @@ async fn ignore_blockers_passes_a_shortage_of_machines() {
 
 #[tokio::test(start_paused = true)]
 async fn autoscaled_pool_is_planned_at_its_current_size() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     let workers = &mut document.workers[0];
     workers.size = 1;
     workers.min_size = Some(1);
     workers.max_size = Some(3);
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
 
     let palette = project_client(&fixture);
     let summary = palette.clusters().find("edge-lab").await.unwrap();

@@ -17,7 +17,9 @@ use testbed::{Fault, FaultKind};
 
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::inject_fault;
-use crate::support::palette_fixture::{PaletteFixture, create_cluster, start_palette};
+use crate::support::palette_fixture::{
+    PaletteFixture, create_cluster, start_palette, start_palette_with_cluster,
+};
 use crate::support::request_history::write_summaries;
 use crate::support::running_clock::maas_client;
 use crate::support::sample_documents::example_cluster;
@@ -53,11 +55,10 @@ fn written_endpoints(fixture: &PaletteFixture, after: usize) -> Vec<String> {
 /// Palette keeps records of deleted clusters, and lists virtual clusters together with physical ones.
 #[tokio::test(start_paused = true)]
 async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     fixture.driver.delete("edge-lab").await.unwrap();
     let inside = fixture.testbed.palette().add_virtual_cluster("edge-lab");
     let refusal = fixture.driver.preview_update(&document).await.unwrap_err();
@@ -75,9 +76,8 @@ async fn lookup_by_name_ignores_deleted_and_virtual_clusters() {
 /// `skip_update` has to be sent before the new profile. The pool catches up when the flag is cleared.
 #[tokio::test(start_paused = true)]
 async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut next = with_newer_profile(&document);
     next.workers[0].skip_update = true;
     let preview = fixture.driver.preview(&next).await.unwrap();
@@ -118,9 +118,8 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
 /// once.
 #[tokio::test(start_paused = true)]
 async fn several_changes_in_one_update_replace_each_node_only_once() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let before = write_summaries(&fixture.testbed).len();
     let mut next = with_newer_profile(&document);
     next.tags = vec!["env:lab".into()];
@@ -157,11 +156,10 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
 /// A profile that was downloaded but not applied is applied if the document asks for it, and reported otherwise.
 #[tokio::test(start_paused = true)]
 async fn preview_warns_of_a_deferred_profile_update_until_it_is_applied() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let next = with_newer_profile(&document);
     let later = fixture.driver.profile_options(&document, &next).await;
     let later = later.unwrap().apply(ApplyAction::Later);
@@ -187,11 +185,10 @@ async fn preview_warns_of_a_deferred_profile_update_until_it_is_applied() {
 /// The vendor's provider waits too: Palette shows nothing of the change until the agent has picked it up.
 #[tokio::test(start_paused = true)]
 async fn profile_update_waits_for_the_cluster_agent() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let trouble = FaultKind::Trouble {
         trouble: Trouble::SilentAgent,
         seconds: Some(300),
@@ -216,9 +213,8 @@ async fn profile_update_waits_for_the_cluster_agent() {
 
 #[tokio::test(start_paused = true)]
 async fn pending_repave_approval_blocks_further_writes() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut next = with_newer_profile(&document);
     // An update that waits for approval leaves its change pending in Palette.
     let mut update = fixture.driver.update(&next, &UpdateOptions::new());
@@ -246,9 +242,8 @@ async fn pending_repave_approval_blocks_further_writes() {
 /// The wait for approval has no timeout, so it has to notice a deletion.
 #[tokio::test(start_paused = true)]
 async fn wait_for_approval_fails_if_the_cluster_is_deleted() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut next = with_newer_profile(&document);
     next.workers[0].size = 1;
     let mut update = fixture.driver.update(&next, &UpdateOptions::new());
@@ -289,7 +284,6 @@ fn count_new_nodes(updated: &UpdatedCluster, pool: &str) -> u32 {
 /// The preview predicts the affected pools from the pack values alone, before anything is sent.
 #[tokio::test(start_paused = true)]
 async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     let profile = document.cluster_profile.as_mut().unwrap();
     let with = |text: &str| {
@@ -304,7 +298,7 @@ async fn changed_kubernetes_pack_values_repave_only_the_affected_pools() {
         with("  kubeletExtraArgs:\n    read-only-port: \"0\"\n"),
     ];
     profile.packs[0].values.clone_from(&texts[0]);
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let approved = UpdateOptions::new().approve_repave(true);
     for (values, control_plane, workers) in
         [(&texts[0], 0, 0), (&texts[1], 3, 0), (&texts[2], 3, 2)]
@@ -353,9 +347,8 @@ async fn changing_a_profile_variable_used_in_the_kubernetes_pack_replaces_nodes(
 
 #[tokio::test(start_paused = true)]
 async fn kubernetes_downgrade_is_rejected_with_a_hint_to_keep_the_newer_version() {
-    let fixture = start_palette().await;
     let (document, _) = example_cluster();
-    create_cluster(&fixture, &with_newer_profile(&document)).await;
+    let fixture = start_palette_with_cluster(&with_newer_profile(&document)).await;
     // Apply the document from before the upgrade, with and without its explicit version.
     let mut unnamed = document.clone();
     unnamed.kubernetes_version = None;
@@ -382,11 +375,10 @@ async fn kubernetes_downgrade_is_rejected_with_a_hint_to_keep_the_newer_version(
 /// Workers are deleted first, then the control plane.
 #[tokio::test(start_paused = true)]
 async fn deletion_reports_a_decreasing_time_estimate() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     // Deletion takes a minute or two. At full speed on a busy test host, it would be over before the first poll.
     fixture.testbed.clock().set_speed(100.0).unwrap();
     let mut deletion = fixture.driver.delete("edge-lab");
@@ -495,12 +487,11 @@ async fn preflight_warns_about_constraints_that_palette_ignores() {
 /// Palette does not allocate by disk size, but it stores the value, so the next diff is empty.
 #[tokio::test(start_paused = true)]
 async fn min_disk_gb_round_trips_through_palette() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
     document.workers[0].machines.min_disk_gb = 90;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let palette = external_client(&fixture);
     let found = palette.clusters().find("edge-lab").await.unwrap();
     let cluster = palette.cluster(found.metadata.uid).get().await.unwrap();
@@ -544,11 +535,10 @@ network: {pod_cidr: 10.245.0.0/16}
 /// New machine requirements and a new pool are combined with an upgrade. No node is built twice.
 #[tokio::test(start_paused = true)]
 async fn upgrade_combined_with_pool_changes_matches_its_preview() {
-    let fixture = start_palette().await;
     let (mut document, _) = example_cluster();
     document.control_plane.size = 1;
     document.workers[0].size = 1;
-    create_cluster(&fixture, &document).await;
+    let fixture = start_palette_with_cluster(&document).await;
     let mut next = with_newer_profile(&document);
     let mut batch = next.workers[0].clone();
     batch.name = "batch".into();

@@ -18,6 +18,7 @@ use crate::support::field_edits::{
 };
 use crate::support::pools_fixture::{HOUR, PoolsFixture};
 use crate::support::profiles_fixture::publish_example_profiles;
+use crate::support::shared_set_up::start_after;
 use crate::support::simulated_time::{palette_driver, run_until, testbed_builder};
 
 /// These edits make another document, or an unreadable one.
@@ -175,13 +176,15 @@ fn cluster_fields() -> impl Iterator<Item = String> {
 async fn palette_plans_and_runs_agree() {
     let before = full_document();
     let start = async || {
-        let testbed = testbed_builder().machines(120).start().await.unwrap();
-        publish_example_profiles(&testbed).await;
+        let testbed = start_after(testbed_builder().machines(120), (), async |testbed| {
+            publish_example_profiles(testbed).await;
+            palette_driver(testbed)
+                .apply(&parse_cluster(&before), &ApplyOptions::new())
+                .await
+                .unwrap();
+        })
+        .await;
         let driver = palette_driver(&testbed);
-        driver
-            .apply(&parse_cluster(&before), &ApplyOptions::new())
-            .await
-            .unwrap();
         (testbed, driver)
     };
     let mut comparisons = Comparisons::default();

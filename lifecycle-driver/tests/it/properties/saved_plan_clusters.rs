@@ -13,7 +13,9 @@ use sdk_transport::Error;
 use crate::support::case_runners::check_async_property;
 use crate::support::event_collection::pause_at_event;
 use crate::support::fake_management_cluster::FakeManagementCluster;
-use crate::support::palette_fixture::{PaletteFixture, create_cluster, start_palette};
+use crate::support::palette_fixture::{
+    PaletteFixture, create_cluster, start_palette, start_palette_with_cluster,
+};
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::{edge_cluster, example_cluster};
 use crate::support::virtual_network::palette_builder;
@@ -121,9 +123,8 @@ async fn saved_plan_is_rejected_after_the_palette_cluster_changes() {
 /// The update is interrupted repeatedly, each time at a later event.
 #[tokio::test(start_paused = true)]
 async fn interrupted_update_resumes_with_the_same_saved_plan() {
-    let fixture = start_palette().await;
     let options = ApplyOptions::new();
-    create_cluster(&fixture, &small_cluster()).await;
+    let fixture = start_palette_with_cluster(&small_cluster()).await;
     let before = node_uids(&fixture).await;
     let mut wanted = small_cluster();
     wanted.cluster_profile.as_mut().unwrap().version = Some("1.1.0".into());
@@ -149,9 +150,8 @@ async fn interrupted_update_resumes_with_the_same_saved_plan() {
 /// Another user adds a node while the SSH keys are being changed.
 #[tokio::test(start_paused = true)]
 async fn saved_plan_does_not_remove_a_node_that_another_client_adds_during_the_update() {
-    let fixture = start_palette().await;
     let options = ApplyOptions::new();
-    create_cluster(&fixture, &small_cluster()).await;
+    let fixture = start_palette_with_cluster(&small_cluster()).await;
     let mut wanted = small_cluster();
     wanted.ssh_keys.push(KEY.to_owned());
     let plan = saved_plan_for(&fixture, &wanted).await;
@@ -400,8 +400,7 @@ fn cluster_api_changes_never_exceed_the_saved_plan() {
 async fn update_fails_if_a_concurrent_scale_up_exceeds_the_node_replacement_limit() {
     let approved = ApplyOptions::new().approve_repave(true);
 
-    let fixture = start_palette().await;
-    create_cluster(&fixture, &small_cluster()).await;
+    let fixture = start_palette_with_cluster(&small_cluster()).await;
     let mut with_key = small_cluster();
     with_key.ssh_keys.push(KEY.to_owned());
     let limited = fixture.driver.clone().max_lost(Pct::Count(2));

@@ -74,7 +74,7 @@ async fn record_lifecycle(back_end: BackEnd) -> Vec<String> {
     match back_end {
         BackEnd::Palette => {
             let testbed = testbed_builder().start().await.unwrap();
-            let driver = palette_driver(&testbed);
+            let driver = palette_driver(&testbed).watch(watch_options());
             recorder.record(driver.apply(&cluster, &approved)).await;
             recorder.record(driver.apply(&newer, &approved)).await;
             recorder.record(driver.delete(&cluster.name)).await;

@@ -35,9 +35,13 @@ pub(crate) fn with_adopted_members(test: fn()) {
     ADOPTS.set(false);
 }
 
+pub(crate) fn adopts_members() -> bool {
+    ADOPTS.get()
+}
+
 /// Creates a document's pools. A repeated test deploys the planned machines by hand and adopts them.
 pub(crate) async fn create_pools(testbed: &Testbed, driver: &PoolDriver, file: &PoolsFile) {
-    if ADOPTS.get() {
+    if adopts_members() {
         Box::pin(adopt_planned_machines(testbed, driver, file)).await;
     }
     driver.apply(file).await.unwrap();

@@ -22,6 +22,7 @@ pub(crate) mod request_history;
 pub(crate) mod running_clock;
 pub(crate) mod sample_documents;
 pub(crate) mod schema_fields;
+pub(crate) mod shared_set_up;
 pub(crate) mod simulated_time;
 pub(crate) mod status_summary;
 pub(crate) mod stored_data;

@@ -8,6 +8,7 @@ use lifecycle_driver::Driver;
 use testbed::{Testbed, TestbedBuilder};
 
 use crate::support::running_clock::{maas_client, scaled_clock};
+use crate::support::shared_set_up::start_after;
 use crate::support::simulated_time;
 use crate::support::virtual_network::palette_builder;
 
@@ -22,7 +23,25 @@ pub(crate) async fn start_palette() -> PaletteFixture {
 }
 
 pub(crate) async fn start_palette_with(builder: TestbedBuilder) -> PaletteFixture {
-    let testbed = builder.speed(1500.0).seed(5).start().await.unwrap();
+    fixture_on(with_fast_clock(builder).start().await.unwrap())
+}
+
+/// Starts with a running cluster that matches the document.
+pub(crate) async fn start_palette_with_cluster(document: &ClusterDocument) -> PaletteFixture {
+    let builder = with_fast_clock(Testbed::builder());
+    fixture_on(
+        start_after(builder, document, async |testbed| {
+            create_on(testbed, document).await;
+        })
+        .await,
+    )
+}
+
+fn with_fast_clock(builder: TestbedBuilder) -> TestbedBuilder {
+    builder.speed(1500.0).seed(5)
+}
+
+fn fixture_on(testbed: Testbed) -> PaletteFixture {
     let key = testbed.maas_api_key().to_owned();
     let palette = testbed.palette_api_key();
     let driver = driver_with_keys(&testbed, &key, &palette);
@@ -48,13 +67,17 @@ pub(crate) fn driver_without_account_credentials(
         .clock(scaled_clock(testbed))
         .build()
         .unwrap();
-    Driver::new(maas, palette)
+    Driver::new(maas, palette).interval(simulated_time::RARE_POLL_INTERVAL)
 }
 
 /// Creates a cluster as test setup. The clock jumps from one poll to the next, which is faster than waiting.
 pub(crate) async fn create_cluster(fixture: &PaletteFixture, document: &ClusterDocument) {
+    create_on(&fixture.testbed, document).await;
+}
+
+async fn create_on(testbed: &Testbed, document: &ClusterDocument) {
     let seldom = simulated_time::watch_options().interval(Duration::from_secs(900));
-    let driver = simulated_time::palette_driver(&fixture.testbed).watch(seldom);
+    let driver = simulated_time::palette_driver(testbed).watch(seldom);
     let created = driver.create(document, &Positions::default());
     created.await.unwrap();
 }

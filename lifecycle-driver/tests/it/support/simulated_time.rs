@@ -14,6 +14,7 @@ use super::virtual_network::{direct_transport, maas_builder, palette_builder};
 
 const OPERATION_TIMEOUT: Duration = Duration::from_secs(5 * 3600);
 const POLL_INTERVAL: Duration = Duration::from_secs(60);
+pub(crate) const RARE_POLL_INTERVAL: Duration = Duration::from_secs(300);
 
 /// A testbed with short deployments, so that fewer polls are needed. Machines that are faulty in the recorded inventory
 /// are healthy here.
@@ -42,6 +43,11 @@ pub(crate) fn watch_options() -> WatchOptions {
     WatchOptions::new()
         .interval(POLL_INTERVAL)
         .timeout(OPERATION_TIMEOUT)
+}
+
+/// For operations whose intermediate states do not matter to the test. The number of polls determines its CPU time.
+pub(crate) fn rare_polls() -> WatchOptions {
+    watch_options().interval(RARE_POLL_INTERVAL)
 }
 
 pub(crate) fn maas_client(testbed: &Testbed) -> maas_client::Client {
@@ -74,7 +80,7 @@ pub(crate) fn palette_client(testbed: &Testbed) -> palette_client::Client {
 pub(crate) fn palette_driver(testbed: &Testbed) -> Driver {
     Driver::new(maas_client(testbed), palette_client(testbed))
         .account_credentials(testbed.maas_url(), testbed.maas_api_key())
-        .watch(watch_options())
+        .watch(rare_polls())
 }
 
 /// Polls an operation until it ends, `condition` holds or this much simulated time has passed. Returns its events, one

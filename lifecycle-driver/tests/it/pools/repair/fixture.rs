@@ -13,9 +13,10 @@ use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
 use crate::support::event_collection::{format_events, run_with_events};
-use crate::support::member_origin::{create_pools, is_lab_member};
+use crate::support::member_origin::{adopts_members, create_pools, is_lab_member};
 use crate::support::pools_fixture::{HOUR, storage_pool};
 use crate::support::request_history::write_requests;
+use crate::support::shared_set_up::start_after;
 use crate::support::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
 
 pub(super) const MINUTE: Duration = Duration::from_secs(60);
@@ -69,9 +70,13 @@ impl RepairFixture {
         repair: Repair,
         replace_after_s: Option<u32>,
     ) -> (Self, PoolsFile, String) {
-        let lab = Self::start().await;
         let file = pool_with_repair_policy(4, repair, replace_after_s);
-        create_pools(&lab.testbed, &lab.driver, &file).await;
+        let inputs = (&file.document, adopts_members());
+        let testbed = start_after(testbed_builder().machines(0), inputs, async |testbed| {
+            let driver = PoolDriver::new(maas_client(testbed)).watch(watch_options());
+            create_pools(testbed, &driver, &file).await;
+        });
+        let lab = Self::on(testbed.await);
         let name = lab.hostnames().remove(1);
         (lab, file, name)
     }

@@ -1,7 +1,6 @@
 //! Edits of a Palette cluster.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use lifecycle_core::ManagedBy;
 use lifecycle_core::spec::ClusterDocument;
@@ -18,7 +17,8 @@ use super::verify_against_preview::{BackEnd, verify_edit};
 use crate::support::guarantees::{ClusterChange, releases_in_region};
 use crate::support::profiles_fixture::publish_example_profiles;
 use crate::support::request_history::write_summaries;
-use crate::support::simulated_time::{palette_driver, testbed_builder, watch_options};
+use crate::support::shared_set_up::start_after;
+use crate::support::simulated_time::{palette_driver, testbed_builder};
 
 /// A cluster that is up to date with its document.
 pub(crate) struct EditFixture {
@@ -30,22 +30,25 @@ pub(crate) struct EditFixture {
 
 impl EditFixture {
     async fn start(before: &Baseline) -> Self {
-        let testbed = testbed_builder().start().await.unwrap();
-        // Poll rarely: intermediate states are tested elsewhere.
-        let driver =
-            palette_driver(&testbed).watch(watch_options().interval(Duration::from_secs(300)));
-        publish_example_profiles(&testbed).await;
         let mut document = full_document();
-        let seldom = watch_options().interval(Duration::from_secs(600));
-        let seldom = driver.clone().watch(seldom);
-        let approved = ApplyOptions::new().approve_repave(true);
-        for changes in [Some(&before.created), before.changed.as_ref()] {
-            let Some(changes) = changes else { continue };
+        let mut versions = Vec::new();
+        for changes in [Some(&before.created), before.changed.as_ref()]
+            .into_iter()
+            .flatten()
+        {
             apply_patch(&mut document, changes);
-            let applied = seldom.apply(&parse_cluster(&document), &approved).await;
-            applied.unwrap();
+            versions.push(parse_cluster(&document));
         }
-        testbed.history().clear();
+        let testbed = start_after(testbed_builder(), before, async |testbed| {
+            publish_example_profiles(testbed).await;
+            let driver = palette_driver(testbed);
+            let approved = ApplyOptions::new().approve_repave(true);
+            for version in &versions {
+                driver.apply(version, &approved).await.unwrap();
+            }
+        })
+        .await;
+        let driver = palette_driver(&testbed);
         Self {
             testbed,
             driver,
