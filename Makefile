@@ -1,13 +1,13 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node compatibility docs manual site live prove explore bench packages image licences clean
+.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs manual site live prove explore bench packages image licences clean
 
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
-lint lint-benchmarks rust-quick rust-long python python-hosts node compatibility docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
+lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
 # A newer Clippy adds lints, so only CI and `DENY_WARNINGS=1` fail on them.
-lint lint-benchmarks rust-quick rust-long python python-hosts node compatibility docs: export CLIPPY_ARGS = $(if $(CI)$(DENY_WARNINGS),-Dwarnings,--cap-lints=warn)
+lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility docs: export CLIPPY_ARGS = $(if $(CI)$(DENY_WARNINGS),-Dwarnings,--cap-lints=warn)
 # Huge pages make the compiler about 10% faster.
 ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
 export MALLOC_CONF ?= thp:always,metadata_thp:always
@@ -30,7 +30,7 @@ test: prerequisites lint-scripts lint ## Run the linters and the test suites of 
 prerequisites:
 	@bash tools/build/prerequisites.sh
 
-test-long: rust-long python-hosts ## Run the long searches, the exhaustive tables and the Python host programs, which `make test` leaves out.
+test-long: rust-long python-hosts node-hosts ## Run the long searches, the exhaustive tables and the host programs, which `make test` leaves out.
 
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
 	@cargo build --quiet --locked -p generate -p command-line
@@ -73,8 +73,11 @@ python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 python-hosts: ## Run the Python package under Gunicorn, Celery and pytest-xdist.
 	bash bindings-python/test.sh --hosts
 
-node: ## Run node:test, vitest, jest, the Node.js examples and tsc.
+node: ## Run node:test, the Node.js examples and tsc.
 	bash bindings-node/test.sh
+
+node-hosts: ## Run the Node.js package under bundlers, vitest and jest, and publish it to a local registry.
+	bash bindings-node/test.sh --hosts
 
 compatibility: ## Run the last release's Python and Node.js tests and examples against this build. Set RELEASE=COMMIT for an earlier one.
 	bash bindings-python/test.sh --install

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# node:test, vitest, jest, the examples and strict TypeScript, against the package as npm installs it.
-# With --install, only installs the package.
+# node:test, the examples and strict TypeScript, against the package as npm installs it.
+# With --hosts, runs only the tests with bundlers, other test runners and a registry. With --install, only installs the package.
 # Needs Node >= 20.17 with npm, and a Rust toolchain. Everything is kept in target/node and node_modules/.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -15,8 +15,11 @@ bash build.sh "$(bash ../tools/build/compile.sh palette_maas_node)"
 limit_ms=$((${TEST_TIME_LIMIT:-1200} * 1000))
 source=$(realpath ..)
 consumer=$source/target/node
-packages=(ora@9.3.0 vitest@4.1.12 jest@30.5.2 rxjs@7.8.2 typescript@5.9.3 eslint@9.39.5 typescript-eslint@8.77.0 esbuild@0.28.2 webpack@5.114.1
-  react@19.3.1 react-dom@19.3.1 react-server-dom-webpack@19.3.1 @vercel/nft@1.11.23)
+packages=(ora@9.3.0 typescript@5.9.3)
+if [ -n "${1:-}" ]; then
+  packages+=(vitest@4.1.12 jest@30.5.2 rxjs@7.8.2 eslint@9.39.5 typescript-eslint@8.77.0 esbuild@0.28.2 webpack@5.114.1
+    react@19.3.1 react-dom@19.3.1 react-server-dom-webpack@19.3.1 @vercel/nft@1.11.23)
+fi
 mkdir -p "$consumer"
 if [ "$(cat "$consumer/packages" 2>/dev/null)" != "${packages[*]}" ]; then
   printf '{"name":"consumer","private":true,"type":"module"}\n' >"$consumer/package.json"
@@ -33,13 +36,23 @@ cp -r native/* "$modules/@palette-maas/"
 cp -r test "$consumer/test"
 cp ../examples/node/*.mjs "$consumer/examples/"
 cp ../examples/cluster.yaml "$consumer/"
-(
-  cd "$consumer"
+node_test() { # FILE…
   say 'node:test'
-  SOURCE=$source node --import "$consumer/test/time-limit.mjs" --test --test-timeout=$((2 * limit_ms)) test/*.test.mjs
+  SOURCE=$source node --import "$consumer/test/time-limit.mjs" --test --test-timeout=$((2 * limit_ms)) "$@"
+}
+host_tests=(test/{libraries,package,publish}.test.mjs)
+if [ "${1:-}" = --hosts ]; then
+  cd "$consumer"
+  node_test "${host_tests[@]}"
   say 'the helper for tests in vitest and jest'
   npx vitest run --testTimeout "$limit_ms" --hookTimeout "$limit_ms" --root . test/runners/vitest.test.mjs
   npx jest --testTimeout "$limit_ms" --rootDir . --testMatch '**/runners/jest.test.cjs'
+  exit
+fi
+(
+  cd "$consumer"
+  rm "${host_tests[@]}"
+  node_test test/*.test.mjs
   say 'examples'
   for example in examples/*.mjs; do node "$example"; done
 )
