@@ -1,15 +1,30 @@
-"""Prints the CPU time of planning a rolling update from Python."""
+"""Prints the CPU time of planning a rolling update from Python. Fails if a plan is slow, compared with parsing JSON."""
 
+import json
+import sys
+from collections.abc import Callable
+from functools import partial
 from time import process_time
 
 from palette_maas import lifecycle
 
+ROUNDS = 3
+MAX_RATIO = 1.0
 
-def measure(size: int) -> float:
+
+def measure(work: Callable[[], object]) -> float:
     start = process_time()
-    lifecycle.plan_rollout(size)
+    work()
     return process_time() - start
 
 
 for machines in (500, 5000):
-    print(f"plan_rollout({machines}) from Python: {min(measure(machines) for _ in range(2)):.2f} s of CPU time")
+    seconds = min(measure(partial(lifecycle.plan_rollout, machines)) for _ in range(ROUNDS))
+    print(f"plan_rollout({machines}) from Python: {seconds:.2f} s of CPU time")
+
+small_objects = json.dumps([{"id": number, "name": f"node{number}"} for number in range(1_000_000)])
+parse_small_objects = partial(json.loads, small_objects)
+rounds = [(measure(partial(lifecycle.plan_rollout, 1000)), measure(parse_small_objects)) for _ in range(ROUNDS)]
+ratio = min(plan for plan, _ in rounds) / min(parsing for _, parsing in rounds)
+print(f"plan_rollout(1000) against parsing a million small JSON objects: {ratio:.2f}, at most {MAX_RATIO}")
+sys.exit(ratio > MAX_RATIO)

@@ -21,10 +21,11 @@ done
 (cd bindings-node && npm ci --no-audit --no-fund --loglevel=error && bash build.sh --profile from-source)
 
 for script in bindings-python/bench_{plans,waits}.py; do
-    "$work/ours/bin/python" "$script"
+    "$work/ours/bin/python" "$script" || status=1
     if [ -n "${BASELINE_PYTHON:-}" ]; then
         echo "with $BASELINE_PYTHON:"
-        "$BASELINE_PYTHON" "$script"
+        # An earlier release may miss today's targets.
+        "$BASELINE_PYTHON" "$script" || true
     fi
 done
 BENCH_PYTHON="$work/ours/bin/python $root/bindings-python/bench.py" BENCH_NODE="node $root/bindings-node/bench.mjs" \
