@@ -21,6 +21,7 @@ use crate::pools::execute::repair::state::Repairs;
 use crate::pools::observe::members::read_snapshot;
 use crate::pools::observe::pause::has_pause_tag;
 use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::status::to_status_with_pause;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::windows::AwaitedWindow;
 use crate::pools::store::list_members;
@@ -31,7 +32,7 @@ use crate::status::repairs::with_fence_state;
 use crate::{Status, WatchOptions};
 
 pub(crate) async fn read_status(ctx: &Context, name: &str) -> Result<Status, Error> {
-    Ok(read_members(ctx, name).await?.to_status_with_pause())
+    Ok(to_status_with_pause(&read_members(ctx, name).await?))
 }
 
 async fn read_members(ctx: &Context, name: &str) -> Result<Snapshot, Error> {
@@ -61,7 +62,7 @@ pub(crate) async fn read_checked_status(ctx: &Context, file: &PoolsFile) -> Resu
         warn(&format!("cannot run the ready checks: {}", error.message()));
     }
 
-    let mut status = snapshot.to_status_with_pause();
+    let mut status = to_status_with_pause(&snapshot);
     for repair in &mut status.repairs {
         let mut plans = repairs.latest.machines.iter();
         if let Some(plan) = plans.find(|plan| {
@@ -143,7 +144,7 @@ pub(crate) async fn list_pools(ctx: &Context) -> Result<BTreeMap<String, Status>
     let statuses = by_name.into_iter().map(|(name, machines)| {
         let mut snapshot = Snapshot::empty(ctx, &name);
         snapshot.classify_annotated_machines(machines, &caller);
-        (name, snapshot.or_other_users_pools().to_status_with_pause())
+        (name, to_status_with_pause(&snapshot.or_other_users_pools()))
     });
     Ok(statuses.collect())
 }
@@ -223,8 +224,8 @@ impl Reconciler for StatusFollower<'_> {
             }
         }
         let mut status = match self.follows_own {
-            Some(true) => snapshot.to_status_with_pause(),
-            _ => snapshot.or_other_users_pools().to_status_with_pause(),
+            Some(true) => to_status_with_pause(&snapshot),
+            _ => to_status_with_pause(&snapshot.or_other_users_pools()),
         };
         // The status of pools that are not paused has no state.
         status.state.get_or_insert_with(|| "Active".to_owned());

@@ -10,6 +10,7 @@ use crate::pools::context::hook_runs::HookRuns;
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::status::to_node_status;
 use crate::pools::store::ownership::is_rejoining;
 use crate::pools::store::{annotate_if_owned, reload_if_owned, transitions};
 
@@ -54,7 +55,7 @@ pub(crate) async fn run_hook_if_due(
             }
         }
     }
-    let node = snapshot.to_node_status(machine, owner);
+    let node = to_node_status(snapshot, machine, owner);
     runs.start_hook_unless_succeeded(hook, &ctx.hooks, &node, report)
 }
 
@@ -74,7 +75,7 @@ pub(crate) async fn call_hook_if_machine_owned(
             if hook == Hook::ShutDown {
                 Guard::new(ctx).check_may_change(machine).await?;
             }
-            let node = snapshot.to_node_status(machine, owner);
+            let node = to_node_status(&snapshot, machine, owner);
             ctx.hooks.call(hook, &node).await.map(drop)
         }
         _ => Ok(()),

@@ -21,6 +21,7 @@ pub(crate) mod repair;
 pub(crate) mod revision;
 pub(crate) mod size_overrides;
 pub(crate) mod snapshot;
+pub(crate) mod status;
 pub(crate) mod unready;
 
 use std::collections::BTreeMap;

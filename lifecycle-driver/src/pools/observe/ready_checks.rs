@@ -10,6 +10,7 @@ use sdk_transport::clock::Hold;
 use tokio::net::TcpSocket;
 
 use super::snapshot::Snapshot;
+use super::status::to_node_status;
 use super::unready::{CheckOutcome, Unready};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -47,7 +48,7 @@ pub(crate) async fn check_members(
         let port = desired
             .pool_template(owner)
             .and_then(|template| template.ready.port);
-        let failure = run_ready_checks(ctx, &snapshot.to_node_status(machine, owner), port).await;
+        let failure = run_ready_checks(ctx, &to_node_status(snapshot, machine, owner), port).await;
         (machine.system_id.clone(), failure)
     });
     let results: CheckResults = join_all(checks.collect::<Vec<_>>())

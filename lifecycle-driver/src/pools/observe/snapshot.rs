@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use lifecycle_core::repair::{Membership, Retirement};
-use lifecycle_core::{Action, ClusterSpec, Memory, Millis, Owner, PoolSpec, Verb, arg};
+use lifecycle_core::{Action, ClusterSpec, Millis, Owner, PoolSpec, Verb, arg};
 use maas_client::NodeStatus;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::nodes::workers::Workers;
 use super::unready::Unready;
-use crate::ObservedCondition;
+use crate::Problem;
 use crate::cluster_worker_access::ManagedWorkers;
 use crate::inventory::convert_machine_status;
 use crate::pools::context::Context;
@@ -18,7 +18,6 @@ use crate::pools::context::error_codes::UNCLEAR_MACHINE;
 use crate::pools::context::identity::Caller;
 use crate::pools::store::addresses::unassigned_ips_to_reserve;
 use crate::pools::store::annotations::assignment_argument;
-use crate::pools::store::machine_queries::addresses_of;
 use crate::pools::store::member::{Mark, Member};
 use crate::pools::store::ownership::{
     ForeignMachines, annotated_owner, check_unlocked, deduplicate_node_names, has_failed_release,
@@ -27,8 +26,6 @@ use crate::pools::store::ownership::{
 };
 use crate::pools::store::transitions;
 use crate::status::machine_label;
-use crate::status::repairs::repair_status;
-use crate::{ObservedMachine, ObservedNode, Problem, Status};
 
 /// The members of one document's pools, and the free machines that those pools could allocate.
 #[derive(Default)]
@@ -422,91 +419,6 @@ impl Snapshot {
         spec
     }
 
-    pub(crate) fn to_status_with_pause(&self) -> Status {
-        let mut status = self.to_status(self.is_paused().then(|| "Paused".to_owned()));
-        status.conditions.extend(self.suspended_updates());
-        status
-    }
-
-    /// Returns a condition for each pool whose rolling update is suspended, according to the engine's stored memory.
-    fn suspended_updates(&self) -> Vec<ObservedCondition> {
-        let stored = self
-            .member_machines()
-            .filter_map(Member::stored_memory)
-            .max();
-        let memory: Option<Memory> = stored.and_then(|(_, text)| serde_json::from_str(text).ok());
-        let resumed_ms = self.stored_times(|member| member.resumed).max();
-
-        let pools = memory.into_iter().flat_map(|memory| memory.pools);
-        let conditions = pools.filter_map(|(key, pool)| {
-            let rollout = pool.rollout?;
-            let is_suspended = Some(rollout.frozen_ms?) >= resumed_ms;
-            let (_, name) = key.rsplit_once('/')?;
-            let cause = match rollout.failures {
-                0 => "it made no progress".to_owned(),
-                count => format!("{count} of its new machines failed"),
-            };
-            is_suspended.then(|| ObservedCondition {
-                name: "UpdateSuspended".to_owned(),
-                status: "True".to_owned(),
-                reason: name.to_owned(),
-                message: format!("the update of pool \"{name}\" is suspended because {cause}"),
-            })
-        });
-        conditions.collect()
-    }
-
-    pub(crate) fn to_status(&self, state: Option<String>) -> Status {
-        let mut status = Status {
-            at_ms: self.at_ms,
-            state,
-            ..Status::default()
-        };
-
-        for (machine, owner) in self.members() {
-            status.machines.push(ObservedMachine {
-                system_id: machine.system_id.clone(),
-                hostname: machine.hostname.clone(),
-                status: convert_machine_status(machine.status),
-                label: machine.status_name.clone(),
-                pool: owner.pool.clone().unwrap_or_default(),
-                since_ms: self.at_ms,
-                back: false,
-                locked: machine.locked,
-            });
-            status.nodes.push(self.to_node_status(machine, owner));
-
-            let pool = owner.pool.as_deref().unwrap_or_default();
-            let membership = self.pool_membership_state(machine);
-            let failure = self.health_failure(machine);
-            let repair = repair_status(
-                (&machine.hostname, pool),
-                machine.repair.clone(),
-                membership,
-                failure,
-                self.at_ms,
-            );
-            status.repairs.extend(repair);
-        }
-
-        for retiring in self.retiring.values() {
-            let machine = &retiring.machine;
-            let pool = &retiring.pool;
-            let membership = Membership::Retiring(retiring.stage);
-            let reason = Some(retiring.reason.clone());
-            let repair = repair_status(
-                (&machine.hostname, pool),
-                machine.repair.clone(),
-                membership,
-                reason,
-                self.at_ms,
-            );
-            status.repairs.extend(repair);
-        }
-
-        status
-    }
-
     /// Whether a user has cordoned a member's node, tainted it as out of service, or put it into Palette's maintenance
     /// mode.
     pub(crate) fn is_cordoned_by_user(&self, system_id: &str) -> bool {
@@ -517,31 +429,6 @@ impl Snapshot {
                 .workers
                 .as_ref()
                 .is_some_and(|workers| workers.is_cordoned_by_user(system_id))
-    }
-
-    pub(crate) fn to_node_status(&self, machine: &Member, owner: &Owner) -> ObservedNode {
-        let is_ready = machine.joined.is_set()
-            && !is_rejoining(machine)
-            && self.health_failure(machine).is_none();
-        ObservedNode {
-            name: machine.hostname.clone(),
-            uid: machine.system_id.clone(),
-            system_id: Some(machine.system_id.clone()),
-            pool: owner.pool.clone().unwrap_or_default(),
-            zone: machine.zone.as_ref().map(|zone| zone.name.clone()),
-            // The cluster back ends use the same state for a ready node.
-            state: if is_ready {
-                "Running".to_owned()
-            } else {
-                machine.status_name.clone()
-            },
-            ready: is_ready,
-            cordoned: machine.leaving.is_set()
-                || machine.removed.is_set()
-                || machine.is_out_of_service(),
-            created_ms: machine.created.at_ms(),
-            addresses: addresses_of(machine),
-        }
     }
 
     pub(crate) fn member_hostnames_or_error(&self) -> Result<Vec<String>, Error> {

@@ -41,6 +41,7 @@ use super::observe::size_overrides::apply_size_overrides;
 use super::observe::snapshot::Snapshot;
 use crate::Status;
 use crate::inventory::convert_machine_status;
+use crate::pools::observe::status::{to_node_status, to_status};
 use crate::status::count;
 
 pub(crate) struct TickPlan {
@@ -128,7 +129,7 @@ pub(crate) fn plan_tick(
         .clusters
         .get(&desired.spec.id)
         .map(|cluster| cluster.state);
-    let mut status = snapshot.to_status(state.map(|state| state.to_string()));
+    let mut status = to_status(&snapshot, state.map(|state| state.to_string()));
     let opens_ms = decision
         .awaited_window_ms()
         .or_else(|| repairs.awaited_window_ms());
@@ -273,7 +274,7 @@ fn are_pools_converged(desired: &DesiredState, snapshot: &Snapshot, history: His
             // The repair state machine decides whether an unhealthy machine is worth waiting for.
             snapshot.pool_membership_state(machine) == Membership::InService
         } else {
-            snapshot.to_node_status(machine, owner).ready
+            to_node_status(snapshot, machine, owner).ready
         };
         is_settled || machine.is_out_of_service() || !desired.is_pool_in_scope(owner.pool.as_ref())
     });
