@@ -113,7 +113,9 @@ impl<'a> ClusterBuilder<'_, 'a> {
         let called = self.pending.iter().filter_map(|p| p.action.node());
         let named = owners.chain(called).collect();
 
-        self.machines.retain(|m| is_owned_and_unreleased(m));
+        if !all_used {
+            self.machines.retain(|m| is_owned_and_unreleased(m));
+        }
         Cluster {
             number: self.number,
             id: &spec.id,
@@ -153,10 +155,16 @@ impl<'a> ClusterBuilder<'_, 'a> {
         specs.retain(|p| Some(p.id.as_str()) != cp_id);
 
         let mut returning: BTreeMap<Option<&str>, Vec<&Machine>> = BTreeMap::new();
-        for machine in self
-            .machines
+        // Both lists contain the cluster's returning machines, so search the shorter one.
+        let candidates = core::cmp::min_by_key(&self.machines, &index.returning, |list| list.len());
+        let is_own = |machine: &Machine| {
+            self.machines
+                .binary_search_by_key(&&machine.system_id, |own| &own.system_id)
+                .is_ok()
+        };
+        for machine in candidates
             .iter()
-            .filter(|machine| machine.status.is_returning())
+            .filter(|machine| machine.status.is_returning() && is_own(machine))
         {
             returning
                 .entry(

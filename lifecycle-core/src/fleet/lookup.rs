@@ -23,10 +23,10 @@ pub(crate) fn sort_deterministically<T: Serialize>(
 
 /// Returns the first eight bytes of an ID as an integer with the same ordering.
 pub(crate) fn id_prefix(id: &str) -> u64 {
-    let mut head = [0; 8];
-    let n = id.len().min(head.len());
-    head[..n].copy_from_slice(&id.as_bytes()[..n]);
-    u64::from_be_bytes(head)
+    let bytes = id.as_bytes();
+    u64::from_be_bytes(core::array::from_fn(|at| {
+        bytes.get(at).copied().unwrap_or(0)
+    }))
 }
 
 /// A sorted index of unique IDs. MAAS system IDs fit in the eight-byte prefix, so their lookup compares only integers.
@@ -77,9 +77,16 @@ impl<'a> SortedIdIndex<'a> {
     /// Groups the items by ID, preserving their order. Also returns the items that match no ID.
     pub(crate) fn group_by_id<'t, T>(
         &self,
-        list: &[&'t T],
+        list: Vec<&'t T>,
         of: impl Fn(&T) -> &str,
     ) -> (Vec<Vec<&'t T>>, Vec<&'t T>) {
+        // A plan has one cluster, and makes thousands of decisions.
+        if let [only] = self.ids[..]
+            && list.iter().all(|item| of(item) == only)
+        {
+            return (vec![list], Vec::new());
+        }
+
         let mut sizes = vec![0; self.ids.len() + 1];
         let mut last = 0;
         let places: Vec<usize> = list
@@ -96,7 +103,7 @@ impl<'a> SortedIdIndex<'a> {
             .collect();
 
         let mut shares: Vec<Vec<&T>> = sizes.into_iter().map(Vec::with_capacity).collect();
-        for (x, place) in list.iter().zip(places) {
+        for (x, place) in list.into_iter().zip(places) {
             shares[place].push(x);
         }
         let unmatched = shares.pop().unwrap_or_default();

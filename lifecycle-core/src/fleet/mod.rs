@@ -121,7 +121,9 @@ fn assign_pool_numbers_and_kinds<'a>(clusters: &mut [Cluster<'a>]) -> Vec<&'a Po
     let pools = clusters.iter_mut().flat_map(|cluster| &mut cluster.pools);
     for (number, pool) in pools.enumerate() {
         pool.number = number;
-        pool.kind = *known.entry(pool.spec.constraints_key()).or_insert_with(|| {
+        // Boxed, because a map node with eleven such keys is slow to allocate.
+        let key = Box::new(pool.spec.constraints_key());
+        pool.kind = *known.entry(key).or_insert_with(|| {
             kinds.push(pool.spec);
             kinds.len() - 1
         });
@@ -146,14 +148,10 @@ impl<'a> Fleet<'a> {
         let ids = SortedIdIndex::new(specs.iter().map(|(c, _)| c.id.as_str()));
 
         let observed: Vec<&Node> = world.observed.nodes.iter().collect();
-        let (mut nodes, _) = ids.group_by_id(&observed, |n| &n.cluster);
-        let owned = snapshot
-            .in_input_order
-            .iter()
-            .copied()
-            .filter(|m| m.owner.is_some());
-        let owned: Vec<&Machine> = owned.collect();
-        let (mut machines, mut of_unknown_clusters) = ids.group_by_id(&owned, owning_cluster_id);
+        let (mut nodes, _) = ids.group_by_id(observed, |n| &n.cluster);
+        let mut owned = snapshot.in_input_order.clone();
+        owned.retain(|m| m.owner.is_some());
+        let (mut machines, mut of_unknown_clusters) = ids.group_by_id(owned, owning_cluster_id);
         for own in &mut machines {
             if !own.is_sorted_by_key(|m| &m.system_id) {
                 own.sort_by_cached_key(|m| (id_prefix(&m.system_id), &m.system_id));

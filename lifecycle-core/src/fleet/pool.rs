@@ -350,8 +350,15 @@ impl<'a> Pool<'a> {
     /// already removed.
     pub(crate) fn sort_by_fullest_domain<'p>(
         &self,
-        list: Vec<(RemovalPriority, &'p NodeView<'a>)>,
+        mut list: Vec<(RemovalPriority, &'p NodeView<'a>)>,
     ) -> Vec<&'p NodeView<'a>> {
+        let mut domains = list.iter().map(|(_, node)| self.failure_domain_of(node));
+        let first = domains.next();
+        if domains.all(|domain| Some(domain) == first) {
+            list.stable_sort_by_key(|(class, _)| *class);
+            return list.into_iter().map(|(_, node)| node).collect();
+        }
+
         let mut load = self.node_counts_by_domain();
         let mut left = |place: FailureDomain<'a>| {
             let n = load.entry(place).or_default();

@@ -42,20 +42,9 @@ impl Action {
     /// ID.
     #[must_use]
     pub fn new(cluster: &str, pool: &str, node: &str, verb: Verb) -> Self {
-        let part = |s: &str| {
-            if s.is_empty() {
-                "-".to_owned()
-            } else {
-                s.to_owned()
-            }
-        };
-        let id = format!(
-            "{}/{}/{}/{}",
-            part(cluster),
-            part(pool),
-            part(node),
-            verb.name()
-        );
+        let [cluster, pool, node] =
+            [cluster, pool, node].map(|part| if part.is_empty() { "-" } else { part });
+        let id = [cluster, pool, node, verb.name()].join("/");
         Self {
             id,
             attempt: 1,

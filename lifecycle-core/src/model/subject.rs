@@ -41,7 +41,8 @@ impl<'a> SubjectPath<'a> {
     }
 
     fn part(self, index: usize) -> Option<&'a str> {
-        self.0.split(SEPARATOR).nth(index)
+        // In short text, searching for an array is faster than the `memchr` that a single character uses.
+        self.0.split([SEPARATOR]).nth(index)
     }
 
     /// Returns the name of the cluster or gateway.

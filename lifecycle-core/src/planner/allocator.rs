@@ -3,12 +3,13 @@
 //!
 //! A lookup is linear in the number of zones, because each list remembers how much of it is used up.
 use crate::prelude::*;
-use crate::{ConditionCode, FailureDomain, Machine, Millis, Power, Verb, ms_of};
+use crate::{ConditionCode, FailureDomain, Machine, Millis, Verb, ms_of};
 
-use crate::fleet::capacity::{free_ips, is_free};
+use crate::fleet::capacity::free_ips;
 use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::{ShortageReason, class};
+use crate::planner::free_machines::FreeMachines;
 use crate::planner::{DecisionDraft, Demand, Rule, RuleContext, actions};
 
 /// Which machines a lookup skips.
@@ -52,15 +53,6 @@ fn least_loaded_domain<'a>(
 ) -> Option<(FailureDomain<'a>, usize)> {
     let key = |(place, _): &&(FailureDomain<'a>, usize)| (domain_spread_key(load, *place), *place);
     found.iter().min_by_key(key).copied()
-}
-
-/// Whether the BMC is unreachable, then the CPU cores, the memory and the boot disk size.
-pub(crate) type MachinePreferenceKey = (bool, u32, u32, u32);
-
-/// Returns the sort key of a free machine. A machine with an unreachable BMC is unlikely to deploy, and the smallest
-/// matching machine wastes the least.
-pub(crate) fn machine_preference_key(m: &Machine) -> MachinePreferenceKey {
-    (m.power == Power::Error, m.cpu, m.mem_mib, m.boot_disk_gb())
 }
 
 /// The claims on a free machine in this decision.
@@ -174,28 +166,11 @@ impl SubnetAddressBudget {
     }
 }
 
-fn planned_by_pool<'a>(
-    free: &[&'a Machine],
-) -> BTreeMap<(&'a str, &'a str), BTreeSet<(u32, usize)>> {
-    let mut by_pool: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for (i, machine) in free.iter().enumerate() {
-        if let Some(planned) = &machine.planned {
-            let of_pool = by_pool.entry((&*planned.cluster, &*planned.pool));
-            of_pool.or_default().insert((planned.position, i));
-        }
-    }
-    by_pool
-}
-
 pub(crate) struct Allocator<'f, 'a> {
     fleet: &'f Fleet<'a>,
-    /// Free machines, best first: responsive BMC, then smallest, then fewest failures, then system ID.
-    free: Vec<&'a Machine>,
+    free: FreeMachines<'a>,
+    /// Indexed by rank.
     claims: Vec<MachineClaims>,
-    /// Free machines that a plan has named, by cluster and pool ID, in the order of the plan.
-    planned: BTreeMap<(&'a str, &'a str), BTreeSet<(u32, usize)>>,
-    /// Free machines by failure domain, for each `spread_by` prefix.
-    places: BTreeMap<Option<&'a str>, BTreeMap<FailureDomain<'a>, Vec<usize>>>,
     /// Matching machines, indexed by kind of pool.
     fitting: Vec<Option<MatchingMachinesByDomain<'a>>>,
     /// Kinds of pools that a queued cluster is waiting for.
@@ -215,14 +190,7 @@ pub(crate) struct Allocator<'f, 'a> {
 impl<'f, 'a> Allocator<'f, 'a> {
     pub(crate) fn new(fleet: &'f Fleet<'a>, out: &DecisionDraft<'_>) -> Self {
         let index = &fleet.index;
-        let ready = index.ready.iter().copied();
-        let mut free: Vec<&Machine> = ready.filter(|m| is_free(fleet, &out.memory, m)).collect();
-        let failures = |m: &Machine| {
-            let known = out.memory.machines.get(&m.system_id);
-            known.map_or(0, |k| k.failures.len())
-        };
-        // The machines are already sorted by system ID, so the stable sort breaks ties by ID.
-        free.sort_by_cached_key(|m| (machine_preference_key(m), failures(m)));
+        let free = FreeMachines::new(fleet, &out.memory);
 
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];
@@ -242,10 +210,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
         Self {
             fleet,
-            claims: vec![MachineClaims::default(); free.len()],
-            planned: planned_by_pool(&free),
+            claims: vec![MachineClaims::default(); free.ranked.len()],
             free,
-            places: BTreeMap::new(),
             fitting: fleet.kinds.iter().map(|_| None).collect(),
             wanted: BTreeSet::new(),
             reserves: BTreeMap::new(),
@@ -265,30 +231,29 @@ impl<'f, 'a> Allocator<'f, 'a> {
         allocator
     }
 
-    /// Returns the free machines that match this pool, in the order of `free`.
-    fn matching_machines(&mut self, pool: &Pool<'a>) -> &mut MatchingMachinesByDomain<'a> {
-        let free = &self.free;
-        let places = &mut self.places;
-        self.fitting[pool.kind].get_or_insert_with(|| {
-            let spread_by = pool.spec.spread_by.as_deref();
-            let places = places.entry(spread_by).or_insert_with(|| {
-                let mut places: BTreeMap<_, Vec<usize>> = BTreeMap::new();
-                for (i, m) in free.iter().enumerate() {
-                    places
-                        .entry(pool.spec.machine_failure_domain(m))
-                        .or_default()
-                        .push(i);
-                }
-                places
-            });
-            let fits = |i: &usize| free[*i].fits(pool.spec);
-            let of_place = |all: &Vec<usize>| MatchingMachines {
-                list: all.iter().copied().filter(fits).collect(),
-                passed: [0; 3],
+    /// Finds the matching machines for several kinds of pool, which is cheaper than for one kind after another.
+    pub(crate) fn match_kinds(&mut self, kinds: &BTreeSet<usize>) {
+        let specs: Vec<_> = kinds.iter().map(|kind| self.fleet.kinds[*kind]).collect();
+        for (kind, by_domain) in kinds.iter().zip(self.free.matching(&specs)) {
+            let unused = |(place, list)| {
+                (
+                    place,
+                    MatchingMachines {
+                        list,
+                        passed: [0; 3],
+                    },
+                )
             };
-            let places = places.iter();
-            places.map(|(place, all)| (*place, of_place(all))).collect()
-        })
+            self.fitting[*kind].get_or_insert_with(|| by_domain.into_iter().map(unused).collect());
+        }
+    }
+
+    /// Returns the free machines that match this pool, best first.
+    fn matching_machines(&mut self, pool: &Pool<'a>) -> &mut MatchingMachinesByDomain<'a> {
+        if self.fitting[pool.kind].is_none() {
+            self.match_kinds(&[pool.kind].into());
+        }
+        self.fitting[pool.kind].get_or_insert_default()
     }
 
     /// Returns the best machine in each failure domain, skipping those that `except` covers.
@@ -331,13 +296,14 @@ impl<'f, 'a> Allocator<'f, 'a> {
         cluster_at: usize,
         pool: &Pool<'_>,
     ) -> &[(FailureDomain<'a>, usize)] {
-        let free = &self.free;
-        let reserves = &self.reserves;
+        let free = &self.free.ranked;
+        let Some(reserved) = self.reserves.get(&cluster_at) else {
+            return &[];
+        };
         let by_kind = self.own.entry(cluster_at).or_default();
         by_kind.entry(pool.kind).or_insert_with(|| {
             let fits = |i: &&usize| free[**i].fits(pool.spec);
-            let places = reserves.get(&cluster_at).into_iter().flatten();
-            let firsts = places.filter_map(|(_, set)| set.iter().find(fits));
+            let firsts = reserved.values().filter_map(|set| set.iter().find(fits));
             let placed = firsts.map(|i| (pool.spec.machine_failure_domain(free[*i]), *i));
             placed.collect()
         })
@@ -464,10 +430,10 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let is_available = |i: &usize| {
             let claims = self.claims[*i];
             let is_reserved_for_other = respects_reservations && claims.reserved && !is_own(i);
-            !claims.taken && !is_reserved_for_other && self.free[*i].fits(spec)
+            !claims.taken && !is_reserved_for_other && self.free.ranked[*i].fits(spec)
         };
 
-        let planned = self.planned.get(&(at.cluster.id, &*spec.id))?;
+        let planned = self.free.planned.get(&(at.cluster.id, &*spec.id))?;
         planned.iter().map(|(_, i)| *i).find(is_available)
     }
 
@@ -503,7 +469,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             return Err(ShortageReason::Slot);
         }
 
-        let machine = self.free[i];
+        let machine = self.free.ranked[i];
         if let Some(at) = self.better_domain_free_ms(d, machine, out) {
             return Err(ShortageReason::Place(at));
         }
@@ -525,7 +491,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
     fn take_machine(&mut self, d: &Demand, i: usize, subnet: Option<&str>) {
         self.claims[i].taken = true;
-        for set in self.reserves.entry(d.cluster_at).or_default().values_mut() {
+        let reserved = self.reserves.get_mut(&d.cluster_at);
+        for set in reserved.into_iter().flat_map(BTreeMap::values_mut) {
             set.remove(&i);
         }
         if let Some(by_kind) = self.own.get_mut(&d.cluster_at) {
@@ -537,7 +504,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
             known.drop_reservation(d.cluster_at);
         }
         let pool = RuleContext::for_demand(self.fleet, d).pool;
-        let place = pool.spec.machine_failure_domain(self.free[i]);
+        let place = pool.spec.machine_failure_domain(self.free.ranked[i]);
         count_new_node(self.domain_counts_mut(d.cluster_and_pool_index()), place);
         *self.given.entry(d.cluster_and_pool_index()).or_insert(0) += 1;
     }
@@ -677,7 +644,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         wanted: usize,
     ) -> Vec<&'a Machine> {
         let own_ids: BTreeSet<&str> = own.iter().map(|m| m.system_id.as_str()).collect();
-        for (machine, claims) in self.free.iter().zip(&mut self.claims) {
+        for (machine, claims) in self.free.ranked.iter().zip(&mut self.claims) {
             claims.taken = own_ids.contains(machine.system_id.as_str());
         }
 
@@ -693,7 +660,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         {
             self.claims[i].taken = true;
             count_new_node(&mut load, place);
-            chosen.push(self.free[i]);
+            chosen.push(self.free.ranked[i]);
         }
         chosen
     }

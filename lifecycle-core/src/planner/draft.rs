@@ -229,14 +229,16 @@ impl<'a> DecisionDraft<'a> {
     /// removals, creations and drains.
     pub(crate) fn sort_and_dedup_actions(&mut self) {
         self.actions.stable_sort_by_key(|a| verb_sort_rank(&a.verb));
-        let mut seen: BTreeSet<String> = BTreeSet::new();
-        self.actions.retain(|a| {
-            if matches!(a.verb, Verb::Notify { .. }) {
-                return seen.insert(a.id.clone());
-            }
-            let node = |id| format!("{}/{id}", a.cluster().unwrap_or(""));
-            a.node().is_none_or(|id| seen.insert(node(id)))
+        let mut notifications = BTreeSet::new();
+        let mut nodes = BTreeSet::new();
+        let is_first = self.actions.iter().map(|a| match a.verb {
+            Verb::Notify { .. } => notifications.insert(&a.id),
+            _ => a
+                .node()
+                .is_none_or(|node| nodes.insert((a.cluster(), node))),
         });
+        let mut is_first = is_first.collect::<Vec<_>>().into_iter();
+        self.actions.retain(|_| is_first.next() == Some(true));
     }
 }
 

@@ -210,7 +210,8 @@ pub(crate) fn without_empty_entries(
     let nothing = ClusterMemory::default();
     memory.clusters.retain(|_, m| *m != nothing);
     let known = fleet.clusters.iter().flat_map(|c| &c.pools).zip(pools);
-    let known = known.filter(|(_, mem)| *mem != PoolMemory::default());
+    let empty = PoolMemory::default();
+    let known = known.filter(|(_, mem)| *mem != empty);
     memory.pools = known.map(|(pool, mem)| (pool.key.clone(), mem)).collect();
     memory
 }

@@ -23,6 +23,7 @@ pub(crate) mod demand;
 pub(crate) mod draft;
 pub(crate) mod engine;
 pub(crate) mod explain;
+pub(crate) mod free_machines;
 pub(crate) mod guard_check;
 pub(crate) mod housekeeping;
 mod input_warnings;

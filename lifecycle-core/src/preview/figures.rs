@@ -219,8 +219,7 @@ impl PreviewStatistics {
             let serving = status.state.is_serving();
             for (pool, pool_status) in &status.pools {
                 let key = cluster_pool_key(id, pool);
-                let peak = self.peak_machines.entry(key.clone()).or_insert(0);
-                *peak = (*peak).max(pool_status.held);
+                record_extreme(&mut self.peak_machines, &key, pool_status.held, u32::max);
                 held = held.saturating_add(pool_status.held);
                 available = available.saturating_add(pool_status.available);
 
@@ -232,11 +231,12 @@ impl PreviewStatistics {
                     self.initial_machines.insert(key.clone(), pool_status.held);
                 }
                 if serving {
-                    let minimum = self
-                        .min_available
-                        .entry(key.clone())
-                        .or_insert(pool_status.available);
-                    *minimum = (*minimum).min(pool_status.available);
+                    record_extreme(
+                        &mut self.min_available,
+                        &key,
+                        pool_status.available,
+                        u32::min,
+                    );
                 }
                 if let Some(availability) = self.pools.get_mut(&key) {
                     availability.record_sample(now, serving, pool_status);
@@ -295,8 +295,7 @@ impl PreviewStatistics {
         seen: Option<(i32, u32)>,
     ) {
         if let Some((left, _)) = seen {
-            let minimum = self.min_tolerance.entry(id.to_owned()).or_insert(left);
-            *minimum = (*minimum).min(left);
+            record_extreme(&mut self.min_tolerance, id, left, i32::min);
         }
         let value = seen.map(|(left, voters)| (i64::from(left), i64::from(voters)));
         let is_weak = seen.is_some_and(|(left, voters)| left == 0 && voters > 1);
@@ -507,5 +506,19 @@ impl PreviewStatistics {
             plan.risks
                 .push(would_wait_warning(pool, &message, hint, &rule));
         }
+    }
+}
+
+/// Keeps the minimum or maximum of a key's values. Unlike `entry`, it copies the key only once.
+fn record_extreme<T: Copy>(
+    extremes: &mut BTreeMap<String, T>,
+    key: &str,
+    value: T,
+    pick: fn(T, T) -> T,
+) {
+    if let Some(extreme) = extremes.get_mut(key) {
+        *extreme = pick(*extreme, value);
+    } else {
+        extremes.insert(key.to_owned(), value);
     }
 }

@@ -8,8 +8,8 @@ use super::parked_pools::{IdlePool, ParkedPools, idle_pools};
 use crate::fleet::capacity::is_free;
 use crate::fleet::returning::total_disk_gb;
 use crate::fleet::{Cluster, Fleet, NodeView, OmittedNodes, Pool, SyntheticSpecs};
-use crate::planner::allocator::{MachinePreferenceKey, machine_preference_key};
 use crate::planner::decide::{ExplainLevel, decide_at_level};
+use crate::planner::free_machines::{MachinePreferenceKey, machine_preference_key};
 use crate::prelude::*;
 use crate::{
     Action, Decision, DiagnosticCode, Erase, Machine, Millis, Node, Planner, Verb, Version, World,
@@ -181,10 +181,10 @@ impl WorkingSet {
     /// Doubles the window of each group whose representative is acted on. Returns whether there is one.
     fn widen_exhausted_windows(&mut self, actions: &[Action]) -> bool {
         let mut is_exhausted = false;
-        for action in actions
-            .iter()
-            .filter(|action| !self.omitted.is_empty() && action.node().is_some())
-        {
+        for action in actions.iter().filter(|_| !self.omitted.is_empty()) {
+            let Some(node) = action.node() else {
+                continue;
+            };
             let key = cluster_pool_key(
                 action.cluster().unwrap_or_default(),
                 action.pool().unwrap_or_default(),
@@ -194,7 +194,7 @@ impl WorkingSet {
                 .get_mut(&key)
                 .into_iter()
                 .flat_map(BTreeMap::values_mut);
-            for group in groups.filter(|group| group.representative.as_deref() == action.node()) {
+            for group in groups.filter(|group| group.representative.as_deref() == Some(node)) {
                 group.window = 2 * group.window + 1;
                 is_exhausted = true;
             }

@@ -30,6 +30,11 @@ pub(crate) fn allocate_machines(
     });
 
     let mut allocator = Allocator::new(fleet, out);
+    let kinds = demands
+        .iter()
+        .map(|d| RuleContext::for_demand(fleet, d).pool.kind);
+    allocator.match_kinds(&kinds.collect());
+
     let mut unserved: Vec<(Demand, ShortageReason)> = Vec::new();
     let growth = demands.partition_point(|d| d.class < class::GROWTH);
     let surge = demands.partition_point(|d| d.class < class::WORKER_SURGE);

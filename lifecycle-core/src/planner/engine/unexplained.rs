@@ -197,7 +197,7 @@ type ExplanationIndex<'o> = BTreeMap<&'o str, &'o Explain>;
 /// Indexes the first explanation for each subject, for every cluster.
 fn index_explanations<'o>(fleet: &Fleet<'_>, explain: &'o [Explain]) -> Vec<ExplanationIndex<'o>> {
     let all: Vec<&Explain> = explain.iter().collect();
-    let (of_clusters, _) = fleet.ids.group_by_id(&all, |e| e.path().cluster());
+    let (of_clusters, _) = fleet.ids.group_by_id(all, |e| e.path().cluster());
     // For duplicate subjects the map keeps the last entry, so reverse the list.
     let first = |list: Vec<&'o Explain>| {
         let list = list.into_iter().rev();
