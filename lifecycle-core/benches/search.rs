@@ -11,7 +11,7 @@ use std::time::Instant;
 use common::explore::{Fault, search};
 use common::scopes::multi_pool_rollout;
 
-const EXPECTED_STATE_COUNT: usize = 514_970;
+const EXPECTED_STATE_COUNT: usize = 517_611;
 
 fn main() {
     let scope = multi_pool_rollout(2, 1).with_faults(2, &[Fault::Node]);

@@ -46,6 +46,7 @@ impl<'s> ClusterChecker<'s> {
         self.check_drain_cancellation();
         for p in &self.pools {
             self.check_drains(p);
+            self.check_early_releases(p);
             self.check_removals(p);
             self.check_limits(p);
             self.check_replacement_is_feasible(p);
@@ -318,7 +319,11 @@ impl<'s> ClusterChecker<'s> {
                 "M-2 in an operator's hands: {}",
                 a.id
             );
-            assert!(x.is_joined(), "3.5 drained before it joined: {}", a.id);
+            assert!(
+                x.is_joined() || x.is_ready(),
+                "M-6 drained before it could run pods: {}",
+                a.id
+            );
             if self.is_past_grace_period(p, x) {
                 continue;
             }
@@ -345,6 +350,26 @@ impl<'s> ClusterChecker<'s> {
                 assert!(
                     p.nodes.iter().all(|y| y.phase != Phase::Unwell),
                     "CP-11 a node is not well: {}",
+                    a.id
+                );
+            }
+        }
+    }
+
+    /// M-6: a Ready node can run pods before it has joined, so a drain precedes its release.
+    fn check_early_releases(&self, p: &PoolCounts<'_>) {
+        let releases = self
+            .actions_in_pool(p.spec)
+            .filter(|a| matches!(a.verb, Verb::Release { .. }));
+        for a in releases {
+            let early = a
+                .node()
+                .and_then(|n| p.find_node(n))
+                .filter(|x| x.is_ready() && !x.is_joined());
+            if let Some(n) = early.and_then(|x| x.node) {
+                assert!(
+                    n.facts.is_empty || n.drain.by != DrainBy::None,
+                    "M-6 released without a drain: {}",
                     a.id
                 );
             }
@@ -471,6 +496,10 @@ impl<'s> ClusterChecker<'s> {
                 continue;
             };
             let x = p.find_node(node).unwrap();
+            // The node has never served. Its drain is the first step of a release, which M-6 governs.
+            if !x.is_joined() {
+                continue;
+            }
             let below = staying <= p.size;
             staying -= 1;
             if !below || x.is_maintenance_requested || self.is_past_grace_period(p, x) {
