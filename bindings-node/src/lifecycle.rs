@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_core::{IsCancelled, Refusal, Request, canonical_json, unknown_field};
+use lifecycle_core::{IsCancelled, Refusal, Request, World, canonical_json, unknown_field};
 use lifecycle_driver::ffi::run_cancellable;
 use napi::{Env, bindgen_prelude::PromiseRaw};
 use napi_derive::napi;
@@ -73,9 +73,11 @@ fn call_engine_function(
             );
             to_canonical_json(&admitted.map_err(refusal_to_error)?)
         }
-        ("decide", [world]) => {
-            to_canonical_json(&lifecycle_core::decide(&parse_argument("world", world)?))
-        }
+        // A controller calls this at every poll, and only the engine's copy of the parser is optimised for speed.
+        ("decide", [world]) => lifecycle_core::decide_json(world).map_err(|refusal| {
+            let error = parse_argument::<World>("world", world).err();
+            error.unwrap_or_else(|| refusal_to_error(refusal))
+        }),
         ("preview", [world, request, options]) => {
             let request: Option<Request> = parse_argument("request", request)?;
             to_canonical_json(&lifecycle_core::preview_cancellable(

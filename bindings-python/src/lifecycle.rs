@@ -115,6 +115,25 @@ fn call_engine(py: Python<'_>, name: &str, arguments: &Bound<'_, PyAny>) -> PyRe
     .map_err(|error| to_py_err(&error))
 }
 
+/// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
+#[pyfunction]
+fn decide(py: Python<'_>, world: &Bound<'_, PyAny>) -> PyResult<Py<PyAny>> {
+    let world = PythonValueFormat::read("world", world)?;
+    PythonValueFormat::write(py, &py.detach(|| lifecycle_core::decide(&world)))
+}
+
+/// Returns a cluster's next actions as `decide` does, but takes JSON text and returns canonical JSON.
+#[pyfunction]
+fn decide_json(py: Python<'_>, world: &Bound<'_, PyAny>) -> PyResult<String> {
+    let text = extract_string("world", world)?;
+    // A controller calls this at every poll, and only the engine's copy of the parser is optimised for speed.
+    let decision = py.detach(|| lifecycle_core::decide_json(&text));
+    decision.map_err(|refusal| {
+        let error = JsonTextFormat::read::<World>("world", world).err();
+        error.unwrap_or_else(|| to_py_err(&refusal_to_error(&refusal)))
+    })
+}
+
 /// Defines two Python functions for each engine function: one for values and one for JSON text.
 macro_rules! functions {
     ($(
@@ -130,6 +149,8 @@ macro_rules! functions {
                 module.add_function(wrap_pyfunction!($name, module)?)?;
                 module.add_function(wrap_pyfunction!($json, module)?)?;
             )*
+            module.add_function(wrap_pyfunction!(decide, module)?)?;
+            module.add_function(wrap_pyfunction!(decide_json, module)?)?;
             module.add_function(wrap_pyfunction!(call_engine, module)?)
         }
     };
@@ -158,8 +179,6 @@ functions! {
     ///
     /// Raises `RefusedError` if it is not. `code` gives the reason (`E_…`), and `details` has the related data.
     fn admit, admit_json(request: Request, world: World) = |_| lifecycle_core::admit(&request, &world).map_err(|refusal| refusal_to_error(&refusal));
-    /// Returns the next actions for a cluster's current state (`world`), the reasons, and when to call again.
-    fn decide, decide_json(world: World) = |_| Ok(lifecycle_core::decide(&world));
     /// Returns the step-by-step plan for a request, without running it.
     ///
     /// If you omit the request, returns the plan for the changes that are already in progress.
