@@ -9,6 +9,7 @@ from time import process_time
 from palette_maas import lifecycle
 
 ROUNDS = 3
+# A little less than half the ratio of release a4b558b9.
 MAX_RATIO = 1.0
 
 

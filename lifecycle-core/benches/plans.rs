@@ -3,6 +3,7 @@
 
 mod measure;
 
+use std::process::ExitCode;
 use std::time::Duration;
 
 use lifecycle_core::{
@@ -35,28 +36,31 @@ fn time_deletion_plan(cluster: &ClusterSpec) -> f64 {
     measure_seconds(|| assert!(preview(&world, Some(&request), &options).feasible))
 }
 
-fn print_time_ratio(shape: &str, [first, second]: [f64; 2], target: f64) {
+/// Returns whether the ratio meets its target.
+fn check_time_ratio(shape: &str, [first, second]: [f64; 2], target: f64) -> bool {
     let ratio = second / first;
     let verdict = if ratio <= target { "" } else { "   missed" };
     println!("{shape:<48} {first:>7.3} s {second:>7.3} s   ×{ratio:.1}, target ×{target}{verdict}");
+    ratio <= target
 }
 
-fn measure_growth(shape: &str, machines: u32, measure: impl Fn(u32) -> f64) {
-    print_time_ratio(
+fn check_growth(shape: &str, machines: u32, measure: impl Fn(u32) -> f64) -> bool {
+    check_time_ratio(
         &format!("{shape}: {machines} and {}", 10 * machines),
         [machines, 10 * machines].map(measure),
         15.0,
-    );
+    )
 }
 
-fn main() {
+fn main() -> ExitCode {
+    let mut are_met = true;
     let plain = |count, size| cluster_with_pools(count, |name| PoolSpec::worker(name, size));
     for machines in [40, 400] {
-        measure_growth("pools of ten", machines, |size| {
+        are_met &= check_growth("pools of ten", machines, |size| {
             time_update_plan(&plain(size / 10, 10))
         });
     }
-    measure_growth("pools of ten, each in its zone", 100, |size| {
+    are_met &= check_growth("pools of ten, each in its zone", 100, |size| {
         time_update_plan(&cluster_with_pools(size / 10, |name| {
             PoolSpec::worker(&name, 10).azs([name])
         }))
@@ -65,25 +69,25 @@ fn main() {
         max_surge: Pct::Percent(25),
         max_unavailable: Pct::Count(0),
     };
-    measure_growth("25% surge", 100, |size| {
+    are_met &= check_growth("25% surge", 100, |size| {
         time_update_plan(&cluster_with_pools(1, |name| {
             PoolSpec::worker(name, size)
                 .strategy(surge)
                 .max_parallel(size / 4)
         }))
     });
-    measure_growth("30 zones", 100, |size| {
+    are_met &= check_growth("30 zones", 100, |size| {
         time_update_plan(&cluster_with_pools(1, |name| {
             PoolSpec::worker(name, size).azs((0..30).map(|it| format!("z{it}")))
         }))
     });
-    measure_growth("deletion of one pool", 500, |size| {
+    are_met &= check_growth("deletion of one pool", 500, |size| {
         time_deletion_plan(&plain(1, size))
     });
-    measure_growth("deletion of pools of ten", 500, |size| {
+    are_met &= check_growth("deletion of pools of ten", 500, |size| {
         time_deletion_plan(&plain(size / 10, 10))
     });
-    print_time_ratio(
+    are_met &= check_time_ratio(
         "5000 machines: one pool and 100 pools",
         [
             time_update_plan(&plain(1, 5000)),
@@ -91,4 +95,5 @@ fn main() {
         ],
         3.0,
     );
+    ExitCode::from(u8::from(!are_met))
 }

@@ -4,8 +4,11 @@
 //! The simulated MAAS runs in the same process, so the figures include its time and memory.
 #![allow(clippy::unwrap_used, missing_docs)]
 
+mod limits;
+
 use std::collections::BTreeMap;
 use std::fmt::Write;
+use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use lifecycle_driver::WatchOptions;
@@ -13,6 +16,8 @@ use lifecycle_driver::pools::{PoolDriver, PoolsFile};
 use maas_client::{Client, MachineFilter, NodeStatus};
 use sdk_transport::Clock;
 use testbed::Testbed;
+
+use self::limits::Limits;
 
 const SIZE: usize = 12;
 
@@ -41,16 +46,23 @@ fn count_requests(testbed: &Testbed) -> u64 {
 }
 
 #[tokio::main]
-async fn main() {
+async fn main() -> ExitCode {
+    let mut limits = Limits::default();
     let requested = std::env::var("POOLS")
         .ok()
         .and_then(|pools| pools.parse().ok());
     for pools in requested.map_or(vec![50, 200], |pools| vec![pools]) {
-        measure(pools).await;
+        limits.check(
+            "  requests of the unchanged document",
+            measure(pools).await,
+            19,
+        );
     }
+    limits.exit_code()
 }
 
-async fn measure(pools: usize) {
+/// Returns the number of requests for the unchanged document.
+async fn measure(pools: usize) -> u64 {
     let testbed = Testbed::builder()
         .machines(pools * SIZE + 100)
         .healthy(true)
@@ -93,13 +105,14 @@ async fn measure(pools: usize) {
         .timeout(Duration::from_secs(7 * 24 * 3600));
     let driver = PoolDriver::new(client).watch(options);
     let file = PoolsFile::parse(&text, "pools.yaml").unwrap();
+    let mut requests = 0;
     for phase in ["creation", "unchanged document"] {
         let before = count_requests(&testbed);
         let began = Instant::now();
         let applied = driver.apply(&file).await.unwrap();
         assert_eq!(applied.look.nodes.len(), pools * SIZE);
         let took = began.elapsed().as_secs_f64();
-        let requests = count_requests(&testbed) - before;
+        requests = count_requests(&testbed) - before;
         println!(
             "{pools} pools, {} machines, {phase}: {requests} requests, {took:.1} s, peak {} MiB",
             pools * SIZE,
@@ -107,4 +120,5 @@ async fn measure(pools: usize) {
         );
     }
     testbed.stop().await;
+    requests
 }

@@ -1,6 +1,7 @@
 //! Prints the number of machines that operations make MAAS serialize, each with its target.
 #![allow(clippy::unwrap_used, clippy::disallowed_methods, missing_docs)]
 
+mod limits;
 #[path = "../tests/it/support/region_load.rs"]
 mod region_load;
 #[path = "../tests/it/support/simulated_time.rs"]
@@ -8,30 +9,34 @@ mod simulated_time;
 #[path = "../tests/it/support/virtual_network.rs"]
 mod virtual_network;
 
+use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
 use lifecycle_driver::PoolDriver;
 
+use self::limits::Limits;
+
 #[tokio::main]
-async fn main() {
+async fn main() -> ExitCode {
+    let mut limits = Limits::default();
     for region in [50, 500, 2000] {
+        println!("machines serialized in a region of {region}");
         let load = region_load::idle_watch_load(region).await;
-        println!("idle `repair --watch`, region of {region}: {load} machines per hour, target 400");
+        limits.check("  per hour of an idle `repair --watch`", load, 400);
         let (loads, unmanaged) = region_load::complete_pool_load(region).await;
-        println!(
-            "pool of one beside {unmanaged} deployed machines: {loads:?}, target none of the {unmanaged}, and each of them once for `delete`"
-        );
+        println!("  pool of one beside {unmanaged} deployed machines: {loads:?}");
         let (load, involved) = region_load::cluster_creation_load(region).await;
-        println!(
-            "Palette cluster creation, region of {region}: {load} machines, target {} (three lists)",
-            3 * involved
-        );
+        limits.check("  creation of a Palette cluster", load, 3 * involved);
     }
+
     let load = region_load::rollout_load(500).await;
-    println!(
-        "rollout in a pool of 500: {load} machines per hour, target 3000 (six lists) plus the changing machines"
+    limits.check(
+        "machines per hour of a rollout in a pool of 500",
+        load,
+        3000,
     );
     Box::pin(roll_large_pool(5000)).await;
+    limits.exit_code()
 }
 
 /// Plans a new image for a pool, one machine at a time, and applies the first hour of that plan.

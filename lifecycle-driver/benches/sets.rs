@@ -4,6 +4,7 @@
 #[path = "../tests/it/support/fleet.rs"]
 #[expect(dead_code, reason = "the tests use the rest")]
 mod fleet;
+mod limits;
 #[path = "../tests/it/support/virtual_network.rs"]
 #[expect(dead_code, reason = "the tests use the rest")]
 mod virtual_network;
@@ -14,19 +15,16 @@ use std::time::Duration;
 use lifecycle_core::duration_text;
 use lifecycle_driver::SetOptions;
 
+use self::limits::Limits;
+
 #[tokio::main(flavor = "current_thread", start_paused = true)]
 async fn main() -> ExitCode {
+    let limits = &mut Limits::default();
     let [plan, apply] = Box::pin(fleet::requests_per_further_cluster()).await;
-    println!(
-        "requests for each further unchanged cluster: plan {plan}, target 20; apply {apply}, target 60"
-    );
+    limits.check("requests to plan a further unchanged cluster", plan, 20);
+    limits.check("requests to apply it", apply, 60);
 
-    let serialized = Box::pin(fleet::other_peoples_machines_serialized()).await;
-    println!(
-        "other people's deployed machines serialized for up-to-date pools: {serialized}, target 0"
-    );
-
-    let are_counts_met = Box::pin(check_listed_machines()).await;
+    Box::pin(check_listed_machines(limits)).await;
 
     let staged = SetOptions::new().concurrency(5_u32).fail_fast(true);
     let [_, serial] = Box::pin(fleet::upgrade(20, 4, 10, SetOptions::new())).await;
@@ -36,36 +34,51 @@ async fn main() -> ExitCode {
         duration_text(serial),
         duration_text(concurrent)
     );
-    println!(
-        "that is {}% of the serial time, target 30%, and {}% of the estimate, target 80% to 120%",
+    limits.check(
+        "  percent of the serial time",
         100 * concurrent / serial,
-        100 * concurrent / estimate
+        30,
+    );
+    limits.check(
+        "  percent off the estimate",
+        100 * concurrent.abs_diff(estimate) / estimate,
+        20,
     );
 
     let (_, seconds) = Box::pin(fleet::upgrade_with_failing_canary()).await;
-    println!(
-        "a canary whose deployments fail is reported after {}, target 1h30m",
-        duration_text(seconds)
+    limits.check(
+        "minutes until a failing canary is reported",
+        seconds / 60,
+        90,
     );
-
-    ExitCode::from(u8::from(!are_counts_met))
+    limits.exit_code()
 }
 
-/// Returns whether the load on MAAS meets its targets.
-async fn check_listed_machines() -> bool {
+async fn check_listed_machines(limits: &mut Limits) {
     const HOUR: Duration = Duration::from_secs(3600);
+    let foreign = Box::pin(fleet::other_peoples_machines_serialized()).await;
+    limits.check(
+        "other people's deployed machines listed for up-to-date pools",
+        foreign,
+        0,
+    );
+
     let unchanged = Box::pin(fleet::unchanged_apply_load(100)).await;
-    println!("machines listed by an unchanged apply of 100 clusters: {unchanged}, at most 1500");
+    limits.check(
+        "machines listed by an unchanged apply of 100 clusters",
+        unchanged,
+        1500,
+    );
 
     let few = Box::pin(fleet::upgrade_load(10, None, 24 * HOUR)).await;
     let many = Box::pin(fleet::upgrade_load(30, None, 24 * HOUR)).await;
-    println!(
-        "machines listed by an upgrade of 10 and 30 workers: {few} and {many}, at most 3.5 times as many"
-    );
+    println!("machines listed by an upgrade of 10 workers: {few}");
+    limits.check("  of 30 workers", many, few * 35 / 10);
 
-    let lists = Box::pin(fleet::upgrade_load(59, None, HOUR))
-        .await
-        .div_ceil(60);
-    println!("full lists of a cluster of 60 in the first hour of an upgrade: {lists}, at most 15");
-    unchanged <= 1500 && many * 10 <= few * 35 && lists <= 15
+    let listed = Box::pin(fleet::upgrade_load(59, None, HOUR)).await;
+    limits.check(
+        "full lists of a cluster of 60 in the first hour of an upgrade",
+        listed.div_ceil(60),
+        15,
+    );
 }
