@@ -2,10 +2,14 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::SetOptions;
+use lifecycle_driver::{PLAN_CHANGED, SetOptions};
+use maas_client::{MachineFilter, MachineUpdate, NodeStatus};
+use serde_json::json;
 
-use super::log::Log;
+use super::log::{Log, error_codes};
 use crate::support::fleet::{Fleet, clusters, to_set, unchanged_apply_load, upgrade_load};
+use crate::support::profiles_fixture::call;
+use crate::support::request_history::write_summaries;
 
 #[tokio::test(start_paused = true)]
 async fn unchanged_clusters_share_one_list_of_their_resource_pool() {
@@ -44,4 +48,65 @@ async fn large_cluster_reports_a_change_of_a_resting_machine_at_the_next_poll() 
     let start = fleet.maas.clock().now();
     Log::read(&mut upgrade, Some("Broken")).await;
     assert!(fleet.maas.clock().since(start) <= Duration::from_secs(65));
+}
+
+#[tokio::test(start_paused = true)]
+async fn changed_cluster_does_not_rely_on_the_shared_list() {
+    let fleet = Fleet::start(5).await;
+    let mut documents = clusters(2, 1, "1.0.0");
+    fleet.create(&documents).await;
+    documents[1]["workers"][0]["size"] = json!(2);
+    let mut run = fleet
+        .driver
+        .apply_set(&to_set(&documents), &SetOptions::new());
+    Log::read(&mut run, Some("c1.json")).await;
+
+    // MAAS logs no event for this change.
+    let free = MachineFilter::new()
+        .pool(["fleet"])
+        .status([NodeStatus::Ready]);
+    for spare in &fleet.maas.machines().list(&free).await.unwrap() {
+        let moved = MachineUpdate::new().pool("default");
+        fleet.maas.machine(spare).update(&moved).await.unwrap();
+    }
+    fleet.testbed.history().clear();
+
+    assert_eq!(error_codes(&run.await.unwrap_err()), ["ok", "E_CAPACITY"]);
+    assert_eq!(write_summaries(&fleet.testbed), [""; 0]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn routine_recheck_reads_all_machines_only_if_it_finds_a_change() {
+    const WORKERS: u32 = 11;
+    const WAIT: Duration = Duration::from_secs(20 * 60);
+    let fleet = Fleet::start(14).await;
+    fleet.create(&clusters(1, WORKERS, "1.0.0")).await;
+    let complete_reads = || {
+        let requests = fleet.testbed.history().requests().into_iter();
+        requests
+            .filter(|request| request.query.matches("hostname=").count() > WORKERS as usize)
+            .count()
+    };
+
+    let mut documents = clusters(1, WORKERS, "1.1.0");
+    documents[0]["time_zone"] = json!("Europe/Berlin");
+    let options = SetOptions::new().approve_repave(true);
+    let mut upgrade = fleet.driver.apply_set(&to_set(&documents), &options);
+    Log::read(&mut upgrade, Some("Deployed")).await;
+    fleet.testbed.history().clear();
+    assert!(
+        tokio::time::timeout(WAIT, Log::read(&mut upgrade, None))
+            .await
+            .is_err()
+    );
+    assert_eq!(complete_reads(), 0);
+
+    let path = format!(
+        "/v1/spectroclusters/{}/clusterConfig/timezone",
+        fleet.uid("c0")
+    );
+    call(&fleet.palette, "PATCH", &path, json!({"timezone": "UTC"})).await;
+    assert_eq!(error_codes(&upgrade.await.unwrap_err()), [PLAN_CHANGED]);
+    // The routine recheck finds the change, and the next recheck confirms it.
+    assert_eq!(complete_reads(), 2);
 }
