@@ -77,7 +77,10 @@ impl Fleet {
     /// Applies documents as fast as possible.
     pub(crate) async fn create(&self, documents: &[Value]) {
         let options = SetOptions::new().concurrency(100_u32);
+        let rare_polls = WatchOptions::new().interval(Duration::from_secs(300));
         self.driver
+            .clone()
+            .watch(rare_polls)
             .apply_set(&to_set(documents), &options)
             .await
             .unwrap();

@@ -6,20 +6,34 @@ use lifecycle_driver::ObservedNode;
 use sdk_transport::Error;
 use testbed::{SeenRequest, Testbed};
 
+/// The endings of the paths that only read, whatever the method.
+const READ_PATHS: [&str; 5] = [
+    "/search",
+    "/validate",
+    "/dashboard/clusterprofiles",
+    "/validate/repave",
+    "/validate/packs",
+];
+
 /// Requests that changed, or tried to change, something.
 pub(crate) fn write_requests(testbed: &Testbed) -> Vec<SeenRequest> {
-    let reads = [
-        "/search",
-        "/validate",
-        "/dashboard/clusterprofiles",
-        "/validate/repave",
-        "/validate/packs",
-    ];
     let mut requests = testbed.history().requests();
     requests.retain(|request| {
-        request.method != "GET" && !reads.iter().any(|end| request.path.ends_with(end))
+        request.method != "GET" && !READ_PATHS.iter().any(|end| request.path.ends_with(end))
     });
     requests
+}
+
+/// Counts [`write_requests`] without copying the history, for a condition that is checked after every request.
+pub(crate) fn count_writes(testbed: &Testbed) -> usize {
+    let history = testbed.history();
+    let count = |method| match history.count(method, "") {
+        0 => 0,
+        all => READ_PATHS
+            .iter()
+            .fold(all, |rest, end| rest - history.count(method, end)),
+    };
+    ["POST", "PUT", "PATCH", "DELETE"].map(count).iter().sum()
 }
 
 /// The method and path of each write request.

@@ -18,7 +18,7 @@ use super::fake_kubernetes::FakeKubernetes;
 use super::member_origin::create_pools;
 use super::pools_fixture::HOUR;
 use super::request_history::shut_down_hook;
-use super::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
+use super::simulated_time::{maas_client, rare_polls, run_until, testbed_builder, watch_options};
 use super::stored_data::StoredPools;
 
 pub(crate) const RESTART_LABEL: &str = "nke.nvidia.com/reboot";
@@ -65,7 +65,8 @@ impl WorkersFixture {
             kubernetes,
             _folder: folder,
         };
-        create_pools(&fixture.testbed, &fixture.driver(), &fixture.file).await;
+        let driver = fixture.driver().watch(rare_polls());
+        create_pools(&fixture.testbed, &driver, &fixture.file).await;
         fixture.names = fixture.kubernetes.state().nodes.keys().cloned().collect();
         fixture.testbed.history().clear();
         fixture

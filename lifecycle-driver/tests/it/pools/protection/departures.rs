@@ -8,7 +8,7 @@ use crate::support::event_collection::{format_events, run_with_events};
 use crate::support::member_origin::repeat_with_adopted_members;
 use crate::support::pools_fixture::HOUR;
 use crate::support::refusals::Refusal;
-use crate::support::request_history::write_requests;
+use crate::support::request_history::{count_writes, write_requests};
 use crate::support::simulated_time::run_until;
 
 #[tokio::test]
@@ -132,7 +132,7 @@ async fn kept_disks_are_hidden_after_an_interruption_at_any_write() {
             let pool = DataPool::start(1, KEEP).await;
             let empty = document(0, "jammy", KEEP);
             pool.testbed.history().clear();
-            let is_stopped = || write_requests(&pool.testbed).len() >= writes;
+            let is_stopped = || count_writes(&pool.testbed) >= writes;
             if deletes {
                 run_until(
                     &pool.testbed,

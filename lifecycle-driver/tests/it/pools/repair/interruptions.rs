@@ -12,7 +12,7 @@ use super::fixture::{MINUTE, RepairFixture, pool_with_repair_policy, restart_the
 use crate::support::fault_injection::inject_fault;
 use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{HOUR, allocated_hostnames};
-use crate::support::request_history::write_requests;
+use crate::support::request_history::count_writes;
 use crate::support::simulated_time::testbed_builder;
 
 /// Each controller is killed after one more write than the previous one, so every write is followed by a crash.
@@ -28,10 +28,8 @@ async fn replacement_finishes_despite_crashes_between_its_writes() {
         lab.make_unreachable(&name, 100);
         lab.testbed.history().clear();
         let mut repair = lab.driver.repair(&file, &RepairOptions::new());
-        lab.run_until(&mut repair, HOUR, || {
-            write_requests(&lab.testbed).len() >= writes
-        })
-        .await;
+        lab.run_until(&mut repair, HOUR, || count_writes(&lab.testbed) >= writes)
+            .await;
         drop(repair);
         lab.testbed.clock().advance(10 * MINUTE).await;
         let (_, log) = lab.repair(&file).await;
@@ -59,10 +57,8 @@ async fn restart_happens_once_despite_a_crash_after_any_write() {
         lab.make_unreachable(&name, 1);
         lab.testbed.history().clear();
         let mut repair = lab.driver.repair(&file, &RepairOptions::new());
-        lab.run_until(&mut repair, HOUR, || {
-            write_requests(&lab.testbed).len() >= writes
-        })
-        .await;
+        lab.run_until(&mut repair, HOUR, || count_writes(&lab.testbed) >= writes)
+            .await;
         drop(repair);
         let (_, log) = lab.repair(&file).await;
         let machine = lab.machine(&name);

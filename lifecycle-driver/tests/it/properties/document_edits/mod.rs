@@ -93,6 +93,13 @@ fn select_edits(mut edits: Vec<Edit>) -> Vec<Edit> {
     edits
 }
 
+/// One change can stand for several fields. A check that ignores the field needs that change only once.
+fn distinct_changes(mut edits: Vec<Edit>) -> Vec<Edit> {
+    let mut seen = BTreeSet::new();
+    edits.retain(|edit| seen.insert(format!("{:?} {}", edit.before, edit.change)));
+    edits
+}
+
 macro_rules! verify_edits {
     ($back_end:ident, $edits:expr) => {
         run_in_parallel(
@@ -173,7 +180,7 @@ macro_rules! verify_guarantees {
         );
 
         run_in_parallel(
-            &edits,
+            &distinct_changes(edits),
             async |previous: &mut Option<$back_end::EditFixture>, edit| {
                 let fixture = $back_end::EditFixture::reuse_or_start(&edit.before, previous).await;
                 let preview = fixture.to_change(edit).await.preview().await;

@@ -16,7 +16,7 @@ use super::test_case::{Baseline, Edit, apply_patch};
 use super::verify_against_preview::{BackEnd, verify_edit};
 use crate::support::guarantees::{ClusterChange, releases_in_region};
 use crate::support::profiles_fixture::publish_example_profiles;
-use crate::support::request_history::write_summaries;
+use crate::support::request_history::count_writes;
 use crate::support::shared_set_up::start_after;
 use crate::support::simulated_time::{palette_driver, testbed_builder};
 
@@ -127,6 +127,6 @@ impl BackEnd for EditFixture {
     }
 
     fn write_count(&self) -> usize {
-        write_summaries(&self.testbed).len()
+        count_writes(&self.testbed)
     }
 }
