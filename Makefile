@@ -1,13 +1,14 @@
 # The targets are thin wrappers, so you can also run their commands directly.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
-.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs manual site live prove explore bench packages image licences clean
+.PHONY: help prerequisites demo cluster-api kubernetes helm generate test test-long lint lint-scripts lint-benchmarks rust rust-quick rust-long python python-hosts node node-hosts compatibility docs doctests doc-links manual site live prove explore bench packages image licences clean
 
+share_test_build = demo lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility doctests doc-links
 # Compiling with clippy-driver lints the code and produces runnable programs, so `make test` compiles everything only once.
 # A separate `cargo clippy` would check every dependency and crate a second time.
-lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility docs: export RUSTC_WORKSPACE_WRAPPER = clippy-driver
+$(share_test_build): export RUSTC_WORKSPACE_WRAPPER = clippy-driver
 # A newer Clippy adds lints, so only CI and `DENY_WARNINGS=1` fail on them.
-lint lint-benchmarks rust-quick rust-long python python-hosts node node-hosts compatibility docs: export CLIPPY_ARGS = $(if $(CI)$(DENY_WARNINGS),-Dwarnings,--cap-lints=warn)
+$(share_test_build): export CLIPPY_ARGS = $(if $(CI)$(DENY_WARNINGS),-Dwarnings,--cap-lints=warn)
 # Huge pages make the compiler about 10% faster.
 ifneq ($(wildcard /sys/kernel/mm/transparent_hugepage),)
 export MALLOC_CONF ?= thp:always,metadata_thp:always
@@ -19,18 +20,17 @@ help: ## List these targets.
 	@grep -E '^[a-z-]+:.*##' $(MAKEFILE_LIST) | sed -E 's/:[^#]*## /\t/' | expand -t12
 
 demo: ## Plan, create, upgrade and delete a cluster on the simulator. Needs only Rust.
-	@echo 'Building the demo. The first build takes a few minutes.'
-	@CARGO_INCREMENTAL=0 cargo run --quiet --locked -p examples --bin cluster-lifecycle
+	@bash tools/build/demo.sh
 
 # The suites run side by side, so a failure can be far from the end of the output.
 test: prerequisites lint-scripts lint ## Run the linters and the test suites of all languages.
-	@set -o pipefail; $(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node docs manual 2>&1 \
+	@set -o pipefail; $(MAKE) --no-print-directory --assume-old=lint -j $(if $(filter output-sync,$(.FEATURES)),--output-sync=target) rust-quick python node doctests manual 2>&1 \
 		| tee $(programs)/test.log || { echo 'Failed suites:'; grep -a -B40 '\*\*\* \[' $(programs)/test.log; exit 2; }
 
 prerequisites:
 	@bash tools/build/prerequisites.sh
 
-test-long: rust-long python-hosts node-hosts ## Run the long searches, the exhaustive tables and the host programs, which `make test` leaves out.
+test-long: rust-long python-hosts node-hosts doc-links ## Run the long searches, the exhaustive tables, the host programs and rustdoc, which `make test` leaves out.
 
 generate: ## Update the generated files: schemas, bindings, reference pages and the command output in the manual.
 	@cargo build --quiet --locked -p generate -p command-line
@@ -70,13 +70,13 @@ rust-long: lint
 python: ## Run pytest, the Python examples, mypy, stubtest and pyright.
 	bash bindings-python/test.sh
 
-python-hosts: ## Run the Python package under Gunicorn, Celery and pytest-xdist.
+python-hosts: ## Run the Python package under Ansible, Gunicorn, Celery and pytest-xdist, and its other long tests.
 	bash bindings-python/test.sh --hosts
 
 node: ## Run node:test, the Node.js examples and tsc.
 	bash bindings-node/test.sh
 
-node-hosts: ## Run the Node.js package under bundlers, vitest and jest, and publish it to a local registry.
+node-hosts: ## Run the Node.js package under bundlers, vitest and jest, publish it to a local registry, and compare it with every release.
 	bash bindings-node/test.sh --hosts
 
 compatibility: ## Run the last release's Python and Node.js tests and examples against this build. Set RELEASE=COMMIT for an earlier one.
@@ -127,8 +127,13 @@ kubernetes: ## Test drains, fencing and gateway manifests against a real Kuberne
 helm: ## Compare patched pack values with the real `helm template`. Needs Helm on PATH.
 	cargo test --locked -p pack-values --test helm -- --ignored
 
-docs: lint ## Run the Rust doctests, and check the doc links of public and private items.
-	RUSTDOC=tools/build/rustdoc.sh nice -n 5 $(cargo_test) --doc
+docs: doctests doc-links ## Run the Rust doctests, and check the doc links of public and private items.
+
+doctests: lint
+	nice -n 5 $(cargo_test) --doc
+
+doc-links: lint
+	RUSTDOC=tools/build/rustdoc.sh $(cargo_test) --doc
 
 manual: lint ## Check the links in the Markdown files and the command output in the manual.
 	bash tools/manual/test.sh

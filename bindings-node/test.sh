@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # node:test, the examples and strict TypeScript, against the package as npm installs it.
-# With --hosts, runs only the tests with bundlers, other test runners and a registry. With --install, only installs the package.
+# With --hosts, runs only the tests with bundlers, other test runners and a registry, and the comparison with every release.
+# With --install, only installs the package.
 # Needs Node >= 20.17 with npm, and a Rust toolchain. Everything is kept in target/node and node_modules/.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -40,7 +41,7 @@ node_test() { # FILE…
   say 'node:test'
   SOURCE=$source node --import "$consumer/test/time-limit.mjs" --test --test-timeout=$((2 * limit_ms)) "$@"
 }
-host_tests=(test/{libraries,package,publish}.test.mjs)
+host_tests=(test/{libraries,package,publish,release}.test.mjs)
 if [ "${1:-}" = --hosts ]; then
   cd "$consumer"
   node_test "${host_tests[@]}"

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # pytest, the examples and, where their sources have changed, the type checkers: mypy, stubtest and (where there is Node) pyright.
-# With --hosts, runs only the tests under Gunicorn, Celery and pytest-xdist. With --install, only installs the package.
+# With --hosts, runs only the tests marked `long`, which include those under Ansible, Gunicorn, Celery and pytest-xdist.
+# With --install, only installs the package.
 # Needs Python 3.10 or newer with venv, and Rust. Everything is kept in target/python.
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -37,14 +38,14 @@ ln -s "$native" installed/palette_maas/_native.abi3.so
 
 [ "${1:-}" = --install ] && exit
 
-tests=tests
+tests=(-m "not long" "$root/bindings-python/tests")
 if [ "${1:-}" = --hosts ]; then
-    tests=host_tests
+    tests=(-m long "$root"/bindings-python/{tests,host_tests})
     venv/bin/pip install --quiet --no-compile --disable-pip-version-check celery==5.7.0 gunicorn==27.0.1 pytest-xdist==3.9.0
 fi
 PYTEST_PLUGINS=palette_maas._pytest venv/bin/python -m pytest -c "$root/bindings-python/pyproject.toml" --rootdir "$PWD" -p no:cacheprovider \
-    --timeout "${TEST_TIME_LIMIT:-1200}" "$root/bindings-python/$tests"
-[ "$tests" = host_tests ] && exit
+    --timeout "${TEST_TIME_LIMIT:-1200}" "${tests[@]}"
+[ "${1:-}" = --hosts ] && exit
 for example in "$root"/examples/python/*.py; do
     echo "== $example"
     venv/bin/python "$example"

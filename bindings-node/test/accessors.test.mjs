@@ -5,11 +5,13 @@ import { test } from 'node:test';
 import { lifecycle, palette, testbed } from 'palette-maas';
 import { ClusterDocument, Driver } from 'palette-maas/driver';
 
+import { rarePolls } from './polling.mjs';
+
 test('every view of a cluster has the same flat values', async (t) => {
   const bed = await testbed.start({ virtualTime: true, environment: true });
   t.after(() => bed.stop());
   const client = palette.Client.fromEnv();
-  const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey });
+  const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey, ...rarePolls });
   const document = await ClusterDocument.read('cluster.yaml');
   await assert.rejects(async () => driver.apply(document, { plan: undefined }), /`plan`/);
   await driver.apply(document, { plan: await driver.preview(document), ignore_blockers: true });

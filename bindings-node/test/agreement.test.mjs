@@ -6,6 +6,8 @@ import { maas, palette, testbed } from 'palette-maas';
 import { ClusterDocument, Driver } from 'palette-maas/driver';
 import { PoolDriver } from 'palette-maas/pools';
 
+import { rarePolls } from './polling.mjs';
+
 const pools = (size, image = 'ubuntu/jammy') => ({
   schema_version: 1,
   name: 'lab',
@@ -18,7 +20,7 @@ let driver;
 before(async () => { bed = await testbed.start({ virtualTime: true, healthy: true }); });
 beforeEach(() => {
   client = new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock });
-  driver = new PoolDriver(client);
+  driver = new PoolDriver(client, rarePolls);
 });
 afterEach(() => bed.reset());
 after(() => bed.stop());
@@ -62,7 +64,7 @@ test('no other machine is restarted or released', async () => {
 
 test('a cluster is held to its previews', async () => {
   const clusters = new palette.Client(bed.paletteUrl, bed.paletteApiKey, { project: 'Default', clock: bed.clock });
-  const driver = new Driver(client, clusters, { maasApiKey: bed.maasApiKey });
+  const driver = new Driver(client, clusters, { maasApiKey: bed.maasApiKey, ...rarePolls });
   const document = await ClusterDocument.read(new URL('../cluster.yaml', import.meta.url));
   await driver.apply(document, { agreed: await driver.preview(document), maxLost: 0 });
   const deletion = await driver.previewDelete(document);

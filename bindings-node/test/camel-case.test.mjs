@@ -7,6 +7,8 @@ import { test } from 'node:test';
 import { lifecycle, maas, palette, testbed } from 'palette-maas';
 import { DocumentSet, Driver } from 'palette-maas/driver';
 
+import { rarePolls } from './polling.mjs';
+
 const require = createRequire(import.meta.url);
 const ts = require('typescript');
 const source = process.env.SOURCE ?? join(import.meta.dirname, '../..');
@@ -86,7 +88,7 @@ test('nested options are renamed, and the keys of data are not', async (t) => {
 test('approveRepave approves a document and a set', async (t) => {
   const bed = await testbed.start({ virtualTime: true, healthy: true, environment: true });
   t.after(() => bed.stop());
-  const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey });
+  const driver = Driver.fromEnv({ maasApiKey: bed.maasApiKey, ...rarePolls });
   const machines = { resource_pool: 'default', min_cpu: 4, min_memory_mib: 8192 };
   const cluster = {
     name: 'edge',

@@ -10,6 +10,8 @@ import { lifecycle, maas, palette, testbed } from 'palette-maas';
 import { DocumentSet, Driver } from 'palette-maas/driver';
 import { PoolDriver } from 'palette-maas/pools';
 
+import { rarePolls } from './polling.mjs';
+
 const site = join(process.env.SOURCE, 'examples', 'site');
 const pools = (name, size = 1) => ({ name, pools: [{ name: 'web', size, image: 'ubuntu/jammy' }] });
 const both = (size) => new DocumentSet([pools('one', size), pools('two', size)]);
@@ -46,7 +48,7 @@ test('a directory is applied and deleted under its saved plans', async (t) => {
   const [simulator, client] = await start(t);
   const options = { project: 'Default', clock: simulator.clock };
   const clusters = new palette.Client(simulator.paletteUrl, simulator.paletteApiKey, options);
-  const driver = new Driver(client, clusters, { maasApiKey: simulator.maasApiKey });
+  const driver = new Driver(client, clusters, { maasApiKey: simulator.maasApiKey, ...rarePolls });
   const documents = await DocumentSet.read(site);
   assert.equal((await driver.check(documents)).ok, true);
 
@@ -85,7 +87,7 @@ test('an offline plan shares the spare machines', async () => {
 
 test('a saved preview is applied by its path', async (t) => {
   const [, client] = await start(t);
-  const driver = new PoolDriver(client);
+  const driver = new PoolDriver(client, rarePolls);
   const folder = mkdtempSync(join(tmpdir(), 'plan-'));
   t.after(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'plan.json');
@@ -103,7 +105,7 @@ test('a saved preview is applied by its path', async (t) => {
 
 test('documents run concurrently, and each event names its document', async (t) => {
   const [, client] = await start(t);
-  const driver = new PoolDriver(client);
+  const driver = new PoolDriver(client, rarePolls);
   const serial = await driver.preview(both(1));
   const concurrent = await driver.preview(both(1), { concurrency: 2, failFast: true });
   assert.ok(concurrent.duration_p50_s < serial.duration_p50_s);

@@ -38,6 +38,13 @@ async function isAccepted(call) {
   return hasSucceeded || (await servers.history()).length > 0;
 }
 
+/** Stops an endless operation at its first event. In virtual time, it would poll without a pause. */
+async function startAndStop(start) {
+  const stop = new AbortController();
+  const operation = start({ signal: AbortSignal.any([stop.signal, AbortSignal.timeout(3000)]) });
+  return operation.showProgress(() => stop.abort());
+}
+
 // Refusals come first, because a request of an accepted call can arrive after the history has been cleared.
 for (const isListed of [false, true]) {
   for (const [backEnd, driver] of Object.entries(createDrivers(servers))) {
@@ -47,7 +54,8 @@ for (const isListed of [false, true]) {
         for (const [kind, argument] of candidates) {
           if (kinds.includes(kind) !== isListed) continue;
           const isEndless = ['reconcile', 'watch'].includes(method);
-          const accepted = await isAccepted(() => driver[method](argument, isEndless ? { signal: AbortSignal.timeout(3000) } : secondArguments[method]));
+          const call = (second) => driver[method](argument, second);
+          const accepted = await isAccepted(() => (isEndless ? startAndStop(call) : call(secondArguments[method])));
           if (accepted !== isListed) wrong.push(`${method}(${kind})`);
         }
       }

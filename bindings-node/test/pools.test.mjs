@@ -5,6 +5,8 @@ import { after, before, beforeEach, test } from 'node:test';
 import { maas, testbed } from 'palette-maas';
 import { PoolDriver } from 'palette-maas/pools';
 
+import { rarePolls } from './polling.mjs';
+
 const document = (changes = {}) => ({
   schema_version: 1,
   name: 'lab',
@@ -103,7 +105,7 @@ test('hooks that cannot be are refused', () => {
 });
 
 test('machines are removed, left alone and kept', async () => {
-  const driver = new PoolDriver(client);
+  const driver = new PoolDriver(client, rarePolls);
   assert.equal((await driver.check(document())).ok, true);
   assert.equal((await driver.check(document({ size: 500 }))).ok, false);
   await driver.apply(document());

@@ -6,6 +6,8 @@ import { test } from 'node:test';
 import { maas, palette, testbed } from 'palette-maas';
 import { ClusterDocument, Driver, ProfileDocument } from 'palette-maas/driver';
 
+import { rarePolls } from './polling.mjs';
+
 const example = (name) => join(process.env.SOURCE ?? join(import.meta.dirname, '../..'), `examples/${name}.yaml`);
 
 async function startDriver(t) {
@@ -14,7 +16,7 @@ async function startDriver(t) {
   return new Driver(
     new maas.Client(bed.maasUrl, bed.maasApiKey, { clock: bed.clock }),
     new palette.Client(bed.paletteUrl, bed.paletteApiKey, { clock: bed.clock }),
-    { maasApiKey: bed.maasApiKey },
+    { maasApiKey: bed.maasApiKey, ...rarePolls },
   );
 }
 

@@ -8,6 +8,8 @@ import { test } from 'node:test';
 import { testbed } from 'palette-maas';
 import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
 
+import { rarePolls } from './polling.mjs';
+
 test('a simulated environment hides the login profile', async () => {
   process.env.PALETTE_MAAS_PROFILE = 'prod';
   const servers = await testbed.start({ environment: true });
@@ -24,7 +26,7 @@ test('a copy of a document reads the same files', async (t) => {
   writeFileSync(join(folder, 'pools.yaml'), 'name: lab\npools: [{name: web, size: 1, image: ubuntu/jammy, user_data: init.yaml}]\n');
   writeFileSync(join(folder, 'init.yaml'), '#cloud-config\npackages: [nginx]\n');
 
-  const driver = PoolDriver.fromEnv({ intervalMs: 300_000 });
+  const driver = PoolDriver.fromEnv(rarePolls);
   const document = await PoolsDocument.read(join(folder, 'pools.yaml'));
   await driver.apply(document);
   for (const copy of [{ ...document }, structuredClone(document), JSON.parse(JSON.stringify(document)), new PoolsDocument(document)]) {

@@ -5,6 +5,8 @@ import { test } from 'node:test';
 import { palette, testbed } from 'palette-maas';
 import { Driver } from 'palette-maas/driver';
 
+import { rarePolls } from './polling.mjs';
+
 const machines = { resource_pool: 'default', min_cpu: 2, min_memory_mib: 4096 };
 const cluster = (name, size = 1, version = '1.0.0') => ({
   name,
@@ -18,12 +20,12 @@ const cluster = (name, size = 1, version = '1.0.0') => ({
 test('the main job sends MAAS no request', async (t) => {
   const simulator = await testbed.start({ virtualTime: true, healthy: true, environment: true });
   t.after(() => simulator.stop());
-  await Driver.fromEnv({ maasApiKey: simulator.maasApiKey, intervalMs: 300_000 }).apply(cluster('old'));
+  await Driver.fromEnv({ maasApiKey: simulator.maasApiKey, ...rarePolls }).apply(cluster('old'));
   delete process.env.MAAS_API_KEY;
   assert.throws(() => Driver.fromEnv(), /MAAS_API_KEY/);
   delete process.env.MAAS_URL;
   const undecided = Driver.fromEnv();
-  const driver = new Driver(null, new palette.Client(), { withoutMaas: true, intervalMs: 300_000 });
+  const driver = new Driver(null, new palette.Client(), { withoutMaas: true, ...rarePolls });
   await fetch(new URL('/_testbed/history', simulator.paletteUrl), { method: 'DELETE' });
 
   await undecided.apply({ name: 'web', version: '1.0.0', type: 'add-on', packs: [{ name: 'nginx', version: '1.12.3' }] });

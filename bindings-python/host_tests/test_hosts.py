@@ -13,6 +13,8 @@ import pytest
 
 from palette_maas.pools import PoolDriver
 
+pytestmark = pytest.mark.long
+
 NAMES = ["a", "b", "c", "d"]
 RESULTS = [{"is_forked": True, "gateways": ["maas-gateway"]}] * len(NAMES)
 USERS_TESTS = f"""

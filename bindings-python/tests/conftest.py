@@ -10,7 +10,7 @@ import pytest
 
 from palette_maas import maas, testbed
 
-# Lets the tests import `driver_methods`.
+# Lets the tests import `driver_methods` and `polling`.
 sys.path.append(str(Path(__file__).parent))
 
 

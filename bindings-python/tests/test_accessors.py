@@ -4,6 +4,7 @@ from datetime import timedelta
 from pathlib import Path
 
 import pytest
+from polling import RARE_POLLS
 
 from palette_maas import driver, errors, lifecycle, palette, pools, testbed
 
@@ -11,7 +12,8 @@ from palette_maas import driver, errors, lifecycle, palette, pools, testbed
 def test_every_view_of_a_cluster_has_the_same_flat_values(bed):
     document = driver.ClusterDocument.read(Path(__file__).parents[2] / "examples/cluster.yaml")
     with testbed.environment(bed):
-        clusters, client = driver.Driver.from_env(maas_api_key=bed.maas_api_key), palette.Client.from_env()
+        clusters = driver.Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS)
+        client = palette.Client.from_env()
         clusters.apply(document, plan=clusters.preview(document), ignore_blockers=True).result()
         handle, status = client.cluster(document.name), clusters.status(document.name)
         for cluster in (handle.get(), handle.overview(), *client.clusters.list()):
@@ -54,7 +56,7 @@ def test_plan_has_a_duration_and_warnings():
 
 
 def test_plan_argument_limits_the_run_and_rejects_other_values(client):
-    pool_driver = pools.PoolDriver(client)
+    pool_driver = pools.PoolDriver(client, **RARE_POLLS)
     document = pools.PoolsDocument.from_dict({"name": "lab", "pools": [{"name": "a", "size": 1, "image": "jammy"}]})
     preview = pool_driver.preview(document)
     assert preview.has_changes

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from polling import RARE_POLLS
 
 import palette_maas
 from palette_maas import maas, palette, testbed
@@ -23,7 +24,7 @@ def pools(size: int, image: str = "ubuntu/jammy") -> dict[str, Any]:
 
 
 def test_a_colleague_keeps_the_servers_that_came_after_a_saved_plan(client: maas.Client) -> None:
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(pools(1)).result()
     saved = json.dumps(driver.preview(pools(2)))
     driver.apply(pools(4)).result()
@@ -39,7 +40,7 @@ def test_a_colleague_keeps_the_servers_that_came_after_a_saved_plan(client: maas
 
 
 def test_a_limit_ends_a_call_that_would_cost_a_whole_pool(client: maas.Client) -> None:
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(pools(2)).result()
     wrong = pools(2, "ubuntu/noble")
     for limit in (1, "50%"):
@@ -53,7 +54,7 @@ def test_a_limit_ends_a_call_that_would_cost_a_whole_pool(client: maas.Client) -
 def test_no_other_server_is_serviced_or_given_back(bed: testbed.Testbed) -> None:
     async def carry_out() -> None:
         async with maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock) as client:
-            driver = AsyncPoolDriver(client)
+            driver = AsyncPoolDriver(client, **RARE_POLLS)
             await driver.apply(pools(1))
             deletion = await driver.preview_delete(pools(1))
             service = await driver.preview_service(pools(1), allow_power_cut=True)
@@ -73,7 +74,7 @@ def test_a_cluster_is_held_to_its_previews(bed: testbed.Testbed) -> None:
     async def carry_out() -> None:
         machines = maas.AsyncClient(bed.maas_url, bed.maas_api_key, clock=bed.clock)
         clusters = palette.AsyncClient(bed.palette_url, bed.palette_api_key, project="Default", clock=bed.clock)
-        driver = AsyncDriver(machines, clusters, maas_api_key=bed.maas_api_key)
+        driver = AsyncDriver(machines, clusters, maas_api_key=bed.maas_api_key, **RARE_POLLS)
         document = ClusterDocument.read(EXAMPLE)
         await driver.apply(document, agreed=await driver.preview(document), max_lost=0)
         deletion = await driver.preview_delete(document)
@@ -90,7 +91,7 @@ def test_a_cluster_is_held_to_its_previews(bed: testbed.Testbed) -> None:
 
 
 def test_what_is_no_agreement_is_no_limit_and_refused(client: maas.Client) -> None:
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     impossible = driver.preview(pools(500))
     assert impossible.blockers and impossible.agreement is None
     with pytest.raises(palette_maas.RefusedError, match="E_CAPACITY"):

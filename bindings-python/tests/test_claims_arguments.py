@@ -6,6 +6,7 @@ import json
 import re
 from collections.abc import Mapping, Sequence
 
+import pytest
 import test_claims_cli as cli
 from test_claims_calls import list_calls, parameters, parts, sample
 from test_claims_cli import command, find_differences, list_arguments, write
@@ -17,6 +18,7 @@ run = cli.run
 server = cli.server
 
 
+@pytest.mark.long
 def test_every_list_is_read_from_a_file(run, server):
     cases = []
     for call, name, hint in list_arguments(lambda name, hint: Sequence in parts(hint) and Mapping not in parts(hint)):
@@ -26,6 +28,7 @@ def test_every_list_is_read_from_a_file(run, server):
     assert find_differences(run, server, cases) == []
 
 
+@pytest.mark.long
 def test_every_list_prints_one_name_and_one_csv_row_for_each_object(run, bed):
     calls = [call for call in list_calls() if call.name.endswith(".list") and not call.keys]
     count = 0

@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 from driver_methods import DOCUMENTS
+from polling import RARE_POLLS
 from test_claims_calls import ROOT, find_models, hints, list_calls, parameters, parts, sample, serve
 
 from palette_maas import ANY, Secret, maas, testbed
@@ -146,6 +147,7 @@ def test_key_value_pairs_are_read_from_arguments_or_a_file(run, server):
     assert find_differences(run, server, cases) == []
 
 
+@pytest.mark.long
 def test_every_object_is_read_inline_or_from_a_file(run, server):
     cases = []
     for call, name, hint in list_arguments(lambda name, hint: any(hasattr(it, "__total__") for it in parts(hint))):
@@ -188,6 +190,7 @@ def test_every_each_command_continues_after_a_failure_and_exits_with_status_1(ru
         assert all(machine in result.stderr for machine in machines), result
 
 
+@pytest.mark.long
 def test_every_resource_reads_options_from_a_file(run, server):
     cases = {}
     for call in list_calls():
@@ -254,6 +257,7 @@ def natural_order(text):
     return re.sub(r"\d+", lambda number: number[0].zfill(20), text.lower())
 
 
+@pytest.mark.long
 def test_every_list_can_be_sorted_and_printed_as_yaml_or_selected_fields(run, bed):
     calls = [call for call in list_calls() if call.name.endswith(".list") and not call.keys and not call.arguments]
     count = 0
@@ -295,7 +299,7 @@ def list_watches():
 
 def test_every_watch_prints_json_lines_and_ends_on_ctrl_c_or_a_closed_pipe(bed):
     with testbed.environment(bed):
-        Driver.from_env(maas_api_key=bed.maas_api_key).apply(DOCUMENTS["cluster"]).result()
+        Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS).apply(DOCUMENTS["cluster"]).result()
         PoolDriver.from_env().apply(DOCUMENTS["pools"]).result()
         for words in list_watches():
             for is_interrupted in (True, False):

@@ -2,6 +2,7 @@
 
 import pytest
 from driver_methods import DOCUMENTS
+from polling import RARE_POLLS
 
 from palette_maas import Error, testbed
 from palette_maas.driver import DocumentSet, Driver
@@ -13,7 +14,7 @@ def pools(size, name="lab"):
 
 
 def test_run_that_is_overtaken_before_its_first_step_releases_nothing(client):
-    driver = PoolDriver(client, interval=300)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(pools(1)).result()
     older = driver.apply(pools(2))
     next(event for event in older if "updating" in str(event))
@@ -25,7 +26,7 @@ def test_run_that_is_overtaken_before_its_first_step_releases_nothing(client):
 
 
 def test_set_does_not_recreate_deleted_pools_and_admits_its_earlier_writes(client):
-    driver = PoolDriver(client, interval=300)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(pools(2)).result()
     run = driver.apply(DocumentSet([pools(1, "annex"), pools(2)]))
     next(event for event in run if "deploying" in str(event))
@@ -39,7 +40,7 @@ def test_set_does_not_recreate_deleted_pools_and_admits_its_earlier_writes(clien
 
 def test_upgrade_that_has_finished_without_its_run_is_no_change(bed):
     with testbed.environment(bed):
-        driver = Driver.from_env(maas_api_key=bed.maas_api_key, interval=300)
+        driver = Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS)
     driver.apply(DOCUMENTS["cluster"]).result()
     upgrade = DOCUMENTS["cluster"] | {"cluster_profile": {"name": "maas-infra", "version": "1.1.0"}}
     with pytest.raises(Error, match="TIMEOUT"):

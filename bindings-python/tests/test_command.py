@@ -8,6 +8,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from palette_maas import testbed
 
 COMMAND = [sys.executable, "-m", "palette_maas"]
@@ -50,6 +52,7 @@ def ansible_environment(folder):
     return os.environ | {"ANSIBLE_PYTHON_INTERPRETER": os.path.realpath(sys.executable), "ANSIBLE_REMOTE_TMP": str(folder / "remote")}
 
 
+@pytest.mark.long
 def test_ansible_reads_the_inventory(tmp_path):
     script = tmp_path / "machines.sh"
     script.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m palette_maas inventory "$@"\n')
@@ -74,6 +77,7 @@ def test_ansible_reads_the_inventory(tmp_path):
         assert "static-deployed | SUCCESS" in pinged.stdout
 
 
+@pytest.mark.long
 def test_ansible_does_not_evaluate_annotations(tmp_path):
     pools, pool = "{{ 6 * 7 }}", "#jinja2:variable_start_string:'<',variable_end_string:'>'\n< 6 * 7 >"
     script = tmp_path / "machines.sh"
@@ -95,6 +99,7 @@ def test_ansible_does_not_evaluate_annotations(tmp_path):
             assert json.dumps(f"{pools} and {pool}") in shown.stdout, (inventory, shown.stdout, shown.stderr)
 
 
+@pytest.mark.long
 def test_the_playbook_reports_changed_when_something_changes(tmp_path):
     page = (Path(__file__).parents[2] / "docs/guide/ansible.md").read_text()
     files = {"palette-maas": f'#!/bin/sh\nexec "{sys.executable}" -m palette_maas "$@"\n'}

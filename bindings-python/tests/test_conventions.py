@@ -11,6 +11,7 @@ import typing
 from pathlib import Path
 
 import pytest
+from polling import RARE_POLLS
 
 import palette_maas
 from palette_maas import driver, enums, errors, lifecycle, lifecycle_types, maas, palette, pools, testbed
@@ -151,7 +152,8 @@ def test_lists_filter_by_name_state_and_tags_and_leftovers_have_commands(bed):
     document = driver.ClusterDocument.read(ROOT / "examples/cluster.yaml")
     document.tags = ["env:prod", "gpu"]
     with testbed.environment(bed):
-        clusters, client = driver.Driver.from_env(maas_api_key=bed.maas_api_key), palette.Client.from_env()
+        clusters = driver.Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS)
+        client = palette.Client.from_env()
         clusters.apply(document).result()
         client.cloud_accounts.create(
             name="NORTH",

@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from polling import RARE_POLLS
 
 from palette_maas import InvalidInputError, RefusedError, lifecycle, maas, palette
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, ProfileDocument
@@ -53,7 +54,7 @@ def test_an_edited_document_is_planned_as_edited_with_the_lines_of_its_file(clie
     documents = DocumentSet.read(tmp_path)
     documents[1].pools[0].size = 500
 
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     preview = driver.preview(documents)
 
     assert not preview.feasible and not driver.check(documents).ok
@@ -65,7 +66,7 @@ def test_an_edited_document_is_planned_as_edited_with_the_lines_of_its_file(clie
 
 def test_a_directory_is_applied_and_deleted_under_its_saved_plans(bed, client):
     clusters = palette.Client(bed.palette_url, bed.palette_api_key, project="Default", clock=bed.clock)
-    driver, documents = Driver(client, clusters, maas_api_key=bed.maas_api_key), DocumentSet.read(SITE)
+    driver, documents = Driver(client, clusters, maas_api_key=bed.maas_api_key, **RARE_POLLS), DocumentSet.read(SITE)
 
     plan = json.loads(json.dumps(driver.preview(documents)))
     outcome = driver.apply(documents, plan=plan).result()
@@ -121,7 +122,7 @@ def test_an_offline_plan_shares_the_spare_machines():
 
 
 def test_a_saved_preview_is_applied_by_its_path(client, tmp_path):
-    driver, file = PoolDriver(client), tmp_path / "plan.json"
+    driver, file = PoolDriver(client, **RARE_POLLS), tmp_path / "plan.json"
     documents = DocumentSet([pools("one"), pools("two")])
 
     driver.preview(documents).save(file)
@@ -140,7 +141,7 @@ def test_a_saved_preview_is_applied_by_its_path(client, tmp_path):
 
 
 def test_documents_run_concurrently_and_each_event_names_its_document(client):
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     documents = DocumentSet([pools("one"), pools("two")])
     assert driver.preview(documents, concurrency=2).duration_p50_s < driver.preview(documents).duration_p50_s
 
@@ -165,7 +166,7 @@ def test_files_are_excluded_and_a_linked_directory_gives_a_warning(tmp_path):
 
 def test_set_with_a_mistyped_pattern_is_not_deleted(client, tmp_path):
     (tmp_path / "keep.json").write_text(json.dumps(pools("keep")))
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     with pytest.warns(UserWarning, match="matches no file"):
         documents = DocumentSet.read(tmp_path, exclude="keep.yaml")
     driver.apply(documents).result()

@@ -17,6 +17,7 @@ from pathlib import Path
 
 import palette_maas
 import pytest
+from polling import RARE_POLLS
 from palette_maas import lifecycle, maas, palette, testbed
 from palette_maas.driver import AsyncDriver, ClusterDocument, Driver
 
@@ -30,11 +31,11 @@ def bed():
         yield bed
 
 
-def clients(bed, api):
+def clients(bed, api, **options):
     name = "AsyncClient" if api is AsyncDriver else "Client"
     machines = getattr(maas, name)(bed.maas_url, bed.maas_api_key, clock=bed.clock)
     clusters = getattr(palette, name)(bed.palette_url, bed.palette_api_key, project="Default", clock=bed.clock)
-    return api(machines, clusters, maas_api_key=bed.maas_api_key)
+    return api(machines, clusters, maas_api_key=bed.maas_api_key, **options)
 
 
 @pytest.mark.parametrize("api", [Driver, AsyncDriver])
@@ -99,7 +100,7 @@ def test_what_is_wrong_after_a_change_still_has_its_line(bed):
 
 
 def test_the_life_of_a_cluster(bed):
-    driver = clients(bed, Driver)
+    driver = clients(bed, Driver, **RARE_POLLS)
     document = ClusterDocument.parse(TEXT)
     preflight = driver.preflight(document)
     assert {check.outcome for check in preflight.checks} == {"passed"}, str(preflight)
@@ -123,7 +124,7 @@ def test_the_life_of_a_cluster(bed):
 
 
 def test_a_cluster_is_previewed_applied_and_written_down(bed):
-    driver = clients(bed, Driver)
+    driver = clients(bed, Driver, **RARE_POLLS)
     document = ClusterDocument.parse(TEXT)
     preview = driver.preview(document)
     assert (preview.is_new, preview.feasible, preview.needs_approval, preview.replaces) == (True, True, False, [])
@@ -157,7 +158,7 @@ def test_a_cluster_is_previewed_applied_and_written_down(bed):
 
 def test_the_same_with_coroutines(bed):
     async def main():
-        driver = clients(bed, AsyncDriver)
+        driver = clients(bed, AsyncDriver, **RARE_POLLS)
         document = ClusterDocument.parse(TEXT)
         assert (await driver.preview(document)).is_new
         await driver.apply(document)
@@ -350,7 +351,7 @@ def test_an_operation_takes_as_long_as_its_call_says(bed):
 
 
 def test_the_engine_answers_about_a_running_cluster(bed):
-    driver = clients(bed, Driver)
+    driver = clients(bed, Driver, **RARE_POLLS)
     document = ClusterDocument.parse(TEXT)
     before = driver.observe(document)
     assert lifecycle.preview(before).min_etcd_tolerance == {} and len(before["observed"]["machines"]) > 5

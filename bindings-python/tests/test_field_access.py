@@ -6,6 +6,7 @@ import pytest
 from driver_methods import DOCUMENTS
 from fastapi import FastAPI
 from fastapi.testclient import TestClient
+from polling import RARE_POLLS
 
 from palette_maas import Error, lifecycle_types, maas, palette, testbed
 from palette_maas._data import Data, _hints
@@ -66,7 +67,7 @@ def test_omitted_fields_and_verdicts_of_every_result_class():
 @pytest.mark.parametrize("wrap", [dict, lambda document: DocumentSet([document])], ids=["document", "set"])
 def test_check_is_true_only_if_it_passes(bed, wrap):
     with testbed.environment(bed):
-        clusters, pools = Driver.from_env(maas_api_key=bed.maas_api_key), PoolDriver.from_env()
+        clusters, pools = Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS), PoolDriver.from_env()
     assert clusters.check(wrap(DOCUMENTS["cluster"]))
     assert not clusters.check(wrap(DOCUMENTS["cluster"] | {"domain": "missing.test"}))
     assert pools.check(wrap(DOCUMENTS["pools"]))

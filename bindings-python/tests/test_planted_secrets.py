@@ -585,6 +585,7 @@ def search_calls(search, reads, known):
     return shown
 
 
+@pytest.mark.long
 def test_no_output_contains_a_planted_password(reads, run, bed, monkeypatch):
     monkeypatch.setenv("SHOP_LOGIN", plant("secret-variable"))
     search = Search(run, bed)

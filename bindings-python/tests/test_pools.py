@@ -9,6 +9,7 @@ from pathlib import Path
 
 import palette_maas
 import pytest
+from polling import RARE_POLLS
 
 from palette_maas import maas, testbed
 from palette_maas.pools import AsyncPoolDriver, NodeSeen, PoolDriver, PoolsDocument
@@ -136,7 +137,7 @@ def test_hooks_that_cannot_be_are_refused(client: maas.Client) -> None:
 
 
 def test_machines_are_removed_paused_and_watched(client: maas.Client, tmp_path: Path) -> None:
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(document()).result()
     machine = driver.status("lab").nodes[0].name
     driver.pause("lab")
@@ -161,7 +162,7 @@ def test_machines_are_removed_paused_and_watched(client: maas.Client, tmp_path: 
 
 
 def test_a_pool_is_scaled_without_its_document(bed: testbed.Testbed, client: maas.Client) -> None:
-    driver = PoolDriver(client)
+    driver = PoolDriver(client, **RARE_POLLS)
     bounded = document(min_size=1, max_size=3)
     driver.apply(bounded).result()
     with pytest.raises(palette_maas.InvalidInputError, match="the allowed size is 1 to 3"):
@@ -206,7 +207,7 @@ def test_errors_are_found_where_their_calls_are() -> None:
 
 
 def test_machines_of_a_batch_deployment_are_adopted_and_disowned(bed: testbed.Testbed, client: maas.Client) -> None:
-    driver, pools = PoolDriver(client), document()
+    driver, pools = PoolDriver(client, **RARE_POLLS), document()
     client.machines.deploy(2, deployment={"distro_series": "ubuntu/jammy"}, machines={"hostname": ["node03", "node04"]})
     bed.set_serial("node03", "SN2")
     assert client.machine("node03").get().hardware_info.system_serial == "SN2"

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from polling import RARE_POLLS
 
 import palette_maas
 from palette_maas import palette, testbed
@@ -14,7 +15,7 @@ EXAMPLES = Path(__file__).parents[2] / "examples"
 @pytest.fixture
 def driver():
     with testbed.start(virtual_time=True, healthy=True) as servers, testbed.environment(servers):
-        yield Driver.from_env(maas_api_key=servers.maas_api_key)
+        yield Driver.from_env(maas_api_key=servers.maas_api_key, **RARE_POLLS)
 
 
 def test_profile_document_is_applied_described_and_deleted(driver):

@@ -5,6 +5,7 @@ from itertools import islice
 
 import pytest
 from driver_methods import DOCUMENTS
+from polling import RARE_POLLS
 
 from palette_maas import maas, palette, testbed
 from palette_maas.driver import Driver
@@ -37,9 +38,9 @@ def test_loop_and_progress_callback_of_an_operation(bed, kind, tmp_path, monkeyp
     for method in ("apply", "delete"):
         region, tenant = connect(bed)
         driver = (
-            PoolDriver(region, interval=300)
+            PoolDriver(region, **RARE_POLLS)
             if kind == "pools"
-            else Driver(region, tenant, maas_api_key=bed.maas_api_key, interval=300)
+            else Driver(region, tenant, maas_api_key=bed.maas_api_key, **RARE_POLLS)
         )
         operation = getattr(driver, method)(DOCUMENTS[kind])
         assert "not started" in repr(operation)
@@ -73,7 +74,7 @@ def test_every_hook(bed):
 
 
 def test_streams_and_wait_callbacks(bed):
-    Driver.from_env(maas_api_key=bed.maas_api_key, interval=300).apply(DOCUMENTS["cluster"]).result()
+    Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS).apply(DOCUMENTS["cluster"]).result()
     region, tenant = connect(bed)
     deployed = region.machine("static-deployed")
     cluster = tenant.cluster("lab")

@@ -36,6 +36,7 @@ def api(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
+@pytest.mark.long
 def test_its_program_passes_the_type_checker(tmp_path: Path) -> None:
     # What was a mistake then may be right now.
     options = ["--strict", "--no-warn-unused-ignores", "--cache-dir", str(tmp_path)]
@@ -43,12 +44,13 @@ def test_its_program_passes_the_type_checker(tmp_path: Path) -> None:
     assert checked.returncode == 0, checked.stdout + checked.stderr
 
 
+@pytest.mark.long
 def test_each_of_its_names_is_there_and_takes_what_it_took(api: Path) -> None:
     problems = find_breaking_changes(load_package(api / "bindings-python/python"), load_current_package(), RENAMED)
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
+@pytest.mark.parametrize("record", [*(pytest.param(record, marks=pytest.mark.long) for record in RECORDS[:-1]), RECORDS[-1]], ids=lambda record: record.name)
 def test_recorded_names_keep_their_signatures_and_types(record: Path, tmp_path: Path) -> None:
     # A record omits what later records have. In a stub, the last definition of a name counts.
     for source in reversed(RECORDS[RECORDS.index(record) :]):

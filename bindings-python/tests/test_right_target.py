@@ -4,6 +4,7 @@ import json
 import os
 
 import pytest
+from polling import RARE_POLLS
 
 from palette_maas import lifecycle, palette, testbed
 from palette_maas.pools import PoolDriver, PoolsDocument
@@ -36,7 +37,7 @@ def test_copy_of_a_document_reads_the_same_files(bed, tmp_path, monkeypatch, cop
 
     assert lifecycle.plan_change(document, copy(document)).steps == []
     with testbed.environment(bed):
-        driver = PoolDriver.from_env(interval=300)
+        driver = PoolDriver.from_env(**RARE_POLLS)
         driver.apply(document).result()
         assert driver.preview(copy(document)).releases == []
 

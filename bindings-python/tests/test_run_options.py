@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 from driver_methods import DOCUMENTS
+from polling import RARE_POLLS
 
 from palette_maas import Error, maas, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
@@ -101,7 +102,7 @@ def test_options_of_a_gateway(driver, wrap):
 
 
 def test_options_of_machine_pools(bed, client, wrap):
-    driver = PoolDriver(client, interval=300)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(POOLS).result()
     window = {"start": f"{bed.clock.now() + timedelta(hours=12):%H:%M}", "duration_s": 60, "time_zone": "UTC"}
     pools = [POOLS["pools"][0] | {"image": "ubuntu/noble"}]
@@ -114,7 +115,7 @@ def test_options_of_machine_pools(bed, client, wrap):
 
 @pytest.mark.parametrize("empty", [[], ()])
 def test_empty_selection_selects_nothing(client, empty):
-    driver = PoolDriver(client, interval=300)
+    driver = PoolDriver(client, **RARE_POLLS)
     driver.apply(POOLS).result()
     assert len(driver.preview_service(POOLS, allow_power_cut=True).machines) == 1
     for selection in ({"machines": empty}, {"pools": empty}):

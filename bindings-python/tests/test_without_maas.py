@@ -2,6 +2,7 @@
 
 import pytest
 from driver_methods import clear_history
+from polling import RARE_POLLS
 
 from palette_maas import errors, palette, testbed
 from palette_maas.driver import Driver
@@ -22,13 +23,13 @@ def cluster(name):
 
 def test_main_job_sends_maas_no_request(bed):
     with testbed.environment(bed), pytest.MonkeyPatch.context() as patch:
-        Driver.from_env(maas_api_key=bed.maas_api_key, interval=300).apply(cluster("old")).result()
+        Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS).apply(cluster("old")).result()
         patch.delenv("MAAS_API_KEY")
         with pytest.raises(errors.InvalidInputError, match="MAAS_API_KEY"):
             Driver.from_env()
         patch.delenv("MAAS_URL")
         undecided = Driver.from_env()
-        driver = Driver(None, palette.Client.from_env(), without_maas=True, interval=300)
+        driver = Driver(None, palette.Client.from_env(), without_maas=True, **RARE_POLLS)
     clear_history(bed)
 
     packs = [{"name": "nginx", "version": "1.12.3"}]

@@ -1,0 +1,4 @@
+// In virtual time, a test's CPU time grows with its number of polls.
+
+/** The options of a driver whose intermediate states do not matter to the test. */
+export const rarePolls = Object.freeze({ intervalMs: 300_000 });
