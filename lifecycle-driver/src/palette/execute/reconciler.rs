@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use std::iter::once;
 
 use lifecycle_core::{MachineStatus, Millis};
-use sdk_transport::{Error, ErrorKind, message};
+use sdk_transport::{Error, ErrorKind};
 
+use super::failed_checks::FailedChecks;
 use super::node_pools::delete_removed_pools;
 use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
@@ -32,7 +33,6 @@ use crate::palette::store::stored_forms::{
     ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict,
 };
 use crate::plan::binding::concurrent_change_warning;
-use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::plan::planned_vs_actual::FiguresRecorder;
 use crate::plan::saved_plan::plan_changed_error;
@@ -43,12 +43,6 @@ use crate::status::Status;
 use crate::status::canary::CanaryWatch;
 use crate::status::node_attempts::NodeAttempts;
 use crate::{Change, DocumentRef, Problem};
-
-/// A sent change may take a moment to appear. After this many consecutive misses, it counts as a concurrent change.
-const MAX_DRIFT_CHECKS: u32 = 2;
-
-/// Blockers can be temporary, such as a gateway restart. The update fails after this many consecutive blocked checks.
-const MAX_BLOCKED_CHECKS: u32 = 4;
 
 /// Palette retries a failed pack, and a status may predate the last change. A failure counts only after this time.
 const PACK_RETRY_MS: Millis = 5 * 60_000;
@@ -87,9 +81,7 @@ pub(crate) struct UpdateReconciler<'a> {
     /// Whether this operation created the cluster, which sent the whole document.
     is_created: bool,
     ends_when_created: bool,
-    /// The numbers of consecutive checks that found drift and blockers.
-    drift_count: u32,
-    blocked_count: u32,
+    failed_checks: FailedChecks,
     rechecks: RecheckSchedule,
     /// Whether the cluster may have changed since the last update plan.
     needs_replan: bool,
@@ -228,8 +220,7 @@ impl<'a> UpdateReconciler<'a> {
             read_back: ReadBack::default(),
             is_created: false,
             ends_when_created: false,
-            drift_count: 0,
-            blocked_count: 0,
+            failed_checks: FailedChecks::default(),
             rechecks: RecheckSchedule::new(&context.watch, status.at_ms),
             needs_replan: true,
             is_repave_handled: false,
@@ -291,7 +282,7 @@ impl<'a> UpdateReconciler<'a> {
         let quiet_ms = status.at_ms
             - changes_ms.fold(self.goal.since_ms.max(self.machines_listed_ms), Millis::max);
         let is_stalled = !is_busy && quiet_ms >= RELIST_AFTER_MS && !self.goal.is_reached(status);
-        if self.blocked_count > 0 || is_stalled {
+        if self.failed_checks.is_blocked() || is_stalled {
             self.context.machine_cache.invalidate().await;
             self.machines_listed_ms = status.at_ms;
         }
@@ -329,24 +320,14 @@ impl<'a> UpdateReconciler<'a> {
         (!new.is_empty(), drifted.collect())
     }
 
-    /// Counts consecutive drift and blockers. At the limit, fails with `PLAN_CHANGED` or `FailedState` respectively.
     fn fail_on_persistent_drift(
         &mut self,
         drifted: &[Change],
         plan: &UpdatePlan,
         status: &Status,
     ) -> Result<(), Error> {
-        let name = self.source.name();
-        self.drift_count = drifted.first().map_or(0, |_| self.drift_count + 1);
-        if self.drift_count >= MAX_DRIFT_CHECKS {
-            let error = concurrent_change_error(name, drifted);
-            return Err(match &plan.outcome {
-                Ok(_) => error,
-                Err(rejection) => error
-                    .with_evidence("cannot be reverted", rejection.message())
-                    .with_hint("edit the document to match the cluster's current settings"),
-            });
-        }
+        self.failed_checks
+            .record_drift(self.source.name(), drifted, plan)?;
 
         let ignores_blockers = self.approval.options.despite_blockers || status.repave_pending;
         let blockers = match &plan.outcome {
@@ -354,40 +335,7 @@ impl<'a> UpdateReconciler<'a> {
             Ok(preview) => plan_blocking_problems(&preview.plan),
             Err(error) => problems_from_error(error),
         };
-        self.blocked_count = blockers.first().map_or(0, |_| self.blocked_count + 1);
-        if self.blocked_count < MAX_BLOCKED_CHECKS {
-            return Ok(());
-        }
-
-        let mut error = self.watch.failure_error("the operation is blocked");
-        for blocker in &blockers {
-            let problem = Problem {
-                hint: String::new(),
-                ..blocker.clone()
-            };
-            error = error.with_evidence("blocked by", problem.to_string());
-        }
-
-        let fix = blockers.iter().find(|blocker| !blocker.hint.is_empty());
-        let hint = fix.map_or_else(
-            || "fix the cause".into(),
-            |blocker| blocker.to_message(&blocker.hint),
-        );
-        Err(error
-            .with_details(serde_json::json!({ "problems": blockers }))
-            .with_hint(message![hint, "; then apply the document again"]))
-    }
-
-    fn finding(&self, diff: &ClusterDiff) -> Finding {
-        if self.drift_count > 0 {
-            Finding::Drift
-        } else if self.blocked_count > 0 {
-            Finding::Blocked
-        } else if diff.changes.steps.is_empty() {
-            Finding::InSync
-        } else {
-            Finding::Unsent
-        }
+        self.failed_checks.record_blockers(&blockers, &self.watch)
     }
 
     /// Returns whether a comparison of Palette's settings has made the due recheck's plan unnecessary.
@@ -410,7 +358,7 @@ impl<'a> UpdateReconciler<'a> {
 
     /// Decides whether the differences that remain after all requests are Palette's own.
     fn judge_differences(&mut self, diff: &ClusterDiff, is_drift_check_due: bool) -> Verdict {
-        let is_overdue = is_drift_check_due && self.drift_count + 1 >= MAX_DRIFT_CHECKS;
+        let is_overdue = is_drift_check_due && self.failed_checks.would_fail_on_drift();
         self.binding.settings.expects_defaults = false;
         let verdict = self.read_back.judge(&diff.changes.fields, is_overdue);
         let mut steps = diff.changes.steps.iter();
@@ -784,7 +732,8 @@ impl Reconciler for UpdateReconciler<'_> {
 
         if observation.is_drift_check_due {
             self.fail_on_persistent_drift(&drifted, &plan, status)?;
-            self.rechecks.record(self.finding(final_diff), status.at_ms);
+            let finding = self.failed_checks.finding(final_diff);
+            self.rechecks.record(finding, status.at_ms);
         }
         if !drifted.is_empty() || !is_reached {
             let is_erasing = status
@@ -814,8 +763,7 @@ impl Reconciler for UpdateReconciler<'_> {
     async fn execute(&mut self, step: UpdateStep, report: &Reporter) -> Result<Requeue, Error> {
         self.needs_replan = true;
         self.has_reported_waiting = false;
-        self.drift_count = 0;
-        self.blocked_count = 0;
+        self.failed_checks = FailedChecks::default();
         let observed_ms = self.watch.last.at_ms;
         self.rechecks = RecheckSchedule::new(&self.context.watch, observed_ms);
 
@@ -866,7 +814,7 @@ impl Reconciler for UpdateReconciler<'_> {
     }
 
     fn may_poll_less_often(&self) -> bool {
-        self.drift_count == 0 && !self.needs_replan
+        !self.failed_checks.has_drift() && !self.needs_replan
     }
 
     fn progress(&self) -> Option<(u8, u32, u32)> {
