@@ -9,7 +9,7 @@
 //! | `engine` | The engine's own rules |
 //! | `cluster_api`, `rolling_update` | Model of Cluster API's rules, which Palette follows |
 //! | `housekeeping`, `deletion`, `removal`, `creation`, `memory`, `quarantine`, `suspension`, `palette`, `caller_facts` | Rules that both planners share |
-//! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator`, `reservation` | Rule inputs and outputs, guards, and machine allocation |
+//! | `permit`, `draft`, `context`, `actions`, `guard_check`, `demand`, `allocator`, `free_machines`, `reservation` | Rule inputs and outputs, guards, and machine allocation |
 //! | `rule`, `explain`, `shortage`, `waits`, `windows`, `wakeup`, `status`, `input_warnings`, `spare_machine` | Explanations, wake-up times, status, warnings and notes for previews |
 pub(crate) mod actions;
 pub(crate) mod allocator;
