@@ -106,13 +106,25 @@ fn authorization_header(key: &ApiKey, timestamp: i64) -> String {
     let [consumer, token, secret] = [&key.consumer, &key.token, &key.secret].map(Secret::expose);
     // The signing crate has no clock of its own, and would panic without a timestamp.
     let timestamp = u64::try_from(timestamp).ok().and_then(NonZeroU64::new);
-    oauth::Builder::with_token(
-        oauth::Token::from_parts(consumer, "", token, secret),
-        oauth::PLAINTEXT,
-    )
-    .timestamp(timestamp.unwrap_or(NonZeroU64::MIN))
+    let credentials = oauth::Token::from_parts(consumer, "", token, secret);
+    let mut builder = oauth::Builder::with_token(credentials, oauth::PLAINTEXT);
+    builder.timestamp(timestamp.unwrap_or(NonZeroU64::MIN));
     // PLAINTEXT signs neither the method nor the URL.
-    .get("", &())
+    sign_with_accepted_nonce(|| builder.get("", &()))
+}
+
+/// MAAS drops each parameter that contains `realm`, and treats a request without a nonce as anonymous. About one random
+/// nonce in 130 million contains it.
+fn sign_with_accepted_nonce(mut sign: impl FnMut() -> String) -> String {
+    loop {
+        let header = sign();
+        let is_dropped = header
+            .split(',')
+            .any(|parameter| parameter.contains("oauth_nonce=") && parameter.contains("realm"));
+        if !is_dropped {
+            return header;
+        }
+    }
 }
 
 /// The server's time in `Expired timestamp: given 1795340910 and now 1795341310 has …`.
@@ -187,6 +199,15 @@ mod tests {
             .map(|_| parse_oauth_header(&authorization_header(&key, 7))["oauth_nonce"].clone())
             .collect();
         assert_eq!(nonces.len(), 1000);
+    }
+
+    #[test]
+    fn nonce_that_maas_would_drop_is_replaced() {
+        let mut headers = ["aZrealm0_3kQ", "aZq7Lm20_3kQ"]
+            .into_iter()
+            .map(|nonce| format!(r#"OAuth oauth_nonce="{nonce}",oauth_token="realm""#));
+        let header = sign_with_accepted_nonce(|| headers.next().unwrap());
+        assert_eq!(parse_oauth_header(&header)["oauth_nonce"], "aZq7Lm20_3kQ");
     }
 
     #[test]
