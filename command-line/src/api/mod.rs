@@ -27,6 +27,7 @@ mod removed_settings;
 use std::ffi::OsString;
 
 use clap::ArgMatches;
+use response_output::reject_masked_urls;
 use sdk_transport::definition::{Answer, Api, CallArgs, Type, find, interrupted, invoke, resolve};
 use sdk_transport::{ChangeLog, Error, ErrorKind, Report};
 use serde_json::{Map, Value};
@@ -37,7 +38,6 @@ use crate::context::api_clients::is_object_not_found_error;
 use crate::invocation::{ExitReason, Invocation};
 use crate::output::api_response;
 use crate::output::format::OutputArgs;
-use crate::output::secret_masking::reject_masked_urls;
 use crate::output::watch::run_until_stdout_closes;
 use machine_display_names::MachineNames;
 use object_events::{events_call, object_arguments, show_events};

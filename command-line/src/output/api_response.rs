@@ -1,19 +1,17 @@
 //! Prints the response of an API command in the selected format.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write;
 
+use response_output::{SECRECY_FIELDS, mask_secrets, to_json_list_item};
 use sdk_transport::Error;
 use sdk_transport::definition::{Definition, Type};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-use super::secret_masking::SECRECY_FIELDS;
 use crate::api::RowFilter;
 use crate::api::machine_display_names::MachineNames;
 use crate::invocation::ExitReason;
 use crate::output::format::Format;
-use crate::output::secret_masking::mask_secrets;
 use crate::output::table::{TableWriter, extract_object_name, format_json_as_cell};
 use crate::output::{Output, columns};
 
@@ -229,7 +227,6 @@ impl<'a> ResponsePrinter<'a> {
     fn print_deferred_rows(&mut self) -> Result<(), ExitReason> {
         // Failures are reported even if the reader has closed the pipe, so every row is parsed.
         let mut printed = Ok(());
-        let mut list = String::new();
         for text in std::mem::take(&mut self.deferred_rows) {
             let Some(row) = self.to_printed_row(parse_row(&text, None)?) else {
                 continue;
@@ -237,11 +234,9 @@ impl<'a> ResponsePrinter<'a> {
             let start = if self.rows.is_empty() { "[" } else { "," };
             self.rows.push(to_outcome(&row));
             printed = printed.and_then(|()| {
-                list.clear();
-                // `Display` is compiled in serde_json, which is optimised for speed. The generic functions are not.
-                let _infallible = write!(list, "{:#}", Value::Array(vec![row]));
-                list.replace_range(.."[".len(), start);
-                self.output.write_text(&list[..list.len() - "\n]".len()])
+                let item =
+                    to_json_list_item(row).map_err(|error| Error::decode(error.to_string()))?;
+                self.output.write_text(&[start, &item].concat())
             });
         }
         printed?;

@@ -14,10 +14,8 @@ pub(crate) mod plan_text;
 pub(crate) mod plans;
 pub(crate) mod progress;
 pub(crate) mod run_log;
-pub(crate) mod secret_masking;
 pub(crate) mod shell_exports_and_hooks;
 pub(crate) mod table;
-mod text_masking;
 pub(crate) mod watch;
 mod wrapping;
 
@@ -30,6 +28,7 @@ use std::time::Duration;
 use console::Term;
 use jiff::Timestamp;
 use lifecycle_driver::{Event, document};
+use response_output::mask_url_passwords;
 use sdk_transport::Error;
 use sdk_transport::definition::Type;
 use sdk_transport::sent_writes::has_written;
@@ -42,7 +41,6 @@ use self::wrapping::wrap_for;
 use crate::input::argument_masking;
 use crate::invocation::ExitReason;
 use format::{Format, OutputArgs};
-use secret_masking::mask_url_passwords;
 use table::{TableWriter, extract_object_name};
 
 pub(crate) struct Output {

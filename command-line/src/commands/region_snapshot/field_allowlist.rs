@@ -6,10 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::LazyLock;
 
 use lifecycle_driver::pools;
+use response_output::mask_url_passwords;
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
-
-use crate::output::secret_masking::mask_url_passwords;
 
 /// Fields of zones, resource pools, tags, images and networks.
 const REGION_FIELDS: &str = "\

@@ -13,7 +13,7 @@ use super::text_masking::{is_credential, mask_credentials, names_secret};
 const ACCESS_LINKS: [&str; 3] = ["activation_link", "anon_resource_uri", "import_link"];
 
 /// Masks the secrets in a response of type `kind`.
-pub(crate) fn mask_secrets(kind: &Type, value: &mut Value) {
+pub fn mask_secrets(kind: &Type, value: &mut Value) {
     mask_declared_secrets(kind, value);
 
     // A response without a model is the file or setting that the user has asked for.
@@ -125,7 +125,7 @@ fn has_credential_value(fields: &Map<String, Value>) -> bool {
 }
 
 /// The fields that say whether an object's value is secret. A row needs them until it is masked.
-pub(super) const SECRECY_FIELDS: [&str; 3] = ["name", "is_sensitive", "type"];
+pub const SECRECY_FIELDS: [&str; 3] = ["name", "is_sensitive", "type"];
 
 /// The fields that hold the value of a variable, a macro or a script parameter.
 const VALUE_FIELDS: [&str; 3] = ["value", "default", "default_value"];
@@ -155,8 +155,8 @@ fn mask_embedded_json(text: &str) -> Option<String> {
     })
 }
 
-/// Rejects an argument with a URL whose password this CLI has masked.
-pub(crate) fn reject_masked_urls(argument: &Value) -> Result<(), Error> {
+/// Rejects an argument with a URL whose password the CLI has masked.
+pub fn reject_masked_urls(argument: &Value) -> Result<(), Error> {
     match argument {
         Value::String(text) if text.contains("://") && text.contains(&format!(":{MASK}@")) => {
             Err(Error::invalid_input(format!(
@@ -171,7 +171,7 @@ pub(crate) fn reject_masked_urls(argument: &Value) -> Result<(), Error> {
 }
 
 /// Masks the passwords in URLs, as in `http://user:***@proxy`. Returns `None` if the text is unchanged.
-pub(crate) fn mask_url_passwords(text: &str) -> Option<String> {
+pub fn mask_url_passwords(text: &str) -> Option<String> {
     let mut hidden = String::new();
     let mut rest = text;
     while let Some(at) = rest.find("://") {

@@ -1,0 +1,11 @@
+//! Prepares API responses for the CLI's output.
+//!
+//! These functions visit every value of a long list. They have their own crate so that a source build can optimise them
+//! for speed, which would make the whole CLI compile five times as long.
+
+mod json_list;
+mod secret_masking;
+mod text_masking;
+
+pub use json_list::to_json_list_item;
+pub use secret_masking::{SECRECY_FIELDS, mask_secrets, mask_url_passwords, reject_masked_urls};
