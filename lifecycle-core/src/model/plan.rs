@@ -126,6 +126,12 @@ pub struct Plan {
 }
 
 impl Plan {
+    /// Serializes the plan within this crate, because a source build does not optimise the driver.
+    #[doc(hidden)]
+    pub fn to_json_text(&self) -> serde_json::Result<String> {
+        serde_json::to_string(self)
+    }
+
     /// Returns the estimated duration, if every step takes its median time.
     #[must_use]
     pub fn duration(&self) -> Duration {

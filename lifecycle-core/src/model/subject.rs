@@ -41,8 +41,13 @@ impl<'a> SubjectPath<'a> {
     }
 
     fn part(self, index: usize) -> Option<&'a str> {
-        // In short text, searching for an array is faster than the `memchr` that a single character uses.
-        self.0.split([SEPARATOR]).nth(index)
+        // In short text, a loop over the bytes is faster than `str::split`.
+        let part_length = |text: &str| text.bytes().position(|byte| char::from(byte) == SEPARATOR);
+        let mut rest = self.0;
+        for _ in 0..index {
+            rest = &rest[part_length(rest)? + 1..];
+        }
+        Some(&rest[..part_length(rest).unwrap_or(rest.len())])
     }
 
     /// Returns the name of the cluster or gateway.

@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use lifecycle_core::{
-    ClusterSpec, ForceDeleteQuery, IsCancelled, Pct, PoolRole, Refusal, Role, RolloutOptions,
+    ClusterSpec, ForceDeleteQuery, IsCancelled, Pct, Plan, PoolRole, Refusal, Role, RolloutOptions,
     Scenario, State, Strategy, WorldSource, arg, can_delete, can_delete_gateway, can_force_delete,
     can_resize_gateway, check_pool, running_world,
 };
-use sdk_transport::Error;
 use sdk_transport::input::{self, Quoting};
+use sdk_transport::{Error, ErrorKind};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value};
@@ -53,7 +53,7 @@ pub fn call_engine(
 ) -> Result<String, Error> {
     let args = Arguments(arguments);
     let plan = |scenario: Result<Scenario, Refusal>| {
-        args.respond(scenario.map(|scenario| scenario.plan(is_cancelled)))
+        args.respond_with_plan(scenario.map(|scenario| scenario.plan(is_cancelled)))
     };
 
     match name {
@@ -69,7 +69,7 @@ pub fn call_engine(
         "plan_change" => {
             let spare_machines = args.optional("spare_machines")?;
             match (args.document("before")?, args.document("after")?) {
-                (Source::Document(before), Source::Document(after)) => args.respond(
+                (Source::Document(before), Source::Document(after)) => args.respond_with_plan(
                     plan_documents(Some(&before), &after, spare_machines, is_cancelled)?,
                 ),
                 (before, after) => plan(Scenario::change(
@@ -181,13 +181,21 @@ impl Arguments {
     }
 
     fn respond<T: Serialize>(&self, result: Result<T, Refusal>) -> Result<String, Error> {
-        to_json(&result.map_err(|refusal| {
-            let name = refusal.args.read(arg::ARGUMENT).unwrap_or_default();
-            match self.find(name).filter(|(key, _)| *key != name) {
-                Some((key, _)) => bad_argument_to_error(refusal).with_evidence("option", key),
-                None => bad_argument_to_error(refusal),
-            }
-        })?)
+        to_json(&result.map_err(|refusal| self.refusal_to_error(refusal))?)
+    }
+
+    fn respond_with_plan(&self, result: Result<Plan, Refusal>) -> Result<String, Error> {
+        let plan = result.map_err(|refusal| self.refusal_to_error(refusal))?;
+        plan.to_json_text()
+            .map_err(|error| Error::new(ErrorKind::Internal, error.to_string()))
+    }
+
+    fn refusal_to_error(&self, refusal: Refusal) -> Error {
+        let name = refusal.args.read(arg::ARGUMENT).unwrap_or_default();
+        match self.find(name).filter(|(key, _)| *key != name) {
+            Some((key, _)) => bad_argument_to_error(refusal).with_evidence("option", key),
+            None => bad_argument_to_error(refusal),
+        }
     }
 
     fn optional<T: DeserializeOwned>(&self, name: &str) -> Result<Option<T>, Error> {
