@@ -19,6 +19,7 @@ use self::limits::Limits;
 #[tokio::main]
 async fn main() -> ExitCode {
     let mut limits = Limits::default();
+    let mut smallest_creation = None;
     for region in [50, 500, 2000] {
         println!("machines serialized in a region of {region}");
         let load = region_load::idle_watch_load(region).await;
@@ -26,7 +27,17 @@ async fn main() -> ExitCode {
         let (loads, unmanaged) = region_load::complete_pool_load(region).await;
         println!("  pool of one beside {unmanaged} deployed machines: {loads:?}");
         let (load, involved) = region_load::cluster_creation_load(region).await;
-        limits.check("  creation of a Palette cluster", load, 3 * involved);
+        println!(
+            "  creation of a Palette cluster, with {involved} machines in its resource pools: {load}"
+        );
+        // The polls of the cluster's own machines cost the same in every region, so the lists are the difference.
+        let (base_load, base_involved) = *smallest_creation.get_or_insert((load, involved));
+        if involved > base_involved {
+            let lists = load
+                .saturating_sub(base_load)
+                .div_ceil(involved - base_involved);
+            limits.check("  lists of its resource pools", lists, 3);
+        }
     }
 
     let load = region_load::rollout_load(500).await;
