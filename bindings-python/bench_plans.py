@@ -4,11 +4,14 @@ import json
 import sys
 from collections.abc import Callable
 from functools import partial
+from statistics import median
 from time import process_time
 
 from palette_maas import lifecycle
 
 ROUNDS = 3
+# A busy host changes its speed within seconds, so the ratio is the median of many adjacent pairs.
+PAIRS = 11
 # A little less than half the ratio of release a4b558b9.
 MAX_RATIO = 1.0
 
@@ -25,7 +28,6 @@ for machines in (500, 5000):
 
 small_objects = json.dumps([{"id": number, "name": f"node{number}"} for number in range(1_000_000)])
 parse_small_objects = partial(json.loads, small_objects)
-rounds = [(measure(partial(lifecycle.plan_rollout, 1000)), measure(parse_small_objects)) for _ in range(ROUNDS)]
-ratio = min(plan for plan, _ in rounds) / min(parsing for _, parsing in rounds)
+ratio = median(measure(partial(lifecycle.plan_rollout, 1000)) / measure(parse_small_objects) for _ in range(PAIRS))
 print(f"plan_rollout(1000) against parsing a million small JSON objects: {ratio:.2f}, at most {MAX_RATIO}")
 sys.exit(ratio > MAX_RATIO)
