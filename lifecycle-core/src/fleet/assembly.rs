@@ -50,8 +50,9 @@ impl<'a> ClusterBuilder<'_, 'a> {
     pub(crate) fn build_cluster(mut self, diagnostics: &mut Vec<Diagnostic>) -> Cluster<'a> {
         let snapshot = self.index;
         let spec = self.spec;
+        let workers = self.sorted_worker_specs();
         let mut finder = NodeMachineMatcher::new(&self);
-        let mut views = finder.build_node_views(&self);
+        let mut views = finder.build_node_views(&self, &workers);
         let listed = finder.listed;
         diagnostics.append(&mut finder.diagnostics);
 
@@ -88,7 +89,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
             EtcdState::NONE
         };
 
-        let pools = self.build_pools(&etcd, &mut views);
+        let pools = self.build_pools(workers, &etcd, &mut views);
         let others = views.values().flatten();
         let unplanned = others.filter_map(NodeView::system_id).collect();
 
@@ -143,9 +144,8 @@ impl<'a> ClusterBuilder<'_, 'a> {
         self.spec.managed_by.follows_cluster_api()
     }
 
-    /// Builds the pools: the control plane first, then the workers by name.
-    fn build_pools(&self, etcd: &EtcdState<'a>, views: &mut NodesByPool<'a>) -> Vec<Pool<'a>> {
-        let index = self.index;
+    /// Returns the declared and the removed worker pools, sorted by name. Each name occurs once.
+    fn sorted_worker_specs(&self) -> Vec<&'a PoolSpec> {
         let spec = self.spec;
         let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
         let workers = spec.workers.iter().chain(self.extra.iter().copied());
@@ -153,14 +153,31 @@ impl<'a> ClusterBuilder<'_, 'a> {
         sort_deterministically(&mut specs, |a, b| a.id.cmp(&b.id));
         specs.dedup_by(|a, b| a.id == b.id);
         specs.retain(|p| Some(p.id.as_str()) != cp_id);
+        specs
+    }
+
+    /// Builds the pools: the control plane first, then the workers by name.
+    fn build_pools(
+        &self,
+        workers: Vec<&'a PoolSpec>,
+        etcd: &EtcdState<'a>,
+        views: &mut NodesByPool<'a>,
+    ) -> Vec<Pool<'a>> {
+        let index = self.index;
+        let spec = self.spec;
+        let cp_id = spec.control_plane.as_ref().map(|p| p.id.as_str());
 
         let mut returning: BTreeMap<Option<&str>, Vec<&Machine>> = BTreeMap::new();
         // Both lists contain the cluster's returning machines, so search the shorter one.
-        let candidates = core::cmp::min_by_key(&self.machines, &index.returning, |list| list.len());
+        let has_fewer_machines = self.machines.len() <= index.returning.len();
+        let candidates = if has_fewer_machines {
+            &self.machines
+        } else {
+            &index.returning
+        };
         let is_own = |machine: &Machine| {
-            self.machines
-                .binary_search_by_key(&&machine.system_id, |own| &own.system_id)
-                .is_ok()
+            let by_id = |own: &&Machine| own.system_id.cmp(&machine.system_id);
+            has_fewer_machines || self.machines.binary_search_by(by_id).is_ok()
         };
         for machine in candidates
             .iter()
@@ -177,7 +194,7 @@ impl<'a> ClusterBuilder<'_, 'a> {
                 .push(machine);
         }
 
-        let all = spec.control_plane.iter().chain(specs);
+        let all = spec.control_plane.iter().chain(workers);
         let pool = |pool: &'a PoolSpec| {
             let is_cp = pool.role == PoolRole::ControlPlane && Some(pool.id.as_str()) == cp_id;
             let target = approved_target(spec, pool);
@@ -291,7 +308,11 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
     }
 
     /// Returns the nodes by pool, adjusted for pending actions and including nodes whose allocation is pending.
-    fn build_node_views(&mut self, parts: &ClusterBuilder<'_, 'a>) -> NodesByPool<'a> {
+    fn build_node_views(
+        &mut self,
+        parts: &ClusterBuilder<'_, 'a>,
+        sorted_workers: &[&PoolSpec],
+    ) -> NodesByPool<'a> {
         let nodes = &parts.nodes;
         let mut pending_of: BTreeMap<&str, Vec<&PendingAction>> = BTreeMap::new();
         for &p in &parts.pending {
@@ -303,12 +324,15 @@ impl<'p, 'a> NodeMachineMatcher<'p, 'a> {
         let mut views = NodesByPool::new();
         // Adjacent nodes usually belong to the same pool, so look the pool up once for each run.
         for run in nodes.chunk_by(|a, b| a.pool == b.pool) {
-            let (size, erase) = self
-                .spec
-                .pool(&run[0].pool)
-                .map_or((0, Erase::None), |p| (p.size, p.erase));
+            let name = &run[0].pool;
+            let control_plane = self.spec.control_plane.as_ref().filter(|p| p.id == *name);
+            let spec = control_plane.or_else(|| {
+                let at = sorted_workers.binary_search_by_key(&name, |p| &p.id).ok()?;
+                Some(sorted_workers[at])
+            });
+            let (size, erase) = spec.map_or((0, Erase::None), |p| (p.size, p.erase));
             let room = to_usize(size).min(nodes.len());
-            let of_pool = views.entry(run[0].pool.as_str());
+            let of_pool = views.entry(name.as_str());
             let of_pool = of_pool.or_insert_with(|| Vec::with_capacity(room));
             for n in run {
                 let pending = pending_of.get(n.id.as_str());

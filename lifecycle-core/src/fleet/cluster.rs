@@ -4,6 +4,7 @@ use crate::{ClusterObs, ClusterSpec, Machine, Millis, PoolSpec, Repave};
 
 use crate::fleet::etcd::{EtcdState, NodeContext};
 use crate::fleet::evidence::{ObservationSource, UntrustedSource};
+use crate::fleet::lookup::id_prefix;
 use crate::fleet::{NodeView, Pool};
 
 /// A cluster, or a gateway treated as a cluster.
@@ -59,7 +60,12 @@ impl<'a> Cluster<'a> {
         if first.spec.id == id {
             return Some(first);
         }
-        let at = others.binary_search_by(|p| p.spec.id.as_str().cmp(id));
+        let prefix = id_prefix(id);
+        let at = others.binary_search_by(|p| {
+            p.id_prefix
+                .cmp(&prefix)
+                .then_with(|| p.spec.id.as_str().cmp(id))
+        });
         others.get(at.ok()?)
     }
 

@@ -5,7 +5,7 @@ use crate::{
     Observed, Planner, Policy, SubjectPath, Subnet, Verb, World,
 };
 
-use crate::fleet::lookup::{SortedIdIndex, id_prefix, sort_deterministically};
+use crate::fleet::lookup::{IdPrefix, SortedIdIndex, id_prefix, sort_deterministically};
 
 /// Polling interval for waits that have no known end time.
 pub(crate) const POLL_MS: Millis = 30_000;
@@ -41,7 +41,7 @@ pub(crate) fn active_exclusion_reason<'m>(
 }
 
 /// A machine with the [`id_prefix`] of its ID and its status.
-type MachineSortEntry<'a> = (u64, MachineStatus, &'a Machine);
+type MachineSortEntry<'a> = (IdPrefix, MachineStatus, &'a Machine);
 
 /// The indexed input that every rule can read.
 pub(crate) struct WorldIndex<'a> {

@@ -21,17 +21,22 @@ pub(crate) fn sort_deterministically<T: Serialize>(
     }
 }
 
-/// Returns the first eight bytes of an ID as an integer with the same ordering.
-pub(crate) fn id_prefix(id: &str) -> u64 {
-    let bytes = id.as_bytes();
-    u64::from_be_bytes(core::array::from_fn(|at| {
-        bytes.get(at).copied().unwrap_or(0)
-    }))
+/// The first bytes of an ID, as an integer with the same ordering.
+pub(crate) type IdPrefix = u128;
+
+const ID_PREFIX_LEN: usize = size_of::<IdPrefix>();
+
+pub(crate) fn id_prefix(id: &str) -> IdPrefix {
+    let mut bytes = [0; ID_PREFIX_LEN];
+    let len = id.len().min(ID_PREFIX_LEN);
+    bytes[..len].copy_from_slice(&id.as_bytes()[..len]);
+    IdPrefix::from_be_bytes(bytes)
 }
 
-/// A sorted index of unique IDs. MAAS system IDs fit in the eight-byte prefix, so their lookup compares only integers.
+/// A sorted index of unique IDs. MAAS system IDs and the machine names of a plan fit in an [`IdPrefix`], so their
+/// lookup compares only integers.
 pub(crate) struct SortedIdIndex<'a> {
-    id_prefixes: Vec<u64>,
+    id_prefixes: Vec<IdPrefix>,
     ids: Vec<&'a str>,
 }
 
@@ -41,7 +46,7 @@ impl<'a> SortedIdIndex<'a> {
     }
 
     /// Builds the index from IDs whose [`id_prefix`] is already computed.
-    pub(crate) fn from_prefixes(ascending: impl Iterator<Item = (u64, &'a str)>) -> Self {
+    pub(crate) fn from_prefixes(ascending: impl Iterator<Item = (IdPrefix, &'a str)>) -> Self {
         let (id_prefixes, ids) = ascending.unzip();
         Self { id_prefixes, ids }
     }
@@ -67,11 +72,11 @@ impl<'a> SortedIdIndex<'a> {
         }
     }
 
-    fn has_id_at(&self, at: usize, id_prefix: u64, id: &str) -> bool {
+    fn has_id_at(&self, at: usize, id_prefix: IdPrefix, id: &str) -> bool {
         let (Some(b), Some(known)) = (self.id_prefixes.get(at), self.ids.get(at)) else {
             return false;
         };
-        *b == id_prefix && known.len() == id.len() && (id.len() <= 8 || *known == id)
+        *b == id_prefix && known.len() == id.len() && (id.len() <= ID_PREFIX_LEN || *known == id)
     }
 
     /// Groups the items by ID, preserving their order. Also returns the items that match no ID.

@@ -56,14 +56,22 @@ impl SyntheticSpecs {
         let gateways = world.desired.pcgs.iter().map(gateway_as_cluster).collect();
         let mut clusters: Vec<&ClusterSpec> = world.desired.clusters.iter().collect();
         clusters.stable_sort_by(|a, b| a.id.cmp(&b.id));
-        let named: Vec<&[&ClusterSpec]> = clusters.chunk_by(|a, b| a.id == b.id).collect();
-        let ids = SortedIdIndex::new(named.iter().map(|alike| alike[0].id.as_str()));
+        let by_id = || clusters.chunk_by(|a, b| a.id == b.id);
+        let ids = SortedIdIndex::new(by_id().map(|alike| alike[0].id.as_str()));
+
+        // Each pool's name, after the index of its cluster in `ids`.
+        let mut declared = Vec::new();
+        for (at, alike) in by_id().enumerate() {
+            let pools = alike.iter().flat_map(|cluster| cluster.pools());
+            declared.extend(pools.map(|pool| (at, pool.id.as_str())));
+        }
+        declared.sort_unstable();
 
         let mut near = 0;
         let mut is_unknown = |cluster: &str, pool: &str| {
             let at = ids.find_with_hint(near, cluster);
             near = at.unwrap_or(near);
-            at.is_some_and(|at| named[at].iter().all(|c| c.pool(pool).is_none()))
+            at.is_some_and(|at| declared.binary_search(&(at, pool)).is_err())
         };
 
         // Adjacent nodes usually belong to the same pool.
@@ -237,6 +245,10 @@ impl<'a> Fleet<'a> {
         let mut list: Vec<_> = self.clusters.iter().filter(|c| is_meant(c)).collect();
         list.stable_sort_by_key(|c| (c.spec.requested_ms, c.id));
         list
+    }
+
+    pub(crate) fn pool_count(&self) -> usize {
+        self.clusters.iter().map(|c| c.pools.len()).sum()
     }
 
     pub(crate) fn find_cluster(&self, id: &str) -> Option<&Cluster<'a>> {

@@ -1,5 +1,6 @@
 //! Pool limits and node placement (rule 3.5.1): the rules' view of a pool, with its counts and limits.
 use crate::fleet::etcd::NodeContext;
+use crate::fleet::lookup::{IdPrefix, id_prefix};
 use crate::fleet::node::{count_nodes, filter_nodes};
 use crate::fleet::returning::total_disk_gb;
 use crate::fleet::{Fleet, NodeView, Phase, WorldIndex};
@@ -20,6 +21,8 @@ pub(crate) struct Pool<'a> {
     pub(crate) spec: &'a PoolSpec,
     /// The pool's `cluster/pool` key in memory and in explanations.
     pub(crate) key: String,
+    /// Lets a search by ID skip most string comparisons.
+    pub(super) id_prefix: IdPrefix,
     pub(crate) is_cp: bool,
     /// Index of the pool among all pools in the fleet.
     pub(crate) number: usize,
@@ -78,6 +81,7 @@ impl<'a> Pool<'a> {
         let mem = index.memory.pools.get(&key);
         let mut pool = Self {
             key,
+            id_prefix: id_prefix(&spec.id),
             is_cp: cluster.is_cp,
             number: 0,
             kind: 0,

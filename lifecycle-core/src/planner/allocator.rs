@@ -2,6 +2,8 @@
 //! decision.
 //!
 //! A lookup is linear in the number of zones, because each list remembers how much of it is used up.
+use alloc::borrow::Cow;
+
 use crate::prelude::*;
 use crate::{ConditionCode, FailureDomain, Machine, Millis, Verb, ms_of};
 
@@ -9,7 +11,7 @@ use crate::fleet::capacity::free_ips;
 use crate::fleet::index::unavailable_until;
 use crate::fleet::{Cluster, Fleet, NodeView, Phase, Pool, returning};
 use crate::planner::demand::{ShortageReason, class};
-use crate::planner::free_machines::FreeMachines;
+use crate::planner::free_machines::{FreeMachines, RanksByDomain};
 use crate::planner::{DecisionDraft, Demand, Rule, RuleContext, actions};
 
 /// Which machines a lookup skips.
@@ -31,6 +33,12 @@ struct MatchingMachines {
 }
 
 type MatchingMachinesByDomain<'a> = BTreeMap<FailureDomain<'a>, MatchingMachines>;
+
+fn unused_machines(by_domain: RanksByDomain<'_>) -> MatchingMachinesByDomain<'_> {
+    let passed = [0; 3];
+    let unused = |(place, list)| (place, MatchingMachines { list, passed });
+    by_domain.into_iter().map(unused).collect()
+}
 
 /// A pool's node counts per failure domain, as (up to date, total).
 type NodeCountsByDomain<'a> = BTreeMap<FailureDomain<'a>, (usize, usize)>;
@@ -137,12 +145,12 @@ fn explain_creation(
         _ => "creating {node} on {machine} ({zone}): the pool has {live} of {size:node|nodes}",
     };
 
-    let mut text = text.to_owned();
+    let mut text = Cow::Borrowed(text);
     if pool.has_node_marked_for_replacement() {
-        text = text.replace("} outdated;", "} due for replacement;");
+        text = text.replace("} outdated;", "} due for replacement;").into();
     }
     if machine.zone.is_empty() {
-        text = text.replace(" ({zone})", "");
+        text = text.replace(" ({zone})", "").into();
     }
 
     out.explain_action(at.pool_subject_and_rule(), &text, facts);
@@ -166,6 +174,14 @@ impl SubnetAddressBudget {
     }
 }
 
+/// What one pool has got in this decision.
+#[derive(Clone, Default)]
+struct PoolAllocations<'a> {
+    given: u32,
+    /// The pool's nodes, including the new ones. They are counted on first use.
+    load: Option<NodeCountsByDomain<'a>>,
+}
+
 pub(crate) struct Allocator<'f, 'a> {
     fleet: &'f Fleet<'a>,
     free: FreeMachines<'a>,
@@ -182,15 +198,28 @@ pub(crate) struct Allocator<'f, 'a> {
     /// Address counts of each observed subnet.
     addresses: BTreeMap<&'a str, SubnetAddressBudget>,
     pub(crate) slots: u32,
-    /// Node counts by cluster and pool, including allocations in this decision.
-    loads: BTreeMap<(usize, usize), NodeCountsByDomain<'a>>,
-    given: BTreeMap<(usize, usize), u32>,
+    /// Indexed by pool number.
+    pools: Vec<PoolAllocations<'a>>,
 }
 
 impl<'f, 'a> Allocator<'f, 'a> {
     pub(crate) fn new(fleet: &'f Fleet<'a>, out: &DecisionDraft<'_>) -> Self {
+        Self::for_kinds(fleet, out, &BTreeSet::new())
+    }
+
+    /// Matches the machines to these kinds of pool at once, which is cheaper than matching each kind on first use.
+    pub(crate) fn for_kinds(
+        fleet: &'f Fleet<'a>,
+        out: &DecisionDraft<'_>,
+        kinds: &BTreeSet<usize>,
+    ) -> Self {
         let index = &fleet.index;
-        let free = FreeMachines::new(fleet, &out.memory);
+        let specs: Vec<_> = kinds.iter().map(|kind| fleet.kinds[*kind]).collect();
+        let (free, matching) = FreeMachines::new(fleet, &out.memory, &specs);
+        let mut fitting: Vec<_> = fleet.kinds.iter().map(|_| None).collect();
+        for (kind, by_domain) in kinds.iter().zip(matching) {
+            fitting[*kind] = Some(unused_machines(by_domain));
+        }
 
         let is_busy = |node: &&NodeView<'_>| {
             let phases = [Phase::Planned, Phase::Allocated, Phase::Deploying];
@@ -212,14 +241,13 @@ impl<'f, 'a> Allocator<'f, 'a> {
             fleet,
             claims: vec![MachineClaims::default(); free.ranked.len()],
             free,
-            fitting: fleet.kinds.iter().map(|_| None).collect(),
+            fitting,
             wanted: BTreeSet::new(),
             reserves: BTreeMap::new(),
             own: BTreeMap::new(),
             addresses: addresses.collect(),
             slots: index.policy.max_concurrent_deploys.saturating_sub(busy),
-            loads: BTreeMap::new(),
-            given: BTreeMap::new(),
+            pools: vec![PoolAllocations::default(); fleet.pool_count()],
         }
     }
 
@@ -231,29 +259,10 @@ impl<'f, 'a> Allocator<'f, 'a> {
         allocator
     }
 
-    /// Finds the matching machines for several kinds of pool, which is cheaper than for one kind after another.
-    pub(crate) fn match_kinds(&mut self, kinds: &BTreeSet<usize>) {
-        let specs: Vec<_> = kinds.iter().map(|kind| self.fleet.kinds[*kind]).collect();
-        for (kind, by_domain) in kinds.iter().zip(self.free.matching(&specs)) {
-            let unused = |(place, list)| {
-                (
-                    place,
-                    MatchingMachines {
-                        list,
-                        passed: [0; 3],
-                    },
-                )
-            };
-            self.fitting[*kind].get_or_insert_with(|| by_domain.into_iter().map(unused).collect());
-        }
-    }
-
     /// Returns the free machines that match this pool, best first.
     fn matching_machines(&mut self, pool: &Pool<'a>) -> &mut MatchingMachinesByDomain<'a> {
-        if self.fitting[pool.kind].is_none() {
-            self.match_kinds(&[pool.kind].into());
-        }
-        self.fitting[pool.kind].get_or_insert_default()
+        self.fitting[pool.kind]
+            .get_or_insert_with(|| unused_machines(self.free.matching(self.fleet.kinds[pool.kind])))
     }
 
     /// Returns the best machine in each failure domain, skipping those that `except` covers.
@@ -309,12 +318,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
         })
     }
 
-    fn domain_counts_mut(
-        &mut self,
-        (cluster_at, pool_at): (usize, usize),
-    ) -> &mut NodeCountsByDomain<'a> {
-        let pool = &self.fleet.clusters[cluster_at].pools[pool_at];
-        self.loads.entry((cluster_at, pool_at)).or_insert_with(|| {
+    fn domain_counts_mut(&mut self, pool: &Pool<'a>) -> &mut NodeCountsByDomain<'a> {
+        self.pools[pool.number].load.get_or_insert_with(|| {
             let mut load = NodeCountsByDomain::new();
             for node in pool.nodes.iter().filter(|node| node.phase.is_live()) {
                 add_to_domain_counts(
@@ -352,7 +357,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let mut back = back.filter_map(|node| node.machine).peekable();
         back.peek()?;
 
-        let load = self.domain_counts_mut(d.cluster_and_pool_index());
+        let load = self.domain_counts_mut(pool);
         let now = domain_spread_key(load, pool.spec.machine_failure_domain(machine));
         let usable = |m: &&Machine| {
             let rests = unavailable_until(&out.memory, m, index.now).is_some();
@@ -381,8 +386,8 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
         let pool = at.pool;
         let spec = at.pool.spec;
-        let is_given = self.given.contains_key(&d.cluster_and_pool_index());
-        let load = self.domain_counts_mut(d.cluster_and_pool_index());
+        let is_given = self.pools[pool.number].given > 0;
+        let load = self.domain_counts_mut(pool);
         let zones = load.keys().filter(|(_, finer)| finer.is_none()).count();
         let size = pool.size as usize;
         let zones = zones.max(spec.azs.len()).max(1);
@@ -448,16 +453,15 @@ impl<'f, 'a> Allocator<'f, 'a> {
         let pool = at.pool;
         let respects = d.class >= class::GROWTH;
         let own = self.best_reserved_per_domain(d.cluster_at, pool).to_vec();
-        let found = least_loaded_domain(self.domain_counts_mut(d.cluster_and_pool_index()), &own)
-            .or_else(|| {
-                let except = if respects {
-                    SkipFilter::Reserved
-                } else {
-                    SkipFilter::Taken
-                };
-                let free = self.best_per_domain(pool, except);
-                least_loaded_domain(self.domain_counts_mut(d.cluster_and_pool_index()), &free)
-            });
+        let found = least_loaded_domain(self.domain_counts_mut(pool), &own).or_else(|| {
+            let except = if respects {
+                SkipFilter::Reserved
+            } else {
+                SkipFilter::Taken
+            };
+            let free = self.best_per_domain(pool, except);
+            least_loaded_domain(self.domain_counts_mut(pool), &free)
+        });
         let (_, best) = found.ok_or(ShortageReason::Machine)?;
         let i = self.next_planned_machine(&at, respects).unwrap_or(best);
 
@@ -482,7 +486,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
         self.take_machine(d, i, subnet);
         explain_creation(&at, &node, machine, out);
-        self.report_zone_skew(&at, d, out);
+        self.report_zone_skew(&at, out);
         let most_ms = ms_of(index.policy.timings.allocate.deadline_s);
         out.schedule_wakeup(index.now.saturating_add(most_ms));
         out.add_action(action);
@@ -505,17 +509,12 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
         let pool = RuleContext::for_demand(self.fleet, d).pool;
         let place = pool.spec.machine_failure_domain(self.free.ranked[i]);
-        count_new_node(self.domain_counts_mut(d.cluster_and_pool_index()), place);
-        *self.given.entry(d.cluster_and_pool_index()).or_insert(0) += 1;
+        count_new_node(self.domain_counts_mut(pool), place);
+        self.pools[pool.number].given += 1;
     }
 
     /// Reports zones that are below their share and have no matching free machine.
-    fn report_zone_skew(
-        &mut self,
-        at: &RuleContext<'f, 'a>,
-        d: &Demand,
-        out: &mut DecisionDraft<'_>,
-    ) {
+    fn report_zone_skew(&mut self, at: &RuleContext<'f, 'a>, out: &mut DecisionDraft<'_>) {
         let pool = at.pool;
         let azs = &at.pool.spec.azs;
         if azs.len() < 2 {
@@ -524,7 +523,7 @@ impl<'f, 'a> Allocator<'f, 'a> {
 
         let ideal = pool.size / to_u32(azs.len());
         let left = self.best_per_domain(pool, SkipFilter::Taken);
-        let load = self.domain_counts_mut(d.cluster_and_pool_index());
+        let load = self.domain_counts_mut(pool);
         let mut short: Vec<&str> = Vec::new();
         for zone in azs {
             let have = to_u32(load.get(&(zone.as_str(), None)).map_or(0, |l| l.0));
@@ -588,10 +587,9 @@ impl<'f, 'a> Allocator<'f, 'a> {
         }
 
         for (pool_at, pool) in cluster.pools.iter().enumerate() {
-            let key = (cluster.number, pool_at);
-            let given = self.given.get(&key).copied().unwrap_or(0);
+            let given = self.pools[pool.number].given;
             let had = machines.len();
-            let mut load = self.domain_counts_mut(key).clone();
+            let mut load = self.domain_counts_mut(pool).clone();
             for _ in 0..pool.size.saturating_sub(pool.live).saturating_sub(given) {
                 let Some((place, i)) =
                     least_loaded_domain(&load, &self.best_per_domain(pool, except))

@@ -141,7 +141,7 @@ impl<'f, 'a> PlannerRun<'f, 'a> {
     fn new(fleet: &'f Fleet<'a>, explain_level: ExplainLevel) -> Self {
         let states = ClusterStates::new(fleet);
         let clock = clock::read_monotonic_clock(fleet.index.now, fleet.index.memory);
-        let pools = fleet.clusters.iter().map(|c| c.pools.len()).sum();
+        let pools = fleet.pool_count();
         let mut out = DecisionDraft::new(fleet.index.now, pools, fleet.index.world.names());
         out.omits_polling = explain_level == ExplainLevel::Deadlines;
         out.omits_messages = explain_level == ExplainLevel::Facts;

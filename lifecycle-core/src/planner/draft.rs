@@ -6,6 +6,7 @@ use crate::{
 };
 
 use crate::fleet::index::POLL_MS;
+use crate::fleet::lookup::id_prefix;
 use crate::model::DisplayNames;
 use crate::planner::explain::{NO_UNBLOCK_CONDITION, Until, build_explanation};
 use crate::planner::permit::PermittedActions;
@@ -233,9 +234,11 @@ impl<'a> DecisionDraft<'a> {
         let mut nodes = BTreeSet::new();
         let is_first = self.actions.iter().map(|a| match a.verb {
             Verb::Notify { .. } => notifications.insert(&a.id),
-            _ => a
-                .node()
-                .is_none_or(|node| nodes.insert((a.cluster(), node))),
+            _ => a.node().is_none_or(|node| {
+                let cluster = a.cluster();
+                // The prefix saves most string comparisons.
+                nodes.insert((cluster.map(id_prefix), cluster, node))
+            }),
         });
         let mut is_first = is_first.collect::<Vec<_>>().into_iter();
         self.actions.retain(|_| is_first.next() == Some(true));

@@ -37,6 +37,11 @@ pub(crate) fn infer_unreported_state(world: &mut World, before: &[ClusterSpec]) 
 fn infer_node_details(world: &mut World, spec: &ClusterSpec) {
     let seen = world.observed.clusters.get(&spec.id);
     let updating = seen.and_then(|observed| observed.update_started_ms);
+    let mut pools = BTreeMap::new();
+    for pool in spec.pools() {
+        pools.entry(&pool.id).or_insert(pool);
+    }
+
     let mut inferred = Vec::new();
     for node in world
         .observed
@@ -44,7 +49,7 @@ fn infer_node_details(world: &mut World, spec: &ClusterSpec) {
         .iter_mut()
         .filter(|node| node.cluster == spec.id)
     {
-        let Some(pool) = spec.pool(&node.pool) else {
+        let Some(pool) = pools.get(&node.pool) else {
             continue;
         };
 

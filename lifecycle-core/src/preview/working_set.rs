@@ -278,8 +278,9 @@ impl WorkingSet {
         }
 
         for cluster in &fleet.clusters {
+            let declared: BTreeSet<_> = cluster.spec.pools().map(|pool| &pool.id).collect();
             for pool in cluster.workers() {
-                if cluster.spec.pool(&pool.spec.id).is_none() {
+                if !declared.contains(&pool.spec.id) {
                     survey.removed_pools.push(pool.key.clone());
                 }
                 let nodes = pool

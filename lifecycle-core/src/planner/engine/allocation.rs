@@ -29,11 +29,14 @@ pub(crate) fn allocate_machines(
         (first, d.cluster_at, pool)
     });
 
-    let mut allocator = Allocator::new(fleet, out);
     let kinds = demands
         .iter()
         .map(|d| RuleContext::for_demand(fleet, d).pool.kind);
-    allocator.match_kinds(&kinds.collect());
+    let mut allocator = Allocator::for_kinds(fleet, out, &kinds.collect());
+    // Growing these lists step by step would copy them several times in a large fleet.
+    let most_allocations = demands.len().min(to_usize(allocator.slots));
+    out.actions.reserve(most_allocations);
+    out.explain.reserve(most_allocations);
 
     let mut unserved: Vec<(Demand, ShortageReason)> = Vec::new();
     let growth = demands.partition_point(|d| d.class < class::GROWTH);
