@@ -17,37 +17,35 @@ fn cluster_with_pools(count: u32, pool: impl Fn(String) -> PoolSpec) -> ClusterS
     })
 }
 
-fn measure_seconds(run: impl FnMut()) -> f64 {
-    measure::best_run_seconds(3, Duration::from_millis(100), run)
-}
-
-fn time_update_plan(before: &ClusterSpec) -> f64 {
+fn update_plan(before: ClusterSpec) -> impl FnMut() {
     let mut after = before.clone();
     for pool in &mut after.workers {
         pool.revision = "new".to_owned();
     }
-    measure_seconds(|| assert!(plan_change(before, &after, None).unwrap().feasible))
+    move || assert!(plan_change(&before, &after, None).unwrap().feasible)
 }
 
-fn time_deletion_plan(cluster: &ClusterSpec) -> f64 {
+fn deletion_plan(cluster: &ClusterSpec) -> impl FnMut() + use<> {
     let world = running_world(cluster).build().unwrap();
     let request = Request::delete("lab", Role::ProjectAdmin);
     let options = PreviewOptions::sized_for(&world, Some(&request));
-    measure_seconds(|| assert!(preview(&world, Some(&request), &options).feasible))
+    move || assert!(preview(&world, Some(&request), &options).feasible)
 }
 
 /// Returns whether the ratio meets its target.
-fn check_time_ratio(shape: &str, [first, second]: [f64; 2], target: f64) -> bool {
+fn check_time_ratio(shape: &str, [first, second]: [impl FnMut(); 2], target: f64) -> bool {
+    let least = Duration::from_millis(100);
+    let [first, second] = measure::best_pair_seconds(target, least, first, second);
     let ratio = second / first;
     let verdict = if ratio <= target { "" } else { "   missed" };
     println!("{shape:<48} {first:>7.3} s {second:>7.3} s   ×{ratio:.1}, target ×{target}{verdict}");
     ratio <= target
 }
 
-fn check_growth(shape: &str, machines: u32, measure: impl Fn(u32) -> f64) -> bool {
+fn check_growth<F: FnMut()>(shape: &str, machines: u32, plan: impl Fn(u32) -> F) -> bool {
     check_time_ratio(
         &format!("{shape}: {machines} and {}", 10 * machines),
-        [machines, 10 * machines].map(measure),
+        [machines, 10 * machines].map(plan),
         15.0,
     )
 }
@@ -57,11 +55,11 @@ fn main() -> ExitCode {
     let plain = |count, size| cluster_with_pools(count, |name| PoolSpec::worker(name, size));
     for machines in [40, 400] {
         are_met &= check_growth("pools of ten", machines, |size| {
-            time_update_plan(&plain(size / 10, 10))
+            update_plan(plain(size / 10, 10))
         });
     }
     are_met &= check_growth("pools of ten, each in its zone", 100, |size| {
-        time_update_plan(&cluster_with_pools(size / 10, |name| {
+        update_plan(cluster_with_pools(size / 10, |name| {
             PoolSpec::worker(&name, 10).azs([name])
         }))
     });
@@ -70,29 +68,26 @@ fn main() -> ExitCode {
         max_unavailable: Pct::Count(0),
     };
     are_met &= check_growth("25% surge", 100, |size| {
-        time_update_plan(&cluster_with_pools(1, |name| {
+        update_plan(cluster_with_pools(1, |name| {
             PoolSpec::worker(name, size)
                 .strategy(surge)
                 .max_parallel(size / 4)
         }))
     });
     are_met &= check_growth("30 zones", 100, |size| {
-        time_update_plan(&cluster_with_pools(1, |name| {
+        update_plan(cluster_with_pools(1, |name| {
             PoolSpec::worker(name, size).azs((0..30).map(|it| format!("z{it}")))
         }))
     });
     are_met &= check_growth("deletion of one pool", 500, |size| {
-        time_deletion_plan(&plain(1, size))
+        deletion_plan(&plain(1, size))
     });
     are_met &= check_growth("deletion of pools of ten", 500, |size| {
-        time_deletion_plan(&plain(size / 10, 10))
+        deletion_plan(&plain(size / 10, 10))
     });
     are_met &= check_time_ratio(
         "5000 machines: one pool and 100 pools",
-        [
-            time_update_plan(&plain(1, 5000)),
-            time_update_plan(&plain(100, 50)),
-        ],
+        [update_plan(plain(1, 5000)), update_plan(plain(100, 50))],
         3.0,
     );
     ExitCode::from(u8::from(!are_met))

@@ -32,14 +32,14 @@ pub fn best_run_seconds(rounds: u32, least: Duration, mut run: impl FnMut()) -> 
     times.fold(f64::MAX, f64::min)
 }
 
-/// Returns the time ratio of `large` to `small`, from the best of at least four alternating rounds. Noise only adds
-/// time, so up to 30 more rounds run while the ratio exceeds `limit`. Real excess growth stays above the limit.
-pub fn run_time_ratio(
+/// Returns the seconds per run of `small` and `large`, from the best of at least four alternating rounds. Noise only
+/// adds time, so up to 30 more rounds run while their ratio exceeds `limit`. Real excess growth stays above the limit.
+pub fn best_pair_seconds(
     limit: f64,
     least: Duration,
     mut small: impl FnMut(),
     mut large: impl FnMut(),
-) -> f64 {
+) -> [f64; 2] {
     let (mut of_small, mut of_large) = (f64::MAX, f64::MAX);
     for done in 1.. {
         of_small = of_small.min(mean_run_seconds(least, &mut small));
@@ -48,5 +48,16 @@ pub fn run_time_ratio(
             break;
         }
     }
+    [of_small, of_large]
+}
+
+/// Returns the time ratio of `large` to `small`, measured by [`best_pair_seconds`].
+pub fn run_time_ratio(
+    limit: f64,
+    least: Duration,
+    small: impl FnMut(),
+    large: impl FnMut(),
+) -> f64 {
+    let [of_small, of_large] = best_pair_seconds(limit, least, small, large);
     of_large / of_small
 }
