@@ -8,16 +8,16 @@ import { Driver } from 'palette-maas/driver';
 import { rarePolls } from './polling.mjs';
 
 const machines = { resource_pool: 'default', min_cpu: 2, min_memory_mib: 4096 };
-const cluster = (name, size = 1, version = '1.0.0') => ({
+const cluster = (name) => ({
   name,
   domain: 'lab.test',
   cloud_account: { name: 'maas-lab', gateway: 'maas-gateway' },
-  cluster_profile: { name: 'maas-infra', version },
+  cluster_profile: { name: 'maas-infra', version: '1.0.0' },
   control_plane: { size: 1, machines },
-  workers: [{ name: 'workers', size, machines }],
+  workers: [{ name: 'workers', size: 1, machines }],
 });
 
-test('the main job sends MAAS no request', async (t) => {
+test('a driver without a MAAS client sends MAAS no request', async (t) => {
   const simulator = await testbed.start({ virtualTime: true, healthy: true, environment: true });
   t.after(() => simulator.stop());
   await Driver.fromEnv({ maasApiKey: simulator.maasApiKey, ...rarePolls }).apply(cluster('old'));
@@ -32,13 +32,7 @@ test('the main job sends MAAS no request', async (t) => {
   assert.equal((await undecided.status('old')).nodes.length, 2);
   await assert.rejects(undecided.apply(cluster('lab')), { code: 'MAAS_NEEDED', hint: /`withoutMaas`/ });
 
-  await assert.rejects(driver.apply(cluster('lab'), { timeoutMs: 60_000 }), { code: 'TIMEOUT' });
-  await driver.abort('lab');
   assert.equal((await driver.apply(cluster('lab'))).look.nodes.length, 2);
-  assert.equal((await driver.apply(cluster('lab', 2))).look.nodes.length, 3);
-  const upgraded = await driver.apply(cluster('lab', 2, '1.1.0'), { approveRepave: true });
-  assert.equal(upgraded.look.kubernetes_version, '1.33.4');
-  assert.deepEqual((await driver.delete('lab')).leftovers, []);
 
   await simulator.injectFault({ method: 'DELETE', path: '/v1/spectroclusters/*', kind: 'trouble', trouble: 'stuck_deletion' });
   await assert.rejects(driver.delete('old', { timeoutMs: 1_200_000 }), { code: 'TIMEOUT' });

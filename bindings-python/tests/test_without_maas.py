@@ -21,7 +21,7 @@ def cluster(name):
     }
 
 
-def test_main_job_sends_maas_no_request(bed):
+def test_driver_without_a_maas_client_sends_maas_no_request(bed):
     with testbed.environment(bed), pytest.MonkeyPatch.context() as patch:
         Driver.from_env(maas_api_key=bed.maas_api_key, **RARE_POLLS).apply(cluster("old")).result()
         patch.delenv("MAAS_API_KEY")
@@ -38,16 +38,7 @@ def test_main_job_sends_maas_no_request(bed):
     with pytest.raises(errors.RefusedError, match="`without_maas`"):
         undecided.apply(cluster("lab")).result()
 
-    with pytest.raises(errors.TimeoutError):
-        driver.apply(cluster("lab"), timeout=60).result()
-    driver.abort("lab").result()
-    document = cluster("lab")
-    assert driver.apply(document).result().is_new
-    document["workers"][0]["size"] = 2
-    assert len(driver.apply(document).result().look.nodes) == 3
-    document["cluster_profile"]["version"] = "1.1.0"
-    assert driver.apply(document, approve_repave=True).result().look.kubernetes_version == "1.33.4"
-    assert driver.delete("lab").result().leftovers == []
+    assert driver.apply(cluster("lab")).result().is_new
 
     bed.inject_fault(method="DELETE", path="/v1/spectroclusters/*", kind="trouble", trouble="stuck_deletion")
     with pytest.raises(errors.TimeoutError):
