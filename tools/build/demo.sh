@@ -6,7 +6,7 @@ cd "$(dirname "$0")/../.."
 clippy-driver --version >/dev/null 2>&1 || unset RUSTC_WORKSPACE_WRAPPER
 
 echo 'Building the demo. The first build takes a few minutes.'
-# Cargo selects the features of the tests only if it builds one, and `helm` is among the smallest.
-demo=$(cargo --config tools/build/optimised.toml build --quiet --locked --workspace --bin cluster-lifecycle --test helm \
+# Cargo selects the features of the tests only if it builds one, and `escapes` adds no dependency.
+demo=$(cargo --config tools/build/optimised.toml build --quiet --locked --workspace --bin cluster-lifecycle --test escapes \
     --message-format=json-render-diagnostics | sed -nE 's/.*"name":"cluster-lifecycle".*"executable":"([^"]+)".*/\1/p')
 exec "$demo"
