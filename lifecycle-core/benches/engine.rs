@@ -23,7 +23,7 @@ const MAX_MEMORY_MIB: f64 = 150.0;
 /// A benchmark's name and function. The function returns `false` if a limit is exceeded.
 type Benchmark = (&'static str, fn() -> bool);
 
-const BENCHMARKS: [Benchmark; 18] = [
+const BENCHMARKS: [Benchmark; 21] = [
     ("B3", bench_large_fleet),
     ("B1", || {
         let w = worlds::converged_fleet(1000);
@@ -79,29 +79,78 @@ const BENCHMARKS: [Benchmark; 18] = [
             run_decide,
         )
     }),
-    ("growth-pool", || {
-        let pool = |n: usize| worlds::huge_pool(u32::try_from(n).unwrap());
-        check_growth("one huge pool", 60_000, pool, run_decide)
-    }),
-    ("growth-pool-short", || {
-        let pool = |n: usize| worlds::huge_pool_with_shortage(u32::try_from(n).unwrap());
-        check_growth("one huge pool, short", 60_000, pool, run_decide)
-    }),
-    ("growth-selection", || {
-        check_growth_at_most(
-            MAX_SELECTION_GROWTH_FACTOR,
-            "selection",
-            20_000,
-            |n| worlds::machine_selection_world(4 * n, n),
-            run_decide,
-        )
-    }),
+    ("growth-pool-cached", || POOL.print_growth()),
+    ("growth-pool", || POOL.check_growth()),
+    ("growth-pool-short-cached", || SHORT_POOL.print_growth()),
+    ("growth-pool-short", || SHORT_POOL.check_growth()),
+    ("growth-selection-cached", || SELECTION.print_growth()),
+    ("growth-selection", || SELECTION.check_growth()),
     ("growth-ranges", || {
         let ranges = |n: usize| worlds::network_with_ranges(u32::try_from(n).unwrap());
         let sweep = |i: &NetworkInput| drop(plan_network(i));
         check_growth("ranges", 50_000, ranges, sweep)
     }),
 ];
+
+/// A decision that spends much of its time on cache misses.
+///
+/// At `size`, a large CPU cache holds more of a world than of its double, so the growth factor depends on the host and
+/// is only printed. The limit is asserted at four times that size, where the time per item has levelled off.
+struct MemoryBoundDecision {
+    shape: &'static str,
+    size: usize,
+    limit: f64,
+    make: fn(usize) -> World,
+}
+
+const POOL: MemoryBoundDecision = MemoryBoundDecision {
+    shape: "one huge pool",
+    size: 60_000,
+    limit: MAX_GROWTH_FACTOR,
+    make: |n| worlds::huge_pool(u32::try_from(n).unwrap()),
+};
+
+const SHORT_POOL: MemoryBoundDecision = MemoryBoundDecision {
+    shape: "one huge pool, short",
+    make: |n| worlds::huge_pool_with_shortage(u32::try_from(n).unwrap()),
+    ..POOL
+};
+
+const SELECTION: MemoryBoundDecision = MemoryBoundDecision {
+    shape: "selection",
+    size: 20_000,
+    limit: MAX_SELECTION_GROWTH_FACTOR,
+    make: |n| worlds::machine_selection_world(4 * n, n),
+};
+
+impl MemoryBoundDecision {
+    fn print_growth(&self) -> bool {
+        let Self {
+            shape,
+            size,
+            limit,
+            make,
+        } = *self;
+        let factor = growth_factor(limit, size, make, run_decide);
+        println!(
+            "     {shape:<45} {:>9}      ×{factor:.2}, target ×{limit}{}",
+            format!("{size} ×2"),
+            if factor <= limit { "" } else { "   missed" }
+        );
+        true
+    }
+
+    fn check_growth(&self) -> bool {
+        let make = |n| {
+            let mut world = (self.make)(n);
+            // These worlds exceed the default limits.
+            world.policy.limits.nodes = u32::MAX;
+            world.policy.limits.machines = u32::MAX;
+            world
+        };
+        check_growth_at_most(self.limit, self.shape, 4 * self.size, make, run_decide)
+    }
+}
 
 fn measure_and_print(name: &str, shape: &str, target: f64, run: impl FnMut()) -> bool {
     let ms = measure::best_run_seconds(4, Duration::from_millis(100), run) * 1000.0;
@@ -145,7 +194,14 @@ fn check_growth<T>(shape: &str, n: usize, make: impl Fn(usize) -> T, run: impl F
     check_growth_at_most(MAX_GROWTH_FACTOR, shape, n, make, run)
 }
 
-/// Measures the growth factor. Both sizes exceed the CPU caches, so that cache misses do not look like growth.
+/// Returns the ratio of the times for sizes `2 * n` and `n`.
+fn growth_factor<T>(limit: f64, n: usize, make: impl Fn(usize) -> T, run: impl Fn(&T)) -> f64 {
+    let (small, large) = (make(n), make(2 * n));
+    let least = Duration::from_millis(150);
+    measure::run_time_ratio(limit, least, || run(&small), || run(&large))
+}
+
+/// Checks the growth factor. Both sizes must exceed the CPU caches, so that cache misses do not look like growth.
 fn check_growth_at_most<T>(
     limit: f64,
     shape: &str,
@@ -153,9 +209,7 @@ fn check_growth_at_most<T>(
     make: impl Fn(usize) -> T,
     run: impl Fn(&T),
 ) -> bool {
-    let (small, large) = (make(n), make(2 * n));
-    let least = Duration::from_millis(150);
-    let factor = measure::run_time_ratio(limit, least, || run(&small), || run(&large));
+    let factor = growth_factor(limit, n, make, run);
     let ok = factor <= limit;
     println!(
         "     {shape:<45} {:>9}      ×{factor:.2}, at most ×{limit}{}",
