@@ -96,3 +96,14 @@ def test_change_to_a_default_from_get_stays_in_the_document():
     document = ClusterDocument(name="lab")
     document.get("tags").append("team:shop")
     assert dict(document)["tags"] == ["team:shop"]
+
+
+@pytest.mark.parametrize("make", [ClusterDocument.from_dict, ClusterDocument, lambda fields: ClusterDocument(**fields)])
+def test_document_leaves_the_lists_that_it_converts_unchanged(make):
+    pack = {"name": "kubernetes"}
+    packs = [pack]
+    document = make({"name": "lab", "cluster_profile": {"name": "infra", "packs": packs}})
+
+    assert document.cluster_profile.packs[0].name == "kubernetes"
+    assert document.cluster_profile.packs is not packs
+    assert packs[0] is pack

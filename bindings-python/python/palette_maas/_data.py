@@ -26,6 +26,8 @@ else:
 
 T = TypeVar("T")
 
+_CONTAINERS = (dict, list)
+
 
 @dataclass_transform(kw_only_default=True)
 class Data(dict[str, Any]):
@@ -52,13 +54,7 @@ class Data(dict[str, Any]):
 
     @classmethod
     def _shaped(cls, fields: dict[str, Any]) -> Any:
-        converters = _field_converters(cls)
-        made: dict[str, Any] = dict.__new__(cls)
-        made.update(fields)
-        for key, value in fields.items():
-            if isinstance(value, (dict, list)) and key in converters:
-                made[key] = converters[key](value)
-        return made
+        return shaped(cls, fields)
 
     if not TYPE_CHECKING:  # Hidden so that type checkers report unknown fields.
 
@@ -178,33 +174,62 @@ def _hints(cls: type[Data]) -> dict[str, Any]:
     return {name.removesuffix("_"): hint for name, hint in hints if not name.startswith("_")}
 
 
-def shaped(hint: Any, value: Any) -> Any:
+def shaped(hint: Any, value: Any, reuse_lists: bool = False) -> Any:
     """Recursively converts the dicts in `value` to the classes that the type hint names."""
-    return _converter(hint)(value) if isinstance(value, (dict, list)) else value
+    return _converter(hint, reuse_lists)(value) if isinstance(value, _CONTAINERS) else value
 
 
 @functools.cache
-def _converter(hint: Any) -> Callable[[Any], Any]:
+def _converter(hint: Any, reuse_lists: bool) -> Callable[[Any], Any]:
     """Interprets a type hint once, and returns the function that converts a dict or a list of that type."""
     origin, arguments = get_origin(hint), get_args(hint)
     if origin in (Union, types.UnionType):
-        return _union_converter(arguments)
+        return _union_converter(arguments, reuse_lists)
     if origin is list:
-        convert = _converter(arguments[0])
-        return lambda value: [convert(it) if isinstance(it, (dict, list)) else it for it in value] if isinstance(value, list) else value
+        return _list_converter(arguments[0], reuse_lists)
     if origin is dict:
         return lambda value: {key: shaped(arguments[1], it) for key, it in value.items()} if isinstance(value, dict) else value
     if _is_data(hint):
-        return lambda value: hint._shaped(value) if isinstance(value, dict) else value
+        return _data_converter(hint, reuse_lists)
     return lambda value: value
 
 
+def _list_converter(element_hint: Any, reuse_lists: bool) -> Callable[[Any], Any]:
+    convert_element = _converter(element_hint, reuse_lists)
+
+    def convert(value: Any) -> Any:
+        if not isinstance(value, list):
+            return value
+        elements = value if reuse_lists else list(value)
+        for index, element in enumerate(elements):
+            if isinstance(element, _CONTAINERS):
+                elements[index] = convert_element(element)
+        return elements
+
+    return convert
+
+
+def _data_converter(cls: type[Data], reuse_lists: bool) -> Callable[[Any], Any]:
+    def convert(fields: Any) -> Any:
+        if not isinstance(fields, dict):
+            return fields
+        converters = _field_converters(cls, reuse_lists)
+        made: dict[str, Any] = dict.__new__(cls)
+        dict.update(made, fields)
+        for key, value in fields.items():
+            if isinstance(value, _CONTAINERS) and key in converters:
+                made[key] = converters[key](value)
+        return made
+
+    return convert
+
+
 @functools.cache
-def _field_converters(cls: type[Data]) -> dict[str, Callable[[Any], Any]]:
-    return {key: _converter(hint) for key, hint in _hints(cls).items()}
+def _field_converters(cls: type[Data], reuse_lists: bool) -> dict[str, Callable[[Any], Any]]:
+    return {key: _converter(hint, reuse_lists) for key, hint in _hints(cls).items()}
 
 
-def _union_converter(options: tuple[Any, ...]) -> Callable[[Any], Any]:
+def _union_converter(options: tuple[Any, ...], reuse_lists: bool) -> Callable[[Any], Any]:
     """Remembers the option that each combination of tags selects."""
     known: dict[str, tuple[Any, ...]] = {}
     for option in filter(_is_data, options):
@@ -216,7 +241,7 @@ def _union_converter(options: tuple[Any, ...]) -> Callable[[Any], Any]:
         if isinstance(value, dict):
             tags = tuple([(key, value[key] if value[key] in known[key] else ...) for key in known if key in value])
         if tags not in selected:
-            selected[tags] = _converter(next((option for option in options if _fits(option, value)), Any))
+            selected[tags] = _converter(next((option for option in options if _fits(option, value)), Any), reuse_lists)
         return selected[tags](value)
 
     return convert
@@ -272,8 +297,12 @@ def _tags(cls: type[Data]) -> dict[str, tuple[Any, ...]]:
 
 
 def given(kind: type[T], value: Any) -> T:
-    """Converts a result from the native module to the type `kind`."""
-    return cast(T, shaped(kind, value))
+    """Converts a result from the native module to the type `kind`. The caller must not use `value` afterwards.
+
+    The result reuses the lists of `value`, so that each element is freed as soon as it is converted. Otherwise the
+    garbage collector would repeatedly traverse two copies of a long plan.
+    """
+    return cast(T, shaped(kind, value, reuse_lists=True))
 
 
 def resolve(names: dict[str, Any]) -> None:
