@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_driver::{PLAN_CHANGED, SetOptions};
+use lifecycle_driver::{PLAN_CHANGED, SetOptions, WatchOptions};
 use maas_client::{MachineFilter, MachineUpdate, NodeStatus};
 use serde_json::json;
 
@@ -33,9 +33,9 @@ async fn large_cluster_reports_a_change_of_a_resting_machine_at_the_next_poll() 
     let status = fleet.driver.status("c0").await.unwrap();
 
     let options = SetOptions::new().approve_repave(true);
-    let mut upgrade = fleet
-        .driver
-        .apply_set(&to_set(&clusters(1, 13, "1.1.0")), &options);
+    let longest_default_interval = WatchOptions::new().interval(Duration::from_secs(50));
+    let driver = fleet.driver.clone().watch(longest_default_interval);
+    let mut upgrade = driver.apply_set(&to_set(&clusters(1, 13, "1.1.0")), &options);
     Log::read(&mut upgrade, Some("Deployed")).await;
     let worker = status.pool("workers").last().unwrap();
     fleet
@@ -47,7 +47,8 @@ async fn large_cluster_reports_a_change_of_a_resting_machine_at_the_next_poll() 
 
     let start = fleet.maas.clock().now();
     Log::read(&mut upgrade, Some("Broken")).await;
-    assert!(fleet.maas.clock().since(start) <= Duration::from_secs(65));
+    let delay = fleet.maas.clock().since(start);
+    assert!(delay <= Duration::from_secs(60), "{delay:?}");
 }
 
 #[tokio::test(start_paused = true)]
