@@ -94,7 +94,7 @@ const BENCHMARKS: [Benchmark; 21] = [
 
 /// A decision that spends much of its time on cache misses.
 ///
-/// At `size`, a large CPU cache holds more of a world than of its double, so the growth factor depends on the host and
+/// At `size`, a large CPU cache holds a greater share of the smaller world, so the growth factor depends on the host and
 /// is only printed. The limit is asserted at four times that size, where the time per item has levelled off.
 struct MemoryBoundDecision {
     shape: &'static str,
@@ -146,6 +146,7 @@ impl MemoryBoundDecision {
             // These worlds exceed the default limits.
             world.policy.limits.nodes = u32::MAX;
             world.policy.limits.machines = u32::MAX;
+            assert!(!decide(&world).actions.is_empty(), "nothing was planned");
             world
         };
         check_growth_at_most(self.limit, self.shape, 4 * self.size, make, run_decide)
