@@ -101,6 +101,10 @@ pub struct Rules {
     pub omits_repave_status: bool,
     /// Keep a gateway's generated name when it gets its cloud account.
     pub keeps_gateway_name: bool,
+    /// Require a repave approval for a change of SSH keys, NTP servers or a node pool's hardware, as for a profile.
+    ///
+    /// Palette stores the change, and replaces no node until the approval. Gateways need no approval.
+    pub every_repave_needs_approval: bool,
 }
 
 /// Selects the scope in which a request may read gateways. The user also needs the permission in that scope.
@@ -227,6 +231,7 @@ impl Default for Rules {
             search_lags: false,
             omits_repave_status: false,
             keeps_gateway_name: false,
+            every_repave_needs_approval: false,
         }
     }
 }

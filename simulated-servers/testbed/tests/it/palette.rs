@@ -12,6 +12,7 @@ mod gateway;
 mod health_check;
 mod lifecycle;
 mod lifecycle_rules;
+mod repave_approval;
 mod requests;
 mod sdks;
 mod second_day;

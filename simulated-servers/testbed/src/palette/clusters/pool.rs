@@ -4,11 +4,12 @@ use lifecycle_core::spec::reserved_for;
 use lifecycle_core::{Pct, PoolRole, PoolSpec, Strategy, Taint, Version};
 use serde_json::{Map, Value, json};
 
-use super::cluster::{AGENT_SYNC_DELAY_MS, Cluster};
+use super::cluster::Cluster;
 use crate::palette::api::call::Call;
 use crate::palette::api::reply::{ApiError, HandlerResult, Reply};
 use crate::palette::controllers::health_check::HealthCheck;
 use crate::palette::controllers::node::Node;
+use crate::palette::controllers::repave::ConfigPart;
 use crate::palette::gateways::gateway;
 use crate::palette::objects::edge_host;
 use crate::palette::profiles::profile::Profile;
@@ -292,13 +293,11 @@ impl Pool {
             PoolRole::Worker
         };
 
-        let logins = json!([
-            array_items(&cluster.cloud_config["sshKeys"]),
-            array_items(&cluster.cloud_config["ntpServers"])
-        ]);
-        let logins = digest(&logins.to_string());
-        let revision =
-            |profile: &str| format!("{profile}-{}-{}", self.node_template_digest(), &logins[..8]);
+        let template = self.node_template_digest();
+        let config = cluster_config_digest(cluster);
+        let revision = |profile: &str, template: &str, config: &str| {
+            format!("{profile}-{template}-{}", &config[..8])
+        };
 
         let infra = cluster.infra_profile();
         let profile = infra.map(Profile::node_revision).unwrap_or_default();
@@ -307,7 +306,7 @@ impl Pool {
         let (profile, version) = self.held.clone().unwrap_or((profile, version));
 
         let mut spec = PoolSpec::new(&self.name, role, self.size)
-            .revision(revision(&profile))
+            .revision(revision(&profile, &template, &config))
             .strategy(if cluster.is_on_edge {
                 // An edge pool has no spare hosts to expand into.
                 Strategy::ContractFirst
@@ -322,12 +321,23 @@ impl Pool {
                 self.instance_type_field("minDiskSizeInGB"),
             );
         spec.k8s_version = version;
-        if let Some((approved, version)) = cluster.repave.approved_revision_and_version()
-            && self.held.is_none()
-        {
-            spec.approved_revision =
-                Some(revision(approved.digest_for_role(self.is_control_plane)));
-            spec.approved_k8s_version = *version;
+
+        let repave = &cluster.repave;
+        let approved = repave
+            .approved_revision_and_version()
+            .filter(|_| self.held.is_none());
+        if approved.is_some() || repave.has_pending_config_change() {
+            let (profile, version) = approved.map_or((&*profile, version), |(it, version)| {
+                (it.digest_for_role(self.is_control_plane), *version)
+            });
+            let approved_template = repave.approved_digest(&ConfigPart::Pool(self.name.clone()));
+            let approved_config = repave.approved_digest(&ConfigPart::ClusterConfig);
+            spec.approved_revision = Some(revision(
+                profile,
+                approved_template.unwrap_or(&template),
+                approved_config.unwrap_or(&config),
+            ));
+            spec.approved_k8s_version = version;
         }
 
         spec.arch = Some(format!("{}/generic", self.arch()));
@@ -408,6 +418,12 @@ impl Pool {
             "labels": array_items(&self.config["labels"]),
         })
     }
+}
+
+/// Returns a digest of the SSH keys and NTP servers, which affect the revision of every node.
+fn cluster_config_digest(cluster: &Cluster) -> String {
+    let settings = ["sshKeys", "ntpServers"].map(|name| array_items(&cluster.cloud_config[name]));
+    digest(&json!(settings).to_string())
 }
 
 /// Checks the pools of one cluster together.
@@ -495,7 +511,7 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
         return Err(ApiError::new(400, "InvalidMachinePoolConfig", message));
     }
 
-    let is_changed = fresh.node_template_digest() != old.node_template_digest();
+    let old_digest = old.node_template_digest();
     let cluster_uid = cluster.uid.clone();
     let mut pools = cluster.pools.clone();
     pools[at] = fresh.clone();
@@ -511,11 +527,9 @@ pub(crate) fn update(state: &mut State, call: &Call) -> HandlerResult {
     }
 
     let cluster = state.cluster_mut(&cluster_uid)?;
-    if is_changed {
-        cluster
-            .upgrades
-            .push((now_ms, format!("machine pool '{name}' changed")));
-    }
+    let part = ConfigPart::Pool(name.to_owned());
+    let new_digest = fresh.node_template_digest();
+    cluster.request_repave(part, old_digest, &new_digest, rules, now_ms);
     cluster.record_event(
         now_ms,
         "Normal",
@@ -566,6 +580,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
         ));
     }
     cluster.pools.retain(|pool| pool.name != name);
+    cluster.cancel_pool_repave(name, now_ms);
     cluster.modified_ms = now_ms;
     let message = format!("machine pool '{name}' is being deleted");
     cluster.record_event(now_ms, "Normal", "MachinePoolDeleting", message);
@@ -575,6 +590,7 @@ pub(crate) fn delete(state: &mut State, call: &Call) -> HandlerResult {
 /// `PUT /v1/cloudconfigs/maas/{configUid}/clusterConfig`: changing the SSH keys or NTP servers replaces every node.
 pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
     let now_ms = state.now_ms;
+    let rules = state.rules;
     let cluster_uid = state
         .cluster_of_config(call.path_param("configUid"))?
         .uid
@@ -591,19 +607,11 @@ pub(crate) fn update_config(state: &mut State, call: &Call) -> HandlerResult {
         ));
     }
 
-    let revision = |cluster: &Cluster| {
-        cluster
-            .pools
-            .first()
-            .map(|pool| pool.to_pool_spec(cluster).revision)
-    };
-    let old = revision(cluster);
+    let old_digest = cluster_config_digest(cluster);
     cluster.cloud_config = fresh.clone();
     cluster.modified_ms = now_ms;
-    if revision(cluster) != old {
-        let why = "SSH keys or time servers changed: all nodes are replaced".to_owned();
-        cluster.upgrades.push((now_ms, why));
-        cluster.agent_sync_ms = now_ms + AGENT_SYNC_DELAY_MS;
-    }
+    let part = ConfigPart::ClusterConfig;
+    let new_digest = cluster_config_digest(cluster);
+    cluster.request_repave(part, old_digest, &new_digest, rules, now_ms);
     Ok(Reply::no_content())
 }

@@ -1,4 +1,8 @@
 //! Repaving: a change of profile that replaces nodes waits for an approval.
+//!
+//! With the rule `every_repave_needs_approval`, so does a change of the cloud config.
+
+use std::collections::BTreeMap;
 
 use lifecycle_core::Version;
 use serde_json::{Value, json};
@@ -10,6 +14,7 @@ use crate::palette::clusters::cluster::{AGENT_SYNC_DELAY_MS, Cluster};
 use crate::palette::clusters::cluster_profile;
 use crate::palette::profiles::pack::Pack;
 use crate::palette::profiles::profile::Profile;
+use crate::palette::rules::Rules;
 use crate::palette::state::{State, format_time};
 
 /// The approval state of a cluster's latest repave.
@@ -22,6 +27,38 @@ pub(crate) struct Repave {
     /// The last approved infrastructure profile, while a repave is pending.
     approved_infra: Option<Profile>,
     changes: Vec<PackChange>,
+    /// The last approved digest of each part of the cloud config whose change is pending.
+    approved_digests: BTreeMap<ConfigPart, String>,
+    /// The parts of the cloud config that caused the latest repave.
+    changed_parts: Vec<ConfigPart>,
+}
+
+/// A part of the cloud config whose change replaces nodes.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum ConfigPart {
+    /// The SSH keys and NTP servers.
+    ClusterConfig,
+    /// The hardware and placement of the pool with this name.
+    Pool(String),
+}
+
+impl ConfigPart {
+    fn describe_change(&self) -> String {
+        match self {
+            Self::ClusterConfig => {
+                "SSH keys or time servers changed: all nodes are replaced".to_owned()
+            }
+            Self::Pool(name) => format!("machine pool '{name}' changed"),
+        }
+    }
+
+    fn reason_json(&self) -> Value {
+        let code = match self {
+            Self::ClusterConfig => "CloudConfigChange",
+            Self::Pool(_) => "MachinePoolChange",
+        };
+        json!({"code": code, "message": self.describe_change()})
+    }
 }
 
 /// A pack change that affects the node revision.
@@ -48,9 +85,20 @@ impl Repave {
         self.approved.as_ref()
     }
 
+    /// Returns the digest for new nodes while a change of this part is pending.
+    pub(crate) fn approved_digest(&self, part: &ConfigPart) -> Option<&str> {
+        self.approved_digests.get(part).map(String::as_str)
+    }
+
+    pub(crate) fn has_pending_config_change(&self) -> bool {
+        !self.approved_digests.is_empty()
+    }
+
     /// Builds the JSON for Palette's `v1SpectroClusterRepaveReason` schema.
     fn reasons_json(&self) -> Vec<Value> {
-        changes_to_reasons_json(&self.changes)
+        let mut reasons = changes_to_reasons_json(&self.changes);
+        reasons.extend(self.changed_parts.iter().map(ConfigPart::reason_json));
+        reasons
     }
 }
 
@@ -173,10 +221,62 @@ impl Cluster {
         };
         let changes = repaving_pack_changes(base.as_ref(), self.infra_profile());
 
-        self.repave.state = Some(if is_back { "Reverted" } else { "Pending" });
-        self.repave.changed_ms = now_ms;
         self.repave.approved = (!is_back).then_some(approved);
         self.repave.changes = changes;
+        self.update_repave_state(now_ms);
+    }
+
+    /// Starts the repave for a stored change of the cloud config, or leaves it pending if the rules require approval.
+    /// Reverting to the approved digest cancels the pending change.
+    pub(crate) fn request_repave(
+        &mut self,
+        part: ConfigPart,
+        old_digest: String,
+        new_digest: &str,
+        rules: Rules,
+        now_ms: i64,
+    ) {
+        if old_digest == new_digest {
+            return;
+        }
+
+        let needs_approval = rules.every_repave_needs_approval && !self.is_gateway;
+        let approved = self.repave.approved_digests.remove(&part);
+        if !needs_approval && approved.is_none() {
+            self.upgrades.push((now_ms, part.describe_change()));
+            if part == ConfigPart::ClusterConfig {
+                self.agent_sync_ms = now_ms + AGENT_SYNC_DELAY_MS;
+            }
+            return;
+        }
+
+        let approved = approved.unwrap_or(old_digest);
+        if approved != new_digest {
+            self.repave.approved_digests.insert(part, approved);
+        }
+        self.update_repave_state(now_ms);
+    }
+
+    /// Cancels the pending change of a pool that has been deleted.
+    pub(crate) fn cancel_pool_repave(&mut self, name: &str, now_ms: i64) {
+        let part = ConfigPart::Pool(name.to_owned());
+        if self.repave.approved_digests.remove(&part).is_some() {
+            self.update_repave_state(now_ms);
+        }
+    }
+
+    /// Marks the repave as pending, or as reverted if no change is left to approve.
+    fn update_repave_state(&mut self, now_ms: i64) {
+        let repave = &mut self.repave;
+        let is_back = repave.approved.is_none() && !repave.has_pending_config_change();
+        repave.state = Some(if is_back { "Reverted" } else { "Pending" });
+        repave.changed_ms = now_ms;
+
+        // The reasons of an earlier repave must not appear among those of this repave.
+        if repave.approved.is_none() && !is_back {
+            repave.changes.clear();
+        }
+        repave.changed_parts = repave.approved_digests.keys().cloned().collect();
 
         let message = if is_back {
             "the change was reverted, so no node is replaced"
@@ -205,6 +305,7 @@ impl Cluster {
         self.repave.state = Some("Approved");
         self.repave.changed_ms = now_ms;
         self.repave.approved = None;
+        self.repave.approved_digests.clear();
         self.agent_sync_ms = now_ms + AGENT_SYNC_DELAY_MS;
         let why: Vec<String> = self
             .repave
