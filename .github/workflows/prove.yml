@@ -102,3 +102,8 @@ jobs:
           cargo semver-checks --baseline-rev a4b558b9 --release-type minor
           --package cluster-api --package lifecycle-core --package lifecycle-driver
           --package maas-client --package palette-client --package sdk-transport
+      # This commit manages Palette clusters without MAAS access. `make test` checks its record in tests/fixtures/api-01e37fc1.
+      - run: >
+          cargo semver-checks --baseline-rev 01e37fc1 --release-type minor
+          --package cluster-api --package lifecycle-core --package lifecycle-driver
+          --package maas-client --package palette-client --package sdk-transport

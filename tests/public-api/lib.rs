@@ -56,3 +56,11 @@ mod api_a4b558b9;
 #[rustfmt::skip]
 #[path = "../fixtures/api-a4b558b9/literals/mod.rs"]
 mod api_a4b558b9_literals;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-01e37fc1/rust/mod.rs"]
+mod api_01e37fc1;
+
+#[rustfmt::skip]
+#[path = "../fixtures/api-01e37fc1/literals/mod.rs"]
+mod api_01e37fc1_literals;
