@@ -141,6 +141,34 @@ async fn main_job_sends_maas_no_request() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn login_profile_of_an_earlier_release_still_allows_changes_without_maas() {
+    let shell = &Shell::start().await;
+    let stored = "/../tests/fixtures/stored-data-01e37fc1/login-without-maas.json";
+    let stored = std::fs::read([env!("CARGO_MANIFEST_DIR"), stored].concat()).unwrap();
+    let mut profiles: serde_json::Value = serde_json::from_slice(&stored).unwrap();
+    profiles["remote"]["PALETTE_URL"] = shell.testbed.palette_url().into();
+    profiles["remote"]["PALETTE_API_KEY"] = shell.testbed.palette_api_key().into();
+    std::fs::create_dir(shell.folder.path().join("palette-maas")).unwrap();
+    shell.write("palette-maas/profiles.json", &profiles.to_string());
+
+    write_cluster(shell, "lab", "1.0.0");
+    shell.succeed("apply lab.yaml --yes").await;
+    let count_nodes = || {
+        let mut clusters = shell.testbed.palette().clusters().into_iter();
+        clusters.find(|it| it.name == "lab").unwrap().node_count
+    };
+    shell.testbed.history().clear();
+
+    run_alone(shell, 1, "scale lab 2 --yes").await;
+    assert_eq!(count_nodes(), 2);
+    run_alone(shell, 0, "scale lab 2 --yes --profile remote").await;
+    assert_eq!(count_nodes(), 3);
+
+    let requests = shell.testbed.history().requests();
+    assert!(requests.iter().all(|it| it.path.starts_with("/v1/")));
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn unreachable_maas_is_skipped_only_by_choice_or_in_the_dry_run_of_a_gateway_upgrade() {
     let shell = &Shell::start().await;
     write_cluster(shell, "lab", "1.0.0");

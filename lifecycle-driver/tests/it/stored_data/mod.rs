@@ -1,11 +1,13 @@
 //! The data that commit 795c9fb8 and later releases have stored, in `tests/fixtures/stored-data-*`, keeps its meaning.
 
+mod approved_upgrade;
 mod earlier_values;
 mod fence;
 mod fixture;
 mod gateway_bootstrap;
 mod holds;
 mod member_list;
+mod node_settings;
 mod planned_settings;
 mod profile_draft;
 mod protection;
@@ -14,4 +16,5 @@ mod saved_plans;
 mod service_claim;
 mod upgrade_plans;
 mod user_annotations;
+mod user_data_secrets;
 mod user_files;
