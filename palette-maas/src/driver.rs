@@ -19,10 +19,8 @@
 //! # }
 //! ```
 //!
-//! The `lifecycle-driver` crate documents the building blocks of the CLI, which this module also exports.
+//! The `lifecycle-driver` crate documents the building blocks of the CLI, some of which this module also exports.
 
-#[doc(hidden)]
-pub use lifecycle_driver::*;
 #[doc(inline)]
 pub use lifecycle_driver::{
     APPROVAL_NEEDED, AffectedResource, AppliedCluster, AppliedProfile, ApplyOptions, Change, Check,
@@ -38,4 +36,25 @@ pub use lifecycle_driver::{
     WatchOptions,
     any::{AnyDocument, DocumentKind},
     document, gateway, progress,
+};
+
+// Released building blocks, which the reference omits.
+#[cfg_attr(not(api_record), doc(hidden))]
+pub use lifecycle_driver::{
+    ClusterFile, Comparison, CreatedCluster, Difference, DocumentRef, EDITS, Edit, Figure, Figures,
+    Holder, OfflinePreview, PoolDriver, PoolsDocument, PoolsFile, ProfileFile, UpdateOptions,
+    UpdatePreview, UpdatedCluster, any, machine_holders, manifests, refusal_to_error, stored_file,
+};
+
+// The module of `lifecycle_driver` would export every name that it gains.
+#[cfg_attr(not(api_record), doc(hidden))]
+pub use crate::pools;
+
+// Former names and other items that their own crate hides.
+#[doc(hidden)]
+pub use lifecycle_driver::{
+    Agreement, ConditionSeen, Left, Line, LineKind, Look, Lost, MAAS_UNCHECKED, MachineSeen,
+    NodeEventState, NodeSeen, Place, PlanView, WARNING_CODES, Written, doctor, ffi,
+    is_maas_configured, list_feasible_zones, plain, select_pool_to_scale, simulated_host, stepwise,
+    timed_steps,
 };

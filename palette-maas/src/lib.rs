@@ -65,18 +65,16 @@
     allow(rustdoc::broken_intra_doc_links)
 )]
 
-// These modules export all of their crate, and document a selection. The compatibility records are made from
-// rustdoc's output with `--cfg api_record`, so that they include the rest.
-#[cfg(all(feature = "driver-api", not(api_record)))]
+// These modules list their exports, and document a selection. The compatibility records are made from rustdoc's output
+// with `--cfg api_record`, so that they include the undocumented building blocks.
+#[cfg(feature = "driver-api")]
 pub mod driver;
-#[cfg(all(feature = "lifecycle", not(api_record)))]
+#[cfg(feature = "lifecycle")]
 pub mod lifecycle;
-#[cfg(all(feature = "driver-api", not(api_record)))]
+#[cfg(feature = "driver-api")]
 pub mod pools;
 #[cfg(any(feature = "maas-api", feature = "palette-api"))]
 pub mod transport;
-#[cfg(api_record)]
-pub use {lifecycle_core as lifecycle, lifecycle_driver as driver, lifecycle_driver::pools};
 
 #[doc(inline)]
 #[cfg(feature = "cluster-api")]

@@ -13,8 +13,6 @@
 //!
 //! To run the engine from your own controller, pass a [`World`] to [`admit()`], [`decide`] and [`preview()`].
 
-#[doc(hidden)]
-pub use lifecycle_core::*;
 #[doc(inline)]
 pub use lifecycle_core::{
     Action, Admission, Alternative, ClusterObs, ClusterSpec, Code, Decision, DeleteAction, Desired,
@@ -31,3 +29,27 @@ pub use lifecycle_driver::refusal_to_error;
 #[doc(inline)]
 #[cfg(feature = "maas-api")]
 pub use machine_conversion::machine_from_maas;
+
+// Released building blocks, which the reference omits.
+#[cfg_attr(not(api_record), doc(hidden))]
+pub use lifecycle_core::{
+    Args, CapacityReport, Change, ClusterMemory, Condition, ConditionCode, Constraint, DeployMode,
+    DiagnosticCode, DrainBy, DrainState, Effect, EraseRate, Etcd, EtcdMember, EtcdView, Exclusion,
+    Explain, FORCE_DELETE_AFTER_MS, FleetStatus, ForceDelete, Guard, Id, Limits, MachineMemory,
+    MachineStatus, Maintenance, MassFailure, MemberKind, Millis, NetSpec, NetworkInput,
+    NetworkOwner, NetworkPlan, NodeFacts, NodeMemory, Opening, OwnerRule, Pace, PackValueChange,
+    PcgObs, PcgSpec, PendingAction, PlannedAllocation, Planner, PoolCapacity, PoolMemory,
+    PoolStatus, Power, Progress, RecordField, Repave, Rev, Rollout, RolloutMemory, Simulation,
+    Status, StepTime, Subnet, SubnetUse, Timings, Tri, Unblock, UnblockKind, Verdict,
+    WindowSchedule, WorldBuilder, admit_json, canonical_json, check_capacity, clock_text,
+    cluster_pool_key, decide_by, decide_json, duration_text, engine, is_id, model, moment_text,
+    ms_of, plan_network, plan_network_json, planner, preview_json, read_json, repair,
+    unknown_field, validate, validate_json,
+};
+
+// Former names and other items that their own crate hides.
+#[doc(hidden)]
+pub use lifecycle_core::{
+    IsCancelled, ObjectOnly, Scenario, SubjectPath, arg, assume_machines, from_str,
+    from_str_and_display, is_same_name, preview_cancellable, preview_update, zone_sizes,
+};

@@ -198,13 +198,11 @@ fn each_feature_reexports_its_optional_crate() {
             let name = name.replace('-', "_");
             let shown = format!("#[cfg(feature = \"{feature}\")]\npub use {name}");
             let module = feature.trim_end_matches("-api");
-            let declared =
-                format!("#[cfg(all(feature = \"{feature}\", not(api_record)))]\npub mod {module};");
+            let declared = format!("#[cfg(feature = \"{feature}\")]\npub mod {module};");
             let file = workspace_dir().join(format!("palette-maas/src/{module}.rs"));
-            // A module documents a selection, and exports everything.
             let export = match name.as_str() {
                 "machine_conversion" => "pub use machine_conversion::machine_from_maas;".to_owned(),
-                _ => format!("#[doc(hidden)]\npub use {name}::*;"),
+                _ => format!("#[doc(inline)]\npub use {name}::{{"),
             };
             let has_module =
                 source.contains(&declared) && fs::read_to_string(file).unwrap().contains(&export);
@@ -216,6 +214,25 @@ fn each_feature_reexports_its_optional_crate() {
         }
     }
     assert_eq!(checked, 7);
+}
+
+/// A glob would release every item that the other crate makes public for the CLI or a binding.
+#[test]
+fn palette_maas_has_no_glob_export() {
+    let mut checked = 0;
+    for file in rust_source_files(&workspace_dir().join("palette-maas/src")) {
+        let text = fs::read_to_string(&file).unwrap();
+        for rest in text.split("pub use ").skip(1) {
+            let export = rest.split(';').next().unwrap();
+            let name = file.display();
+            assert!(
+                !export.contains('*'),
+                "{name}: list the names instead of `pub use {export}`"
+            );
+            checked += 1;
+        }
+    }
+    assert!(checked > 10, "{checked} exports");
 }
 
 /// The only parts of the driver that may import a back end other than their own.
