@@ -27,7 +27,7 @@ use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions}
 const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
 
 /// The effects of deleting a cluster, a gateway or machine pools.
-#[data]
+#[data(exhaustive)]
 pub struct DeletionPreview {
     /// The name of the cluster, gateway or machine pools.
     pub name: String,
@@ -141,7 +141,7 @@ pub(crate) async fn with_erasure_if_planned(
 }
 
 /// The result of deleting a cluster or a gateway.
-#[data]
+#[data(exhaustive)]
 pub struct DeletedCluster {
     /// The name of the cluster or gateway.
     pub name: String,

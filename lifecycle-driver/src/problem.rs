@@ -15,7 +15,7 @@ use serde_json::{Value, json};
 const SHORTAGE_HINT: &str = "add a matching machine, or lower the requirements of the pool";
 
 /// An error or warning with a stable code and, if it concerns the document, a position.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct Problem {
     /// The stable code: an `E_…` or `W_…` code of the engine, or a client's code such as `UNAUTHORIZED`.
     pub code: String,
@@ -48,7 +48,7 @@ pub struct Problem {
 }
 
 /// A fact that supports the message of a [`Problem`]. It is printed as the line `label: value`.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct Evidence {
     /// What the value is, such as `requires`. The wording can change between releases.
     pub label: String,

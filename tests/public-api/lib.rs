@@ -13,6 +13,9 @@
 #[macro_use]
 mod macros;
 
+// This released struct is hidden, so no record has its shape.
+constructible! { palette_maas::driver::OfflinePreview {} }
+
 #[rustfmt::skip]
 #[path = "../fixtures/api-c788ab80/rust/mod.rs"]
 mod api_c788ab80;

@@ -2,12 +2,20 @@
 
 use proc_macro2::TokenStream;
 use quote::{ToTokens, quote};
-use syn::{Attribute, Data, DeriveInput, Field, Fields, parse_quote};
+use syn::parse::Parser;
+use syn::punctuated::Punctuated;
+use syn::{Attribute, Data, DeriveInput, Field, Fields, Path, Token, parse_quote};
 
 use crate::{document::take_attribute, fields::type_argument_of, redacted_debug::is_sensitive};
 
-pub(crate) fn expand_data(derives: &TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
+pub(crate) fn expand_data(arguments: TokenStream, item: TokenStream) -> syn::Result<TokenStream> {
     let mut item: DeriveInput = syn::parse2(item)?;
+    let (opt_outs, derives): (Vec<_>, Vec<_>) = Punctuated::<Path, Token![,]>::parse_terminated
+        .parse2(arguments)?
+        .into_iter()
+        .partition(|argument| argument.is_ident("exhaustive"));
+    apply_exhaustiveness(&mut item, opt_outs.first())?;
+
     match &mut item.data {
         Data::Struct(data) => data.fields.iter_mut().for_each(add_skip_attributes),
         Data::Enum(data) => {
@@ -43,11 +51,29 @@ pub(crate) fn expand_data(derives: &TokenStream, item: TokenStream) -> syn::Resu
         _ => quote! { Debug },
     };
     Ok(quote! {
-        #[derive(Clone, #by_shape, PartialEq, ::serde::Serialize, #derived #derives)]
+        #[derive(Clone, #by_shape, PartialEq, ::serde::Serialize, #derived #(#derives),*)]
         #[cfg_attr(feature = "schema", derive(::schemars::JsonSchema))]
         #item
         #implemented
     })
+}
+
+/// Marks a struct `#[non_exhaustive]`, unless it has the argument `exhaustive`.
+fn apply_exhaustiveness(item: &mut DeriveInput, opt_out: Option<&Path>) -> syn::Result<()> {
+    let is_struct = matches!(item.data, Data::Struct(_));
+    let mut attributes = item.attrs.iter();
+    let is_marked = attributes.any(|attribute| attribute.path().is_ident("non_exhaustive"));
+    let needs_mark = is_struct && !is_marked;
+
+    match opt_out {
+        None if needs_mark => item.attrs.push(parse_quote! { #[non_exhaustive] }),
+        Some(argument) if !needs_mark => {
+            let message = "`exhaustive` applies only to a struct without `#[non_exhaustive]`";
+            return Err(syn::Error::new_spanned(argument, message));
+        }
+        _ => {}
+    }
+    Ok(())
 }
 
 /// Implements `Deserialize` with serde's remote derive, and rejects arrays.

@@ -190,11 +190,14 @@ pub fn redacted_debug(item: TokenStream) -> TokenStream {
 /// Marks a data type of the engine or the driver. Derives `Clone`, `Debug`, `PartialEq`, `Serialize` and `Deserialize`,
 /// and `JsonSchema` if the crate's `schema` feature is enabled. The arguments are further traits to derive.
 ///
+/// A struct is `#[non_exhaustive]`, so that it can gain fields after its release. The argument `exhaustive` opts out. It is
+/// only for structs that were released without that attribute, because existing code builds them with literals.
+///
 /// The JSON omits `None`, and the default value of a field that is marked `#[or_default]`. Enum variants are in snake
 /// case.
 #[proc_macro_attribute]
 pub fn data(arguments: TokenStream, item: TokenStream) -> TokenStream {
-    data::expand_data(&arguments.into(), item.into())
+    data::expand_data(arguments.into(), item.into())
         .unwrap_or_else(syn::Error::into_compile_error)
         .into()
 }

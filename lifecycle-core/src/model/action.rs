@@ -11,7 +11,7 @@ use crate::{Args, Erase, Id, MachineStatus, Millis, Owner, Power, Rev, SubjectPa
 /// Execute the action only if no pending action has the same `id` and its [`Guard`] holds at that moment. An action is
 /// safe to repeat as long as its guard holds.
 // Actions are also read back as pending actions, so fields that the caller did not store get their defaults.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct Action {
     /// Identifier in the form `{cluster}/{pool}/{node}/{verb}`. A part that does not apply is `-`. For a machine
     /// without a node, the node part is the MAAS system ID.
@@ -351,7 +351,7 @@ pub enum MemberKind {
 /// Preconditions of an action, which the caller checks against the current state immediately before executing it.
 ///
 /// Every field that is set must hold. Otherwise, the caller skips the action and reports `GuardFailed`.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct Guard {
     /// The MAAS status that the machine must have for the action to run.
     pub status: Option<MachineStatus>,
@@ -413,7 +413,7 @@ pub enum OwnerRule {
 }
 
 /// An action that the caller has started, and whose effect may not be visible in the observed state yet.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct PendingAction {
     /// The action that was started.
     pub action: Action,

@@ -7,7 +7,7 @@ use crate::prelude::*;
 use crate::{Id, MachineStatus, Millis, PoolSpec, Power};
 
 /// Observed state of a MAAS machine: its status, hardware, location and owner.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct Machine {
     /// MAAS system ID of the machine.
     pub system_id: String,
@@ -83,7 +83,7 @@ impl PlannedAllocation {
 }
 
 /// A temporary ban on allocating a machine, set by the caller.
-#[data(Eq, PartialOrd, Ord)]
+#[data(exhaustive, Eq, PartialOrd, Ord)]
 pub struct Exclusion {
     /// Reason for the exclusion, as a clause for use in messages, such as `an operator has removed it`.
     pub why: String,
@@ -366,7 +366,7 @@ impl PoolSpec {
 }
 
 /// The cluster, pool and node that a machine is allocated to.
-#[data(Eq, PartialOrd, Ord)]
+#[data(exhaustive, Eq, PartialOrd, Ord)]
 pub struct Owner {
     /// Name of the cluster or gateway that uses the machine.
     pub cluster: Id,

@@ -9,7 +9,7 @@ use crate::{Desired, Finding, Id, Policy};
 use ipnet::IpNet;
 
 /// Subnet and IP address ranges of a cluster or gateway.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct NetSpec {
     /// ID of the subnet for the nodes. If absent, the engine does not check for free IP addresses.
@@ -90,7 +90,7 @@ impl NetSpec {
 }
 
 /// Observed state of a MAAS subnet.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct Subnet {
     /// ID by which cluster and pool specs refer to the subnet.
     pub id: Id,
@@ -110,7 +110,7 @@ pub struct Subnet {
 }
 
 /// Input of [`plan_network`](crate::plan_network).
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 #[serde(deny_unknown_fields)]
 pub struct NetworkInput {
     /// The clusters and gateways that need IP addresses.
@@ -124,7 +124,7 @@ pub struct NetworkInput {
 }
 
 /// The IP addresses that clusters and gateways need, compared with what their subnets provide.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct NetworkPlan {
     /// IP addresses needed by each cluster and gateway, keyed by name.
     pub owners: BTreeMap<Id, NetworkOwner>,
@@ -158,7 +158,7 @@ impl fmt::Display for NetworkPlan {
 }
 
 /// Number of IP addresses that one cluster or gateway needs.
-#[data(Copy, Default, Eq)]
+#[data(exhaustive, Copy, Default, Eq)]
 pub struct NetworkOwner {
     /// IP addresses needed when no rolling update is in progress.
     pub steady: u32,
@@ -167,7 +167,7 @@ pub struct NetworkOwner {
 }
 
 /// Number of IP addresses needed in one subnet.
-#[data(Copy, Default, Eq)]
+#[data(exhaustive, Copy, Default, Eq)]
 pub struct SubnetUse {
     /// IP addresses needed when no rolling update is in progress.
     pub steady: u32,

@@ -9,7 +9,7 @@ use crate::Code;
 use crate::prelude::*;
 
 /// URL and credentials that the gateway installation uses for Palette. Set either `api_key`, or `user` and `password`.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_palette_login)]
 pub struct PaletteAccess {
@@ -34,7 +34,7 @@ pub struct PaletteAccess {
 }
 
 /// URL and credentials that the gateway uses for MAAS. The gateway's cloud account is created with the same values.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct MaasAccess {
     /// URL at which the gateway nodes reach MAAS, such as `http://10.11.12.13:5240/MAAS`. The URL must end in `/MAAS`.
@@ -53,7 +53,7 @@ pub struct MaasAccess {
 }
 
 /// A private container registry that hosts the images for the gateway installation.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_user_and_password)]
 pub struct ImageRegistry {
@@ -78,7 +78,7 @@ pub struct ImageRegistry {
 }
 
 /// HTTP proxy settings. Both `http_proxy` and `https_proxy` are required.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_user_and_password)]
 pub struct Proxy {

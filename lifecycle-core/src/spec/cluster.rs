@@ -28,7 +28,7 @@ pub(super) const fn default_schema_version() -> u32 {
 /// The document defines a control plane, worker pools and network ranges. Its `managed_by` field selects Palette or
 /// Cluster API to create and update the cluster. It contains no credentials. See `examples/cluster.yaml` for a
 /// commented example.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_cluster_fields)]
 pub struct ClusterDocument {
@@ -119,7 +119,7 @@ pub struct ClusterDocument {
 
 /// Palette cloud account that gives access to MAAS. The MAAS API key comes from the environment, never from the
 /// document.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = reject_credential_fields)]
 pub struct CloudAccount {

@@ -6,7 +6,7 @@ use super::tree::Node;
 use crate::prelude::*;
 
 /// Palette management features of a cluster. Each feature is disabled unless you set it.
-#[data(Default, Eq, New, Read)]
+#[data(exhaustive, Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Features {
     /// OS patching of the nodes. Default: disabled.
@@ -18,7 +18,7 @@ pub struct Features {
 }
 
 /// Settings for patching the operating system of the nodes.
-#[data(Default, Eq, New, Read)]
+#[data(exhaustive, Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct OsPatching {
     /// Cron schedule for applying security patches. Default: no scheduled patching.
@@ -32,7 +32,7 @@ pub struct OsPatching {
 }
 
 /// Schedules for Palette's compliance and security scans.
-#[data(Default, Eq, New, Read)]
+#[data(exhaustive, Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct ScanPolicy {
     /// kube-bench scan, which checks the cluster configuration against the CIS benchmark. Default: disabled.
@@ -44,7 +44,7 @@ pub struct ScanPolicy {
 }
 
 /// Settings for one type of scan.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Scan {
     /// Cron schedule for the scan.
@@ -52,7 +52,7 @@ pub struct Scan {
 }
 
 /// Settings for scheduled backups of the cluster's Kubernetes objects and volumes.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct BackupPolicy {
     /// Name of the backup location in Palette.

@@ -19,7 +19,7 @@ use crate::{Code, Desired, Finding, ManagedBy, OnNoSpare, PcgSpec, Version};
 ///
 /// A gateway is a cluster of 1 or 3 nodes inside your network. Palette uses it to create and delete clusters on a MAAS
 /// that is behind a firewall. The document says where to read each secret from, and never contains one.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_gateway_fields)]
 pub struct GatewayDocument {

@@ -20,7 +20,7 @@ use crate::{
 /// A machine pool is a group of MAAS machines that run the same image. Applying the document allocates and deploys
 /// missing machines, replaces outdated machines and releases surplus machines. It requires neither Palette nor
 /// Kubernetes.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct PoolsDocument {
     /// Version of the document format, which must be 1. Default: 1.
@@ -52,7 +52,7 @@ pub struct PoolsDocument {
 }
 
 /// Connection to the Kubernetes cluster in which the machines of the pools are worker nodes.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct KubernetesWorkers {
     /// Path to a kubeconfig file, relative to the document. The kubeconfig must authenticate with a token, a client
@@ -63,7 +63,7 @@ pub struct KubernetesWorkers {
 }
 
 /// A group of MAAS machines that are deployed with the same image and user data.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct MachinePool {
     /// Name of the pool: 1 to 63 lowercase letters, digits and dashes. The name must be unique in the document.
@@ -140,7 +140,7 @@ pub struct MachinePool {
 }
 
 /// Readiness check for the deployed machines of a pool.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct ReadyCheck {
     /// TCP port that must accept connections, on any of a machine's IP addresses, before the machine counts as ready.
@@ -181,7 +181,7 @@ fn default_max_concurrent_deploys() -> u32 {
 }
 
 /// Constraints that a MAAS machine must meet to be allocated to a machine pool. Every constraint is optional.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(default, deny_unknown_fields)]
 pub struct MachineConditions {
     /// MAAS resource pool to allocate machines from. An empty string allows machines from any resource pool. Default:

@@ -10,7 +10,7 @@ use crate::prelude::*;
 use crate::{Code, Finding, is_id};
 
 /// A Kubernetes namespace that Palette creates, with its resource quota. An omitted limit keeps its value in Palette.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct NamespaceDocument {
     /// Name of the namespace. A regular expression between slashes, such as `/team-.*/`, sets the quota of each

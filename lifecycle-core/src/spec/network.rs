@@ -10,7 +10,7 @@ use crate::Subnet;
 use crate::prelude::*;
 
 /// IP address ranges of a cluster or gateway. Every range is optional, and the ranges must not overlap.
-#[data(Default, Eq, New, Read)]
+#[data(exhaustive, Default, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct NetworkDocument {
     /// CIDR of the MAAS subnet in which the nodes get their IP addresses, such as `10.10.0.0/24`.

@@ -10,7 +10,7 @@ pub type Patch = serde_json::Value;
 
 /// Overrides the values of one pack in the cluster profile. To change single values, use
 /// [`ClusterProfile::patch`](super::ClusterProfile::patch).
-#[data(Eq, New)]
+#[data(exhaustive, Eq, New)]
 #[serde(deny_unknown_fields)]
 pub struct PackOverride {
     /// Name of the pack in the cluster profile.

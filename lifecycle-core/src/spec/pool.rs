@@ -8,7 +8,7 @@ use crate::prelude::*;
 use crate::{Code, Erase, Finding, ManagedBy, OnDrainDeadline, OnNoSpare, Pct, Strategy, Taint};
 
 /// Constraints for the MAAS machines of a node pool. A machine must meet all of them.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = reject_other_memory_units)]
 pub struct MachineRequirements {
@@ -132,7 +132,7 @@ impl Arch {
 }
 
 /// The `control_plane` section of a cluster document: size, machine constraints and update settings.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_control_plane_fields)]
 pub struct ControlPlaneDocument {
@@ -207,7 +207,7 @@ pub struct ControlPlaneDocument {
 }
 
 /// One entry of `workers` in a cluster document: a pool of identically configured worker nodes.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = check_worker_fields)]
 pub struct WorkerPoolDocument {

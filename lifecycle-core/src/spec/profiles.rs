@@ -121,7 +121,7 @@ pub enum VariableValue {
 }
 
 /// Profile variable whose value comes from the environment, and is never printed or stored.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct SecretVariable {
     /// Name of the environment variable that holds the value.

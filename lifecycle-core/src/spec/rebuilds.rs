@@ -12,7 +12,7 @@ use crate::prelude::*;
 use crate::{Id, ManagedBy};
 
 /// Whether a document change replaces the nodes of one pool, and which fields cause it.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct Rebuild {
     /// Name of the pool.
     pub pool: Id,

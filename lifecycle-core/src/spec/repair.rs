@@ -14,7 +14,7 @@ pub const TRIED_AGAIN_AFTER_MS: Millis = 86_400_000;
 /// Steps run in order until the machine recovers, and a step without a delay is skipped. You can also request a restart
 /// or a replacement at any time by labeling the Kubernetes node. The delays count only time in which a step could be
 /// tried.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 pub struct Repair {
     /// Shut down and restart a machine after it has been unreachable for this many seconds. Default: skip this step.

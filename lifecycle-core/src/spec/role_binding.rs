@@ -7,7 +7,7 @@ use crate::prelude::*;
 use crate::{Code, Finding};
 
 /// Grants a Kubernetes role to users, groups or service accounts.
-#[data(Eq, New, Read)]
+#[data(exhaustive, Eq, New, Read)]
 #[serde(deny_unknown_fields)]
 #[read(check = reject_empty_namespace)]
 pub struct RoleBindingDocument {
@@ -44,7 +44,7 @@ pub enum BoundRoleKind {
 }
 
 /// A user, group or service account in a role binding.
-#[data(Eq, New, Read, PartialOrd, Ord)]
+#[data(exhaustive, Eq, New, Read, PartialOrd, Ord)]
 #[serde(deny_unknown_fields)]
 pub struct BindingSubject {
     /// Kind of the subject: `User`, `Group` or `ServiceAccount`.

@@ -8,7 +8,7 @@ use core::fmt;
 use crate::prelude::*;
 
 /// A line and column in a source text.
-#[data(Copy, Eq, PartialOrd, Ord, Hash)]
+#[data(exhaustive, Copy, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// Line number, starting at 1.
     pub line: u32,

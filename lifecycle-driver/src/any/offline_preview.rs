@@ -24,7 +24,7 @@ use crate::pools::schedule_of_plan;
 use crate::problem::{bad_argument_to_error, plan_blocking_problems};
 
 /// The change between two versions of a document, planned without any server.
-#[data]
+#[data(exhaustive)]
 pub struct OfflinePreview {
     /// The name of the document.
     pub name: String,

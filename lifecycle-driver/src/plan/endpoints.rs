@@ -6,7 +6,7 @@ use call_definitions::data;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 /// The endpoints that a saved plan is valid for.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct Endpoints {
     /// The MAAS URL. Empty if the plan was made without MAAS.
     pub maas: String,

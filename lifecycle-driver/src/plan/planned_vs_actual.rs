@@ -10,7 +10,7 @@ use crate::status::{Status, count};
 use crate::{Difference, Figure};
 
 /// The measurable figures of an operation, either planned or observed.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct Figures {
     /// The duration in seconds.
     pub duration_s: u32,
@@ -33,7 +33,7 @@ impl Figures {
 }
 
 /// The planned and observed figures of an operation.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct Comparison {
     /// The planned figures, with median durations.
     pub planned: Figures,

@@ -19,7 +19,7 @@ use crate::warning_codes::NODE_NOT_READY;
 use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
 /// The changes that [`Driver::apply`](crate::Driver::apply) would make to a cluster.
-#[data(Default)]
+#[data(exhaustive, Default)]
 pub struct ClusterPreview {
     /// The cluster's name.
     pub name: String,
@@ -332,7 +332,7 @@ impl ApplyOptions {
 }
 
 /// The result of applying a cluster document.
-#[data]
+#[data(exhaustive)]
 pub struct AppliedCluster {
     /// The cluster's name.
     pub name: String,

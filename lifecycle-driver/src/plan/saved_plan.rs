@@ -36,7 +36,7 @@ pub enum Purpose {
 }
 
 /// A resource in use that an operation may release, redeploy or delete.
-#[data(Eq, PartialOrd, Ord)]
+#[data(exhaustive, Eq, PartialOrd, Ord)]
 pub struct AffectedResource {
     /// The kind of resource.
     pub kind: ResourceKind,
@@ -81,7 +81,7 @@ impl AffectedResource {
 
 /// A saved plan: the machines that an operation may allocate, release or redeploy, and the settings that it may change.
 /// A preview produces it, and `plan` restricts an operation to it.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct SavedPlan {
     /// The format version, currently 1.
     pub version: u32,

@@ -59,7 +59,7 @@ pub struct Status {
 }
 
 /// A Palette pack that has failed or is being installed.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct UnreadyPack {
     /// The name of the pack.
     pub name: String,
@@ -72,7 +72,7 @@ pub struct UnreadyPack {
 }
 
 /// A machine that is unhealthy, in repair or stuck.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct RepairStatus {
     /// The machine's hostname.
     pub name: String,
@@ -85,7 +85,7 @@ pub struct RepairStatus {
 }
 
 /// A provisioning condition.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct ObservedCondition {
     /// The type of the condition.
     pub name: String,
@@ -133,7 +133,7 @@ pub(crate) fn pools_by_system_id(nodes: &[ObservedNode]) -> BTreeMap<&str, &str>
 }
 
 /// The observed state of a MAAS machine.
-#[data(Default, Eq)]
+#[data(exhaustive, Default, Eq)]
 pub struct ObservedMachine {
     /// The MAAS system ID.
     pub system_id: String,

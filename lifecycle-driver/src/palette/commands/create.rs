@@ -44,7 +44,7 @@ use crate::{
 pub(crate) const CREATED_FOR_LABEL: &str = "palette-maas-created-for";
 
 /// The result of creating a cluster.
-#[data]
+#[data(exhaustive)]
 pub struct CreatedCluster {
     /// The cluster name.
     pub name: String,

@@ -406,7 +406,7 @@ pub(crate) async fn update_when_created(
 }
 
 /// The result of updating a cluster.
-#[data]
+#[data(exhaustive)]
 pub struct UpdatedCluster {
     /// The cluster name.
     pub name: String,

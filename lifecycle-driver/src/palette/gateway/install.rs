@@ -41,7 +41,7 @@ use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, poll_until};
 use crate::{Change, Created, Operation, Problem, Resource};
 
 /// The result of installing or updating a gateway.
-#[data(Eq)]
+#[data(exhaustive, Eq)]
 pub struct InstalledGateway {
     /// The gateway name.
     pub name: String,

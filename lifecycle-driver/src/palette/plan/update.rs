@@ -487,7 +487,7 @@ pub(crate) fn new_cluster_planning_input(
 }
 
 /// The changes and the plan for a cluster update.
-#[data]
+#[data(exhaustive)]
 pub struct UpdatePreview {
     /// The differences between the cluster and the document.
     pub changes: Vec<Change>,

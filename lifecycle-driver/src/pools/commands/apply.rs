@@ -29,7 +29,7 @@ use crate::reconcile::{Reporter, retry};
 use crate::{Problem, Status, TOO_MANY_LOST};
 
 /// The result of applying a machine pools document.
-#[data]
+#[data(exhaustive)]
 pub struct AppliedPools {
     /// The name of the document.
     pub name: String,

@@ -40,7 +40,7 @@ use crate::{DeletionPreview, Problem, Purpose as PlanPurpose, SavedPlan};
 const NOT_RELEASED: &str = "cannot delete the machine pools";
 
 /// The result of deleting machine pools.
-#[data]
+#[data(exhaustive)]
 pub struct ReleasedPools {
     /// The name of the document.
     pub name: String,

@@ -14,7 +14,7 @@ use crate::pools::store::ownership::node_name;
 use crate::{Problem, SavedPlan};
 
 /// The plan for applying a machine pools document.
-#[data]
+#[data(exhaustive)]
 pub struct PoolsPreview {
     /// The name of the document.
     pub name: String,

@@ -40,7 +40,7 @@ impl RepairOptions {
 }
 
 /// A machine that is unhealthy or in repair, or whose repair was requested.
-#[data]
+#[data(exhaustive)]
 pub struct UnhealthyMachine {
     /// The machine's hostname.
     pub name: String,
@@ -65,7 +65,7 @@ pub struct UnhealthyMachine {
 }
 
 /// The planned steps of [`ServiceTargets::repair`](crate::pools::ServiceTargets::repair).
-#[data]
+#[data(exhaustive)]
 pub struct RepairPreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -156,7 +156,7 @@ impl RepairPreview {
 display_as_plan!(RepairPreview);
 
 /// The result of a repair.
-#[data]
+#[data(exhaustive)]
 pub struct RepairedMachines {
     /// The name of the cluster or machine pools document.
     pub name: String,

@@ -91,7 +91,7 @@ impl ServiceOptions {
 }
 
 /// The plan of [`ServiceTargets::service`](crate::pools::ServiceTargets::service).
-#[data]
+#[data(exhaustive)]
 pub struct ServicePreview {
     /// The name of the cluster or machine pools document.
     pub name: String,
@@ -163,7 +163,7 @@ impl ServicePreview {
 display_as_plan!(ServicePreview);
 
 /// The result of a rolling restart or rolling hardware tests.
-#[data]
+#[data(exhaustive)]
 pub struct ServicedPools {
     /// The name of the cluster or machine pools document.
     pub name: String,
