@@ -25,12 +25,16 @@ pub struct ClusterSummary {
     pub settings: Value,
     /// Its nodes, except for those that Palette is removing.
     pub nodes: Vec<NodeSummary>,
+    /// The nodes that Palette is draining or releasing.
+    pub leaving_nodes: Vec<NodeSummary>,
     /// The number of its nodes, including those that Palette is removing.
     pub node_count: usize,
     /// Whether a profile has a newer revision than the cluster's copy.
     pub has_profile_update: bool,
     /// Whether a change that replaces nodes is waiting for approval.
     pub is_repave_pending: bool,
+    /// The names of the packs that Palette is installing, even if it still reports their earlier status.
+    pub installing_packs: Vec<String>,
 }
 
 /// A node of a [`ClusterSummary`].
@@ -63,12 +67,13 @@ impl Palette {
     #[must_use]
     pub fn clusters(&self) -> Vec<ClusterSummary> {
         let state = self.lock_state();
+        let now_ms = state.now_ms.max(self.inner.clock.now_millis());
         let clusters = state
             .clusters
             .iter()
             .filter(|cluster| !cluster.is_deleted());
         clusters
-            .map(|cluster| summarize_cluster(&state, cluster))
+            .map(|cluster| summarize_cluster(&state, cluster, now_ms))
             .collect()
     }
 
@@ -153,7 +158,7 @@ impl Palette {
     }
 }
 
-fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
+fn summarize_cluster(state: &State, cluster: &Cluster, now_ms: i64) -> ClusterSummary {
     let pools = cluster
         .pools
         .iter()
@@ -194,6 +199,12 @@ fn summarize_cluster(state: &State, cluster: &Cluster) -> ClusterSummary {
         }),
         is_repave_pending: cluster.repave.is_pending(),
         node_count: nodes.clone().filter(|node| node.gone_ms.is_none()).count(),
+        installing_packs: cluster.installing_packs(now_ms),
+        leaving_nodes: nodes
+            .clone()
+            .filter(|node| node.gone_ms.is_none() && !is_staying(node))
+            .map(|node| summarize_node(cluster, node))
+            .collect(),
         nodes: nodes
             .filter(is_staying)
             .map(|node| summarize_node(cluster, node))

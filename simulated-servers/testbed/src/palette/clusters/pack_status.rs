@@ -56,7 +56,16 @@ impl Cluster {
         self.profiles.iter().flat_map(|profile| &profile.packs)
     }
 
-    fn pack_status_json(&self, pack: &Pack, now_ms: i64) -> Value {
+    /// Returns the names of the packs whose installation has not ended.
+    pub(crate) fn installing_packs(&self, now_ms: i64) -> Vec<String> {
+        self.packs()
+            .filter(|pack| self.installation_times_ms(pack, now_ms).1.is_none())
+            .map(|pack| pack.name.clone())
+            .collect()
+    }
+
+    /// Returns when the latest installation of a pack started, and when it ended if it has.
+    fn installation_times_ms(&self, pack: &Pack, now_ms: i64) -> (i64, Option<i64>) {
         let update = self.pack_updates.get(&pack.name);
         let started_ms = update.map_or(self.created_ms, |update| update.requested_ms);
         let slow_since_ms = self.trouble_started_ms(Trouble::SlowPacks, started_ms);
@@ -67,7 +76,12 @@ impl Cluster {
         let ended_ms = self
             .provisioned_ms
             .map(|provisioned_ms| provisioned_ms.max(started_ms) + duration_ms);
-        let ended_ms = ended_ms.filter(|ended_ms| *ended_ms <= now_ms);
+        (started_ms, ended_ms.filter(|ended_ms| *ended_ms <= now_ms))
+    }
+
+    fn pack_status_json(&self, pack: &Pack, now_ms: i64) -> Value {
+        let update = self.pack_updates.get(&pack.name);
+        let (started_ms, ended_ms) = self.installation_times_ms(pack, now_ms);
         if ended_ms.is_none()
             && let Some(status) = update.and_then(|update| update.earlier_status.clone())
         {
