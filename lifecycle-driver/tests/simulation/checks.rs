@@ -71,6 +71,7 @@ checks! {
     Converges:           6, Pools | Clusters | Sets, "apply converges";
     MatchesDocument:     6, Pools | Clusters,        "the result matches the document";
     NextPlanIsEmpty:     6, Pools | Clusters | Sets, "the plan after apply is empty";
+    NothingRemains:      6, Pools | Clusters | Sets, "no work remains after a success or an empty plan";
     NothingLeaks:        6, Pools | Clusters | Sets, "delete leaves nothing behind";
     ReadOnly:            7, Pools | Clusters | Sets, "a command that only reads sends no write";
     NamedChanges:        7, Pools | Clusters,        "a write changes only what its command named";

@@ -23,6 +23,7 @@ mod other_region;
 mod pools;
 mod processes;
 mod region_state;
+mod remaining_work;
 mod requests;
 mod search;
 mod sets;

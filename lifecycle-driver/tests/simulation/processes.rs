@@ -11,11 +11,13 @@ use lifecycle_driver::simulated_host::{self, Host};
 use lifecycle_driver::{EventKind, Operation};
 use sdk_transport::deadline::{CLEANUP_GRACE, WRITE_GRACE};
 use sdk_transport::{Error, Transport};
+use serde_json::Value;
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 
 use crate::callers::Caller;
 use crate::checks::Check;
+use crate::differences::items;
 use crate::history::{Delay, name_of};
 use crate::network::{Connection, Failure, Network, Servers, Traffic};
 use crate::trace::{PROCESS_SUFFIX, Trace};
@@ -29,6 +31,14 @@ const WATCH_IDLE: Duration = Duration::from_secs(4 * 60);
 const MAX_WATCH_WAIT: Duration = Duration::from_secs(30 * 60);
 /// A user interrupts a watch after this time.
 const WATCH_LIFETIME: Duration = Duration::from_secs(90 * 60);
+
+/// Returns the time that a user adds to the timeout, because a cluster document asks for pauses between nodes.
+pub(crate) fn time_for_pauses(cluster: &Value) -> Duration {
+    let seconds = items(&cluster["workers"])
+        .filter_map(|pool| Some(pool["node_repave_interval_s"].as_u64()? * pool["size"].as_u64()?));
+    // A command that takes twice `COMMAND_TIMEOUT` counts as hung.
+    Duration::from_secs(seconds.sum()).min(COMMAND_TIMEOUT * 3 / 4)
+}
 
 struct ProcessHost(Arc<Connection>);
 
@@ -254,7 +264,7 @@ pub(crate) async fn finish_in_time<T>(
     trace: &Trace,
     connection: &Connection,
     operation: Operation<T>,
-) -> Result<(), Error> {
+) -> Result<T, Error> {
     let Some(limit) = connection.caller.and_then(Caller::timeout) else {
         return finish(trace, connection, operation).await;
     };
@@ -280,7 +290,7 @@ pub(crate) async fn finish<T>(
     trace: &Trace,
     connection: &Connection,
     mut operation: Operation<T>,
-) -> Result<(), Error> {
+) -> Result<T, Error> {
     let process = connection.process;
     let started = tokio::time::Instant::now();
     while let Some(event) = operation.next().await {
@@ -301,7 +311,7 @@ pub(crate) async fn finish<T>(
             connection.servers.disturb(process, Failure::Deadline);
         }
     }
-    operation.finish().await.map(drop)
+    operation.finish().await
 }
 
 pub(crate) fn log_result(trace: &Trace, process: usize, result: &Result<(), Error>) {

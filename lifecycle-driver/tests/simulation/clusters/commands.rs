@@ -1,5 +1,6 @@
 //! The commands of our users. Each runs the real driver in its own process.
 
+use std::fmt::Display;
 use std::sync::Arc;
 
 use lifecycle_core::Pct;
@@ -20,7 +21,9 @@ use super::steps::{Access, Apply, Command};
 use crate::history::{flow_style, name_of};
 use crate::network::{Connection, maas_client, palette_client};
 use crate::other_region::OtherRegion;
-use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish_in_time, log_result};
+use crate::processes::{
+    COMMAND_TIMEOUT, MINUTE, Processes, finish_in_time, log_result, time_for_pauses,
+};
 
 const CLUSTER: &str = Subject::Cluster.name();
 const GATEWAY: &str = Subject::Gateway.name();
@@ -131,14 +134,13 @@ impl Session {
             Access::PaletteOnly => Driver::from_palette(palette.clone()),
             _ => Driver::new(maas, palette.clone()),
         };
-        let mut driver = driver
-            .without_maas(access == Access::WithoutMaas)
-            .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
-            .watch(
-                WatchOptions::new()
-                    .interval(2 * MINUTE)
-                    .timeout(connection.timeout_or(COMMAND_TIMEOUT)),
-            );
+        let mut driver =
+            driver
+                .without_maas(access == Access::WithoutMaas)
+                .account_credentials(lab.testbed.maas_url(), lab.testbed.maas_api_key())
+                .watch(WatchOptions::new().interval(2 * MINUTE).timeout(
+                    connection.timeout_or(COMMAND_TIMEOUT + time_for_pauses(&documents[0])),
+                ));
         if !lab.testbed.palette().rules().applies_manifests {
             let kubeconfig = crate::bootstrap_cluster::write_kubeconfig(
                 lab.folder.path(),
@@ -194,8 +196,48 @@ impl Session {
     ) -> Result<(), Error> {
         match self.run_forgery().await {
             Some(result) => result,
-            None => finish_in_time(&self.lab.trace, &self.connection, start()).await,
+            None => finish_in_time(&self.lab.trace, &self.connection, start())
+                .await
+                .map(drop),
         }
+    }
+
+    /// Like `finish`, for an operation whose success says that no work remains for the cluster or gateway `name`.
+    async fn finish_work<T: Display>(
+        &self,
+        name: &str,
+        start: impl FnOnce() -> Operation<T>,
+    ) -> Result<(), Error> {
+        let text = match self.run_forgery().await {
+            Some(result) => result.map(|()| String::new())?,
+            None => finish_in_time(&self.lab.trace, &self.connection, start())
+                .await?
+                .to_string(),
+        };
+        self.lab
+            .trace
+            .log(format_args!("#{} reports: {text}", self.process));
+        self.lab.checker().check_success(self.process, name, &text);
+        Ok(())
+    }
+
+    /// Waits a minute for the work of other commands on the cluster or gateway `name`.
+    async fn follow(&self, name: &str, start: impl FnOnce() -> Operation<()>) {
+        if let Ok(Ok(())) = tokio::time::timeout(MINUTE, self.finish(start)).await {
+            self.lab.checker().check_success(self.process, name, "");
+        }
+    }
+
+    /// Gets a plan, and lets the checker compare it with the work that remains.
+    async fn plan(
+        &self,
+        preview: impl Future<Output = Result<ClusterPreview, Error>>,
+    ) -> Result<ClusterPreview, Error> {
+        let plan = preview.await?;
+        self.lab
+            .checker()
+            .check_plan_shows_remaining_work(self.process, &plan);
+        Ok(plan)
     }
 
     async fn run_forgery(&self) -> Option<Result<(), Error>> {
@@ -232,50 +274,64 @@ impl Session {
         match self.command {
             Command::Apply(apply) => {
                 self.show_plan(driver.preview(cluster)).await;
-                self.finish(|| driver.apply(cluster, &options(apply))).await
+                self.finish_work(CLUSTER, || driver.apply(cluster, &options(apply)))
+                    .await
             }
             Command::ApplyGateway(apply) => {
                 self.show_plan(driver.preview_gateway(gateway, positions))
                     .await;
-                self.finish(|| driver.apply_gateway(gateway, positions, manifest, &options(apply)))
-                    .await
+                self.finish_work(GATEWAY, || {
+                    driver.apply_gateway(gateway, positions, manifest, &options(apply))
+                })
+                .await
             }
             Command::Scale(size) => {
                 let pool = Some(&*cluster.workers[0].name);
                 self.show_plan(driver.preview_scale(CLUSTER, pool, size))
                     .await;
-                self.finish(|| driver.scale(CLUSTER, pool, size)).await
+                self.finish_work(CLUSTER, || driver.scale(CLUSTER, pool, size))
+                    .await
             }
             Command::ResizeGateway(size) => {
                 self.show_plan(driver.preview_resize_gateway(GATEWAY, size))
                     .await;
-                self.finish(|| driver.resize_gateway(GATEWAY, size)).await
+                self.finish_work(GATEWAY, || driver.resize_gateway(GATEWAY, size))
+                    .await
             }
             Command::UpgradeGateway => {
                 self.show_plan(driver.preview_upgrade_gateway(GATEWAY))
                     .await;
-                self.finish(|| driver.upgrade_gateway(GATEWAY, &ApplyOptions::new()))
+                self.finish_work(GATEWAY, || {
+                    driver.upgrade_gateway(GATEWAY, &ApplyOptions::new())
+                })
+                .await
+            }
+            Command::Create => {
+                self.finish_work(CLUSTER, || driver.create(cluster, positions))
                     .await
             }
-            Command::Create => self.finish(|| driver.create(cluster, positions)).await,
             Command::Submit => self.finish(|| driver.submit(cluster, positions)).await,
             Command::UpdateWithoutAsking => {
-                self.finish(|| {
+                self.finish_work(CLUSTER, || {
                     driver.update(cluster, &UpdateOptions::default().approve_repave(true))
                 })
                 .await
             }
             Command::InstallGateway => {
-                self.finish(|| driver.install_gateway(gateway, positions, manifest))
-                    .await
+                self.finish_work(GATEWAY, || {
+                    driver.install_gateway(gateway, positions, manifest)
+                })
+                .await
             }
             Command::SavePlan(Subject::Cluster) => self.save_plan(
                 Command::Apply(Apply::default()),
-                driver.preview(cluster).await?.agreement,
+                self.plan(driver.preview(cluster)).await?.agreement,
             ),
             Command::SavePlan(Subject::Gateway) => self.save_plan(
                 Command::ApplyGateway(Apply::default()),
-                driver.preview_gateway(gateway, positions).await?.agreement,
+                self.plan(driver.preview_gateway(gateway, positions))
+                    .await?
+                    .agreement,
             ),
             Command::SaveDeletionPlan => self.save_plan(
                 Command::Delete,
@@ -316,7 +372,7 @@ impl Session {
                     if self.run_forgery().await.is_some() {
                         document.workers[0].size += 1;
                     }
-                    let plan = driver.preview(&document).await?;
+                    let plan = self.plan(driver.preview(&document)).await?;
                     self.lab.checker().check_described_plan(self.process, &plan);
                 }
                 Ok(())
@@ -336,20 +392,23 @@ impl Session {
                 .await
                 .map(drop),
             Command::Inspect => self.inspect().await,
-            Command::Delete => self.finish(|| driver.delete(CLUSTER)).await,
-            Command::Abort => self.finish(|| driver.abort(CLUSTER)).await,
+            Command::Delete => self.finish_work(CLUSTER, || driver.delete(CLUSTER)).await,
+            Command::Abort => self.finish_work(CLUSTER, || driver.abort(CLUSTER)).await,
             Command::ForceDelete => {
-                self.finish(|| driver.force_delete(CLUSTER, "it is stuck"))
+                self.finish_work(CLUSTER, || driver.force_delete(CLUSTER, "it is stuck"))
                     .await
             }
-            Command::DeleteGateway => self.finish(|| driver.delete_gateway(GATEWAY)).await,
+            Command::DeleteGateway => {
+                self.finish_work(GATEWAY, || driver.delete_gateway(GATEWAY))
+                    .await
+            }
         }
     }
 
     /// While nothing interferes, gets the plan, which the checker compares with the run.
     async fn show_plan(&self, preview: impl Future<Output = Result<ClusterPreview, Error>>) {
         let is_undisturbed = self.lab.checker().is_undisturbed(self.process);
-        if is_undisturbed && let Ok(plan) = preview.await {
+        if is_undisturbed && let Ok(plan) = self.plan(preview).await {
             self.lab
                 .trace
                 .log(format_args!("#{} plans: {plan}", self.process));
@@ -402,12 +461,9 @@ impl Session {
             .preview_repair(CLUSTER, &RepairOptions::new())
             .await
             .ok();
-        tokio::time::timeout(MINUTE, self.finish(|| driver.follow(CLUSTER)))
-            .await
-            .ok();
-        tokio::time::timeout(MINUTE, self.finish(|| driver.follow_gateway(GATEWAY)))
-            .await
-            .ok();
+        self.follow(CLUSTER, || driver.follow(CLUSTER)).await;
+        self.follow(GATEWAY, || driver.follow_gateway(GATEWAY))
+            .await;
         driver
             .describe_plan(&driver.preview_update(cluster).await?.plan)
             .await

@@ -282,7 +282,11 @@ pub(super) fn cluster_fields() -> Vec<Field> {
         ("workers/*/max_size", 2, json!([3, null])),
         ("workers/*/min_size", 2, json!([1, null])),
         ("workers/*/name", 6, json!([WORKERS, "batch", null])),
-        ("workers/*/node_repave_interval_s", 1, json!([30, null])),
+        (
+            "workers/*/node_repave_interval_s",
+            4,
+            json!([30, 300, 1800, null]),
+        ),
         (
             "workers/*/remove_first",
             4,

@@ -38,7 +38,7 @@ impl Scenario for PaletteClusters {
 
     const NAME: &str = "clusters";
     const SCOPE: Scope = Scope::Clusters;
-    const COUNTS: (u64, u64) = (96, 800);
+    const COUNTS: (u64, u64) = (114, 800);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()

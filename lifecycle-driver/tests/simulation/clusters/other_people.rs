@@ -60,11 +60,14 @@ fn target(lab: &Lab, action: OtherAction) -> Option<MachineSummary> {
     let node_of = |it: &MachineSummary| nodes.iter().find(|node| node.system_id == it.system_id);
 
     match action {
-        DeleteNode(index) | Lock(index) | PowerOff(index) | MaintainWorker(index) => lab
-            .pick(index, |it| {
-                node_of(it).is_some_and(|node| node.is_ready && !node.is_control_plane)
-            }),
-        MaintainGateway(index) => {
+        DeleteNode(index)
+        | Lock(index)
+        | PowerOff(index)
+        | MaintainWorker(index)
+        | LoseWorkerBmc(index) => lab.pick(index, |it| {
+            node_of(it).is_some_and(|node| node.is_ready && !node.is_control_plane)
+        }),
+        MaintainGateway(index) | LoseGatewayBmc(index) => {
             let nodes = lab.checker().cluster(Subject::Gateway)?.nodes;
             lab.pick(index, |it| {
                 nodes
@@ -160,6 +163,17 @@ async fn perform(lab: &Lab, action: OtherAction, target: Option<&MachineSummary>
                 .ok()?,
         ),
         FailDeployment(_) => region.fail_next_deploy(&target?.hostname, "a cable is loose"),
+        LoseWorkerBmc(_) | LoseGatewayBmc(_) => {
+            region.lose_power_controller(&target?.hostname, true);
+            lab.checker().lost_bmcs.insert(target?.system_id.clone());
+        }
+        RestoreBmcs => {
+            let lost = std::mem::take(&mut lab.checker().lost_bmcs);
+            lost.first()?;
+            for machine in lost.iter().filter_map(|it| region.machine(it)) {
+                region.lose_power_controller(&machine.hostname, false);
+            }
+        }
         Trouble(trouble) => {
             lab.testbed
                 .palette()

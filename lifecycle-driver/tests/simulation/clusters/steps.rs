@@ -205,6 +205,10 @@ pub(crate) enum OtherAction {
     EndMaintenance(usize),
     AllocateAsOtherUser(usize),
     FailDeployment(usize),
+    /// Makes the BMC of a worker unreachable, so that MAAS cannot release its machine.
+    LoseWorkerBmc(usize),
+    LoseGatewayBmc(usize),
+    RestoreBmcs,
     /// A failure that lasts half an hour.
     Trouble(Trouble),
 }
@@ -229,6 +233,7 @@ pub(super) fn starts() -> impl Strategy<Value = Start> {
         "omits_gateway_ready",
         "omits_repave_status",
         "search_lags",
+        "every_repave_needs_approval",
     ];
     let mut rules = Vec::from(switches.map(|name| (name.to_owned(), 1, json!([true]))));
     rules.extend([
@@ -352,6 +357,15 @@ fn other_actions() -> Vec<Source<OtherAction>> {
         ),
         on_machine(2, &[AllocateAsOtherUser]),
         on_machine(2, &[FailDeployment]),
+        on_machine(
+            2,
+            &[
+                LoseWorkerBmc,
+                LoseGatewayBmc,
+                |_| RestoreBmcs,
+                |_| RestoreBmcs,
+            ],
+        ),
         one_of(4, &troubles.map(Trouble)),
     ]
 }

@@ -102,6 +102,23 @@ matches_document:
 next_plan_is_empty:
   - start: {}
     steps: [{do: {edit: {field: tags, to: ["team:shop"]}}}, {do: {forge: *idle}}]
+nothing_remains:
+  # Nodes have yet to be replaced.
+  - start: {}
+    steps: [{do: {forge: *sets_ntp}}]
+  # A pending repave is the work of the command that has caused it.
+  - start: {rules: [{field: every_repave_needs_approval, to: true}]}
+    steps: [{do: {forge: *sets_ntp}}]
+  - start: {}
+    steps: [{do: {forge: {command: *approved, sends: ["DELETE /v1/cloudconfigs/maas/<config>/machinePools/workers"]}}}]
+  - start: {}
+    steps:
+      - do:
+          forge:
+            command: *approved
+            sends: ['PATCH /v1/spectroclusters/<cluster>/profiles {"profiles": [{"uid": "<ingress@1.0.0>"}]}']
+  - start: {own_gateway: true}
+    steps: [{do: {forge: {command: delete_gateway}}}]
 nothing_leaks:
   - start: {}
     steps: [{do: {forge: {command: delete}}}]

@@ -131,6 +131,14 @@ matches_document:
 next_plan_is_empty:
   - start: {}
     steps: [{do: {edit: {field: pools/0/size, to: 3}}}, {do: {forge: *idle}}]
+nothing_remains:
+  - start: {hook_seconds: 0}
+    steps:
+      - {do: {fail_hook: {hook: after_deploy, always: true}}}
+      - {do: {update: {field: pools/0/size, to: 3}}}
+      - {do: {forge: *idle}}
+  - start: {}
+    steps: [{do: {forge: {command: delete}}}]
 nothing_leaks:
   - start: {}
     steps: [{do: {forge: {command: delete}}}]

@@ -58,6 +58,11 @@ converges:
 next_plan_is_empty:
   - start: {empty: true}
     steps: [{do: {forge: {command: *last_apply, later: true}}}]
+nothing_remains:
+  - start: {}
+    steps: [{do: {forge: {command: *apply, sends: ["DELETE /v1/cloudconfigs/maas/<config>/machinePools/workers"]}}}]
+  - start: {}
+    steps: [{do: {forge: {command: delete}}}]
 nothing_leaks:
   - start: {}
     steps: [{do: {forge: {command: delete, later: true}}}]

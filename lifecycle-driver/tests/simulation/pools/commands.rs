@@ -181,7 +181,18 @@ impl Session {
     }
 
     async fn finish<T>(&self, operation: Operation<T>) -> Result<(), Error> {
-        finish_in_time(&self.lab.trace, &self.connection, operation).await
+        finish_in_time(&self.lab.trace, &self.connection, operation)
+            .await
+            .map(drop)
+    }
+
+    async fn apply(&self, driver: &PoolDriver) -> Result<(), Error> {
+        let operation = driver.apply(&self.file);
+        let applied = finish_in_time(&self.lab.trace, &self.connection, operation).await?;
+        self.lab
+            .checker()
+            .record_report(self.process, applied.to_string());
+        Ok(())
     }
 
     async fn execute(&self) -> Result<(), Error> {
@@ -207,13 +218,10 @@ impl Session {
             Command::Delete => self.plan_and_run(Purpose::Delete, Service::default()).await,
             Command::DeleteByName => self.finish(driver.delete(NAME)).await,
             Command::ApplyWithMaxLost(limit) => {
-                self.finish(driver.clone().max_lost(Pct::Count(limit)).apply(file))
+                self.apply(&driver.clone().max_lost(Pct::Count(limit)))
                     .await
             }
-            Command::ApplyIgnoringWindows => {
-                self.finish(driver.clone().ignore_windows(true).apply(file))
-                    .await
-            }
+            Command::ApplyIgnoringWindows => self.apply(&driver.clone().ignore_windows(true)).await,
             Command::Watch => {
                 self.finish(driver.reconcile(self.lab.document_path()))
                     .await
@@ -289,6 +297,9 @@ impl Session {
         let (text, is_feasible, agreement) = match purpose {
             Purpose::Apply => {
                 let plan = driver.preview(file).await?;
+                self.lab
+                    .checker()
+                    .check_plan_shows_remaining_work(self.process, &plan);
                 for action in plan.plan.steps.iter().flat_map(|it| &it.actions) {
                     match &action.verb {
                         Verb::Allocate { system_id, .. } => allocations.push(system_id.clone()),
@@ -364,7 +375,7 @@ impl Session {
         service: Service,
     ) -> Result<(), Error> {
         match purpose {
-            Purpose::Apply => self.finish(driver.apply(&self.file)).await,
+            Purpose::Apply => self.apply(driver).await,
             Purpose::Service => {
                 self.finish(driver.service(&self.file, &self.service_options(service)))
                     .await

@@ -52,6 +52,8 @@ pub(super) struct Host {
     pub(super) lacks_network: bool,
     /// Whether only a hook can add it to the load balancer.
     pub(super) is_out_of_balancer: bool,
+    /// Whether no hook has added this installation to the load balancer yet.
+    pub(super) awaits_after_deploy: bool,
     /// Whether the operating system has booted and responds.
     pub(super) is_up: bool,
     /// When it last stopped serving.

@@ -189,6 +189,7 @@ impl Hosts {
                 host.lacks_network = self.broken_networks > 0;
                 self.broken_networks = self.broken_networks.saturating_sub(1);
                 host.is_out_of_balancer = self.has_balancer && host.holder == Holder::Pools;
+                host.awaits_after_deploy = host.is_out_of_balancer;
                 // The node of the earlier installation stays behind.
                 host.registered_boot
                     .take()

@@ -40,7 +40,7 @@ impl Scenario for MachinePools {
 
     const NAME: &str = "pools";
     const SCOPE: Scope = Scope::Pools;
-    const COUNTS: (u64, u64) = (147, 1200);
+    const COUNTS: (u64, u64) = (154, 1200);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()

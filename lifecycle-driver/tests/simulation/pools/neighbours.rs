@@ -55,7 +55,7 @@ pub(super) async fn apply_cluster(lab: &Lab, connection: &Arc<Connection>) -> Re
     });
     let document = ClusterDocument::read(&Node::from_json(&document)).unwrap();
     let operation = driver(lab, connection).apply(&document, &ApplyOptions::new());
-    finish(&lab.trace, connection, operation).await
+    finish(&lab.trace, connection, operation).await.map(drop)
 }
 
 pub(super) async fn delete_cluster(lab: &Lab, connection: &Arc<Connection>) -> Result<(), Error> {
@@ -68,7 +68,7 @@ pub(super) async fn delete_cluster(lab: &Lab, connection: &Arc<Connection>) -> R
     } else {
         driver.delete(CLUSTER)
     };
-    finish(&lab.trace, connection, operation).await
+    finish(&lab.trace, connection, operation).await.map(drop)
 }
 
 pub(super) fn has_cluster(lab: &Lab) -> bool {

@@ -14,7 +14,7 @@ use super::lab::Lab;
 use super::steps::{Apply, Command};
 use crate::history::{flow_style, name_of};
 use crate::network::{Connection, maas_client, palette_client};
-use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result};
+use crate::processes::{COMMAND_TIMEOUT, MINUTE, Processes, finish, log_result, time_for_pauses};
 
 /// A plan that the user has saved as a file.
 #[derive(Clone)]
@@ -87,6 +87,8 @@ impl Session {
             .start_run(Run::new(command, directory.clone(), plan.clone()));
 
         let testbed = &lab.testbed;
+        // A run may also wait for a pause before the first node, and for one after the last.
+        let timeout = COMMAND_TIMEOUT / 4 + time_for_pauses(&directory["cluster"]) * 2;
         let maas = maas_client(testbed, testbed.maas_url(), connection.clone());
         let driver = Driver::new(maas, palette_client(testbed, connection.clone()))
             .account_credentials(testbed.maas_url(), testbed.maas_api_key())
@@ -94,7 +96,7 @@ impl Session {
             .watch(
                 WatchOptions::new()
                     .interval(2 * MINUTE)
-                    .timeout(connection.timeout_or(COMMAND_TIMEOUT / 4)),
+                    .timeout(connection.timeout_or(timeout)),
             );
         Some(Self {
             lab,
@@ -134,9 +136,11 @@ impl Session {
         let forgery = self.lab.forgery.lock().unwrap().clone();
         if let Some(forgery) = forgery.filter(|it| it.command == self.command) {
             let names = self.lab.checker().placeholders();
-            return forgery
+            forgery
                 .perform(&self.lab.testbed, &self.connection, names, |_| ())
-                .await;
+                .await?;
+            self.lab.checker().check_success("");
+            return Ok(());
         }
 
         let operation = match self.command {
@@ -147,7 +151,9 @@ impl Session {
             _ if is_deletion => driver.delete_set(documents, &options),
             _ => driver.apply_set(documents, &options),
         };
-        finish(&self.lab.trace, &self.connection, operation).await
+        let outcome = finish(&self.lab.trace, &self.connection, operation).await?;
+        self.lab.checker().check_success(&outcome.to_string());
+        Ok(())
     }
 
     fn options(&self) -> Result<SetOptions, Error> {

@@ -82,6 +82,11 @@ pub(super) fn fields() -> Vec<Field> {
             2,
             json!([8000, 8192]),
         ),
+        (
+            "/cluster/workers/0/node_repave_interval_s",
+            2,
+            json!([300, 1800, null]),
+        ),
         ("/cluster/workers/0/size", 4, json!([1, 2, 3])),
         ("/omit/cluster", 1, json!([true, null])),
         ("/omit/profile", 1, json!([true, null])),

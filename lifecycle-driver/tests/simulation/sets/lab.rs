@@ -110,10 +110,11 @@ impl Lab {
     /// Returns whether the action found a target.
     pub(super) async fn act(&self, action: OtherAction) -> bool {
         self.trace.came_up(&name_of(&action));
+        let before = self.checker().clusters();
         let took_effect = self.try_action(action).await.is_some();
         if took_effect {
             self.trace.took_effect(&name_of(&action));
-            self.checker().record_interference();
+            self.checker().record_other_action(&before);
         }
         took_effect
     }
@@ -151,6 +152,15 @@ impl Lab {
                     .await
                     .ok()
                     .map(drop)
+            }
+            OtherAction::ApproveRepave => {
+                let clusters = self.checker().clusters();
+                let pending = clusters.iter().find(|it| it.is_repave_pending)?;
+                self.palette
+                    .cluster(&pending.uid)
+                    .approve_repave()
+                    .await
+                    .ok()
             }
             OtherAction::SlowPacks(index) => self.inject(index, Trouble::SlowPacks),
             OtherAction::FailPack(index) => self.inject(index, Trouble::FailedPack),

@@ -34,7 +34,7 @@ impl Scenario for DocumentSets {
 
     const NAME: &str = "sets";
     const SCOPE: Scope = Scope::Sets;
-    const COUNTS: (u64, u64) = (28, 400);
+    const COUNTS: (u64, u64) = (32, 400);
 
     fn starts() -> impl Strategy<Value = Start> {
         steps::starts()

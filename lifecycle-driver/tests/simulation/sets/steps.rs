@@ -89,6 +89,8 @@ pub(crate) enum OtherAction {
     Unlock(usize),
     /// Publishes a version of the profile that is higher than every other.
     PublishProfile,
+    /// Approves a pending repave in Palette.
+    ApproveRepave,
     /// Gives a cluster a pack that fails, for half an hour.
     FailPack(usize),
     SlowPacks(usize),
@@ -155,7 +157,10 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
     let other_people = vec![
         on_machine(3, &[OtherAction::Allocate, OtherAction::Release]),
         on_machine(2, &[OtherAction::Lock, OtherAction::Unlock]),
-        one_of(1, &[OtherAction::PublishProfile]),
+        one_of(
+            2,
+            &[OtherAction::PublishProfile, OtherAction::ApproveRepave],
+        ),
         on_machine(
             2,
             &[

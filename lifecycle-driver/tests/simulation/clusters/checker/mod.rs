@@ -5,6 +5,7 @@
 mod access;
 mod approvals;
 mod blockers;
+mod claims;
 mod limits;
 mod outcomes;
 mod power;
@@ -33,6 +34,7 @@ use crate::checks::{Check, Verdict};
 use crate::differences::{Difference, differences, entries};
 use crate::network::Failure;
 use crate::region_state::{MAINTENANCE, RegionState};
+use crate::remaining_work::RemainingWork;
 use crate::requests::{Write, system_id_in};
 use crate::sightings::{Lookups, OUTSIDE, Sightings, machine_key};
 use crate::trace::Trace;
@@ -53,6 +55,9 @@ pub(super) struct Checker {
     stored: RegionState,
     sightings: Sightings,
     lookups: Lookups,
+    remaining_work: RemainingWork,
+    /// The machines whose BMC is unreachable, by system ID.
+    pub(super) lost_bmcs: BTreeSet<String>,
     /// Until when Palette or MAAS has an injected failure.
     troubled_until_ms: i64,
     /// Whether a machine may be left from a forced deletion, as the manual says.
@@ -91,6 +96,8 @@ fn setting_key(cluster: &ClusterSummary, path: &[impl AsRef<str>]) -> String {
 impl Checker {
     pub(super) fn new(trace: Arc<Trace>, region: Region, palette: Palette) -> Self {
         Self {
+            remaining_work: RemainingWork::new(region.clone()),
+            lost_bmcs: BTreeSet::new(),
             trace,
             region,
             palette,
@@ -208,6 +215,8 @@ impl Checker {
 
     /// Records each setting, pool of nodes and resource that has changed.
     fn record_changes(&mut self, author: usize, before: &PaletteState, after: &PaletteState) {
+        self.record_duties(author, before, after);
+
         let mut keys = Vec::new();
         for new in &after.clusters {
             let Some(old) = before.clusters.iter().find(|it| it.uid == new.uid) else {
@@ -253,10 +262,14 @@ impl Checker {
 
         self.disturb_runs();
         self.has_upgraded_profile |= action == OtherAction::UpgradeProfile;
-        if matches!(action, OtherAction::Trouble(_) | OtherAction::PowerOff(_)) {
+        if matches!(
+            action,
+            OtherAction::Trouble(_) | OtherAction::PowerOff(_) | OtherAction::RestoreBmcs
+        ) {
             self.troubled_until_ms = now_ms + TROUBLE_SECONDS as i64 * 1000;
         }
         for run in self.runs.values_mut() {
+            run.lost_bmcs.extend(self.lost_bmcs.iter().cloned());
             match (action, system_id) {
                 (OtherAction::PowerOff(_), Some(id)) => drop(run.stopped.remove(id)),
                 (OtherAction::Lock(_), Some(id)) => drop(run.locked.insert(id.to_owned())),
@@ -271,6 +284,10 @@ impl Checker {
         run.first_nodes = nodes.filter(|it| it.has_joined).cloned().collect();
         run.peak_nodes = cluster.as_ref().map_or(0, |it| it.node_count as u64);
         run.is_creation = cluster.is_none();
+        run.duties = self
+            .remaining_work
+            .duties(&self.ours(&self.palette.clusters()));
+        run.lost_bmcs.clone_from(&self.lost_bmcs);
         self.add_on_fields
             .extend(entries(&run.document["addon_profiles"][0]).map(|(field, _)| field.clone()));
         run.stored_approval = cluster
@@ -290,6 +307,7 @@ impl Checker {
                 .iter()
                 .any(|it| it.locked || it.status == "Releasing");
         run.is_disturbed = is_busy
+            || !self.lost_bmcs.is_empty()
             || self.trace.now_ms() < self.troubled_until_ms
             || self.runs.values().any(|it| !it.only_reads());
         if !run.only_reads() {

@@ -103,7 +103,9 @@ impl Checker {
                     })
                     .unless(is_in_maintenance(&machine), Exemption::OffInMaintenance)
                     .unless(
-                        run.has_met_outage || run.locked.contains(&machine.system_id),
+                        run.has_met_outage
+                            || run.locked.contains(&machine.system_id)
+                            || run.lost_bmcs.contains(&machine.system_id),
                         Exemption::Unreachable,
                     )
             });

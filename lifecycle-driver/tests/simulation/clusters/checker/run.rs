@@ -9,6 +9,7 @@ use testbed::palette::NodeSummary;
 use crate::clusters::documents::Subject;
 use crate::clusters::steps::{Access, Command};
 use crate::edits::share_of;
+use crate::remaining_work::Duties;
 
 #[derive(Clone)]
 pub(crate) struct ReviewedPlan {
@@ -67,6 +68,9 @@ pub(crate) struct Run {
     pub(crate) stopped: BTreeSet<String>,
     /// The system IDs of the machines that people have locked meanwhile.
     pub(crate) locked: BTreeSet<String>,
+    /// The system IDs of the machines whose BMC has been unreachable during the run.
+    pub(crate) lost_bmcs: BTreeSet<String>,
+    pub(crate) duties: Duties,
 }
 
 impl Run {
@@ -92,6 +96,8 @@ impl Run {
             stored_approval: None,
             first_nodes: Vec::new(),
             locked: BTreeSet::new(),
+            lost_bmcs: BTreeSet::new(),
+            duties: Duties::default(),
             peak_nodes: 0,
             writes: 0,
             unplanned: None,

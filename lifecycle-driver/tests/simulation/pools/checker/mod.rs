@@ -5,6 +5,7 @@
 
 mod blockers;
 mod capacity;
+mod claims;
 mod disks;
 mod fences;
 mod limits;
@@ -334,6 +335,13 @@ impl Checker {
 
     pub(super) fn start_run(&mut self, process: usize, mut run: Run, has_standing_faults: bool) {
         run.started_ms = self.trace.now_ms();
+        run.first_installations = self
+            .hosts
+            .all
+            .iter()
+            .filter(|it| it.pool().is_some())
+            .map(|it| (it.id().to_owned(), it.installation))
+            .collect();
         let has_recent_failure = self
             .failure_ms
             .is_some_and(|at_ms| run.started_ms - at_ms < STALE_POWER_MS);
@@ -394,6 +402,7 @@ impl Checker {
             self.settings.unpaused_ms = self.trace.now_ms();
         }
         if has_succeeded {
+            self.trace.record_all(self.check_success(&run));
             self.promise_disks_after(&run);
             self.record_workers_after(&run);
             self.trace

@@ -49,6 +49,10 @@ pub(crate) struct Run {
     pub(crate) lost: u64,
     /// The largest number of members during the run.
     pub(crate) peak_members: u64,
+    /// The installation of each machine that was in a pool at the start, by system ID.
+    pub(crate) first_installations: BTreeMap<String, u32>,
+    /// Its result, as the user reads it.
+    pub(crate) report: String,
 }
 
 impl Run {
@@ -66,6 +70,8 @@ impl Run {
             changes: Vec::new(),
             lost: 0,
             peak_members: 0,
+            first_installations: BTreeMap::new(),
+            report: String::new(),
         }
     }
 

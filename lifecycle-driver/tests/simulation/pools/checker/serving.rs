@@ -74,7 +74,7 @@ impl Checker {
         let host = self.hosts.get_mut(system_id);
         self.trace
             .log(format_args!("#{process} {hook:?} adds {}", host.name()));
-        host.is_out_of_balancer = false;
+        (host.is_out_of_balancer, host.awaits_after_deploy) = (false, false);
     }
 
     /// Once the pools have converged, every hook that removed a member has been undone.

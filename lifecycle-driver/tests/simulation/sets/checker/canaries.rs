@@ -9,7 +9,8 @@ use crate::requests::Write;
 use crate::sets::directory::{has_file, key_of};
 
 fn is_rolling_out(cluster: &ClusterSummary) -> bool {
-    cluster.is_repave_pending || cluster.nodes.iter().any(|node| node.is_outdated)
+    let mut nodes = cluster.nodes.iter().chain(&cluster.leaving_nodes);
+    cluster.is_repave_pending || nodes.any(|node| node.is_outdated)
 }
 
 impl Checker {

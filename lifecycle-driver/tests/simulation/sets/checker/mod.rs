@@ -1,6 +1,7 @@
 //! Compares the writes and results of a set's commands with the promises. It reads only the simulated servers.
 
 mod canaries;
+mod claims;
 mod disks;
 mod limits;
 mod outcomes;
@@ -21,6 +22,7 @@ use super::directory::{CLUSTER, PROFILE, SECOND_CLUSTER, has_file, key_of};
 use super::steps::Command;
 use crate::checks::Check;
 use crate::differences::entries;
+use crate::remaining_work::{Duties, RemainingWork};
 use crate::requests::Write;
 use crate::trace::Trace;
 
@@ -35,6 +37,7 @@ pub(super) struct Checker {
     neighbours: BTreeSet<String>,
     run: Option<Run>,
     disks: KeptDisks,
+    remaining_work: RemainingWork,
     /// The profile version that each cluster has moved to, until its nodes have it.
     rollouts: BTreeMap<String, Value>,
     /// When the last injected failure ends.
@@ -61,6 +64,7 @@ pub(super) struct Run {
     surplus: usize,
     /// The number of nodes that Palette was already removing at the start. They go down during the run too.
     departing: usize,
+    duties: Duties,
 }
 
 impl Run {
@@ -76,6 +80,7 @@ impl Run {
             lost: BTreeSet::new(),
             surplus: 0,
             departing: 0,
+            duties: Duties::default(),
         }
     }
 
@@ -117,6 +122,7 @@ fn is_settled(cluster: &ClusterSummary) -> bool {
 impl Checker {
     pub(super) fn new(trace: Arc<Trace>, region: Region, palette: Palette) -> Self {
         let mut checker = Self {
+            remaining_work: RemainingWork::new(region.clone()),
             trace,
             region,
             palette,
@@ -260,6 +266,7 @@ impl Checker {
         self.check_kept_disks();
         run.is_disturbed = self.is_busy();
         run.in_use = self.machines_in_use();
+        run.duties = self.remaining_work.duties(&self.clusters());
         run.departing = self
             .clusters()
             .iter()
@@ -271,6 +278,7 @@ impl Checker {
     pub(super) fn record_preview(&mut self, preview: &SetPreview) {
         self.run.as_mut().unwrap().preview = Some(preview.clone());
         self.last_preview = Some(preview.clone());
+        self.check_plan_shows_remaining_work(preview);
     }
 
     pub(super) fn record_saved_plan(&mut self) {
@@ -314,6 +322,7 @@ impl Checker {
             }
             self.check_limits(&mut run, write, machine.as_ref(), &clusters);
             self.check_canaries(&run, write, &clusters);
+            run.duties.update(&self.record_effect(&clusters), true);
             self.record_risk_to_disks(&run, write, &clusters);
         }
         self.run = Some(run);
