@@ -8,6 +8,7 @@ use lifecycle_core::{ValueError, from_str, from_str_and_display};
 use crate::any::DocumentKind;
 use crate::{
     CheckName, CheckOutcome, HolderKind, ProfileAction, Purpose, ResourceKind, Unfinished,
+    WorkKind, WorkState,
 };
 
 from_str_and_display! {
@@ -23,6 +24,8 @@ from_str_and_display! {
     ProfileAction { Add = "add", Update = "update", Remove = "remove" }
     Purpose { Apply = "apply", Delete = "delete", Service = "service" }
     Unfinished { Creation = "creation", Change = "change", Recovery = "recovery" }
+    WorkKind { ReplaceNode = "replace_node", ReleaseMachine = "release_machine", RunHook = "run_hook", InstallPack = "install_pack" }
+    WorkState { Open = "open", Unknown = "unknown" }
 }
 
 from_str! {

@@ -46,6 +46,7 @@ mod problem;
 pub mod progress;
 mod reconcile;
 mod region;
+mod remaining;
 mod set;
 #[doc(hidden)]
 pub mod simulated_host;
@@ -66,13 +67,13 @@ pub use holders::{HeldMachine, HolderKind, MachineHolders};
 pub use inventory::reservations::RESERVED_MACHINE;
 pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use maas_access::{MAAS_NEEDED, is_maas_configured};
-#[doc(hidden)]
-pub use palette::list_feasible_zones;
 pub use palette::{
     AppliedProfile, ClusterOrGateway, CreatedCluster, DeletedProfile, Driver, ProfileAction,
     ProfileChange, ProfileFile, ProfileFile as ProfileDocument, ProfilePreview, ProfileSelector,
     UpdateOptions, UpdatePreview, UpdatedCluster, gateway, select_pool_to_scale,
 };
+#[doc(hidden)]
+pub use palette::{is_update_unfinished, list_feasible_zones};
 pub use plan::diff::{Change, EDITS, Edit};
 pub use plan::endpoints::Endpoints;
 #[doc(hidden)]
@@ -98,6 +99,7 @@ pub use reconcile::options::WatchOptions;
 pub use reconcile::remainder::Remainder;
 pub use reconcile::updates::OperationUpdate;
 pub use region::OTHER_REGION;
+pub use remaining::{RemainingWork, WorkKind, WorkState};
 #[doc(hidden)]
 pub use set::stepwise;
 pub use set::{

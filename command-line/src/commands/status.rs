@@ -5,10 +5,10 @@ use clap::builder::NonEmptyStringValueParser;
 use jiff::Timestamp;
 use lifecycle_core::ManagedBy;
 use lifecycle_driver::PoolDriver;
-use lifecycle_driver::Status;
 use lifecycle_driver::any::{AnyDocument, AnyDriver};
 use lifecycle_driver::progress::Detail;
-use palette_client::{Cluster, ClusterFilter, ClusterState, ClusterSummary, RepaveState};
+use lifecycle_driver::{Status, is_update_unfinished};
+use palette_client::{ClusterFilter, ClusterSummary};
 use sdk_transport::Error;
 use serde::Serialize;
 use serde_json::json;
@@ -151,10 +151,9 @@ async fn list_clusters(
         let clusters = clusters.collect_all().await?.complete()?;
         let mut rows = Vec::new();
         for cluster in &clusters {
-            rows.push(ClusterRow::new(
-                cluster,
-                is_update_unfinished(&palette, cluster).await,
-            ));
+            // A cluster that cannot be read must not hide the others.
+            let is_unfinished = is_update_unfinished(&palette, cluster).await;
+            rows.push(ClusterRow::new(cluster, is_unfinished.unwrap_or(false)));
         }
         Ok::<_, Error>(rows)
     };
@@ -210,32 +209,6 @@ async fn list_clusters(
         }
     }
     Ok(())
-}
-
-/// Palette's list shows the target version as soon as it is requested. Only the cluster's conditions show the progress.
-async fn is_update_unfinished(palette: &palette_client::Client, summary: &ClusterSummary) -> bool {
-    let repave = summary
-        .status
-        .repave
-        .as_ref()
-        .and_then(|repave| repave.state.as_ref());
-    if repave != Some(&RepaveState::Approved) || summary.status.state != Some(ClusterState::Running)
-    {
-        return repave == Some(&RepaveState::Pending);
-    }
-
-    let scoped = match summary.metadata.project_uid() {
-        Some(project) => palette.project(project),
-        None => palette.clone(),
-    };
-    let cluster = scoped.cluster(&summary.metadata.uid).get().await;
-    let mut conditions = cluster.iter().flat_map(Cluster::conditions);
-    conditions.any(|condition| {
-        let is_about_nodes = ["NodeAdditionDone", "NodeDeletionDone"]
-            .iter()
-            .any(|suffix| condition.kind.ends_with(suffix));
-        is_about_nodes && !condition.is_true()
-    })
 }
 
 impl ClusterRow {

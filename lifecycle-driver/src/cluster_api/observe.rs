@@ -18,6 +18,7 @@ use crate::inventory::{
 };
 use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
+use crate::remaining::{Facts, WorkState, derive_remaining_work};
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
 
@@ -203,25 +204,43 @@ impl Snapshot {
 
     /// Replica counts lag behind a change, so this also compares each machine with its pool.
     pub(super) fn is_pool_updated(&self, owner: &Object) -> bool {
+        let key = owner.kind_and_name();
+        let is_current = |machine: &Object| {
+            self.maas_machine(machine).is_some() && !self.must_be_replaced(machine, owner)
+        };
+        pool_status_is_rolled_out(owner)
+            && (has_on_delete_strategy(owner) || self.machines_of(&key).all(is_current))
+    }
+
+    /// Returns whether Cluster API replaces a machine, even if its conditions do not show that yet.
+    fn must_be_replaced(&self, machine: &Object, owner: &Object) -> bool {
         let (version, template) = if is_control_plane(owner) {
             ("/spec/version", CONTROL_PLANE_TEMPLATE_REF)
         } else {
             ("/spec/template/spec/version", WORKER_TEMPLATE_REF)
         };
-        let version = owner.str_at(version);
-        let template = owner.str_at(template);
-        let matches_owner = |machine: &Object| {
-            let maas_machine = self.maas_machine(machine);
-            let set = self.machine_set_of(machine);
-            !machine.is_machine_outdated()
-                && set.is_none_or(|set| template_refs(set).eq(template_refs(owner)))
-                && machine.str_at("/spec/version") == version
-                && maas_machine.and_then(|object| object.annotation(CLONED_FROM)) == Some(template)
-        };
-        let key = owner.kind_and_name();
-        let mut machines = self.machines_of(&key);
-        pool_status_is_rolled_out(owner)
-            && (has_on_delete_strategy(owner) || machines.all(matches_owner))
+        let has_other_template =
+            |object: &Object| object.annotation(CLONED_FROM) != Some(owner.str_at(template));
+        let set = self.machine_set_of(machine);
+
+        let differs = machine.is_machine_outdated()
+            || set.is_some_and(|set| template_refs(set).ne(template_refs(owner)))
+            || machine.str_at("/spec/version") != owner.str_at(version)
+            || self.maas_machine(machine).is_some_and(has_other_template);
+        differs && !has_on_delete_strategy(owner)
+    }
+
+    /// Cluster API reports each machine's version, so no node is unknown.
+    pub(super) fn facts(&self) -> Facts {
+        let mut facts = Facts::default();
+        for owner in self.node_pool_objects() {
+            let key = owner.kind_and_name();
+            let machines = self.machines_of(&key);
+            let outdated = machines.filter(|machine| self.must_be_replaced(machine, owner));
+            let uids = outdated.map(|machine| (machine.uid().to_owned(), WorkState::Open));
+            facts.outdated.extend(uids);
+        }
+        facts
     }
 
     fn machine_set_of(&self, machine: &Object) -> Option<&Object> {
@@ -486,13 +505,10 @@ impl Snapshot {
     }
 
     pub(super) fn outdated_nodes(&self) -> BTreeSet<String> {
-        let is_replaced = |machine: &&Object| {
-            let mut owners = self.node_pool_objects();
-            let owner = owners.find(|owner| pool_name(owner) == pool_name(machine));
-            machine.is_machine_outdated() && !owner.is_some_and(has_on_delete_strategy)
-        };
-        let outdated = self.machines.iter().filter(is_replaced);
-        outdated.map(|machine| self.to_node(machine).name).collect()
+        let outdated = self.facts().outdated;
+        let machines = self.machines.iter();
+        let machines = machines.filter(|machine| outdated.contains_key(machine.uid()));
+        machines.map(|machine| self.to_node(machine).name).collect()
     }
 
     pub(super) fn desired_replicas(&self) -> u32 {
@@ -511,7 +527,7 @@ impl Snapshot {
     /// Returns the status, without the MAAS machines.
     pub(super) fn to_status(&self, at_ms: Millis) -> Status {
         let leaving = self.cluster.as_ref().and_then(Object::deleted_at_ms);
-        Status {
+        let mut status = Status {
             at_ms,
             state: Some(self.state().as_str().to_owned()),
             health: self.health(),
@@ -520,7 +536,9 @@ impl Snapshot {
             deletion_started_ms: leaving,
             nodes: self.nodes(),
             ..Status::default()
-        }
+        };
+        status.remaining = derive_remaining_work(&status, &self.facts());
+        status
     }
 
     #[cfg(test)]
@@ -649,6 +667,7 @@ pub(super) async fn read_cluster_status(
         ObservedMachine::from_summary(machine, pool, is_released, (before, at_ms))
     });
     status.machines = machines.collect();
+    status.remaining = derive_remaining_work(&status, &observed.facts());
     Ok(status)
 }
 

@@ -23,7 +23,8 @@ use crate::plan::preview::workload_downtime_s;
 use crate::status::planning_input::{EngineInput, derive_current_cluster_spec};
 use crate::status::pools_by_system_id;
 use crate::{
-    Check, CheckName, ClusterPreview, DocumentRef, ObservedNode, Preflight, Problem, Unfinished,
+    Check, CheckName, ClusterPreview, DocumentRef, ObservedNode, Preflight, Problem, Status,
+    Unfinished,
 };
 
 pub(super) fn assess_apply<'a>(
@@ -53,7 +54,10 @@ pub(super) fn assess_apply<'a>(
 
         let observed = &staged.observed;
         preview.is_new = observed.cluster.is_none();
-        let nodes = observed.nodes();
+        let Status {
+            nodes, remaining, ..
+        } = observed.to_status(ctx.now_ms());
+        preview.remaining = remaining;
         let is_only_sick = !observed.is_replacing_machines()
             && nodes.iter().all(ObservedNode::has_joined)
             && nodes.iter().any(ObservedNode::is_sick);
@@ -87,10 +91,6 @@ pub(super) fn assess_apply<'a>(
         let mut assessed = Assessment::of_cluster(preview, proposal, &ctx.limits);
         assessed.usage = Usage::of_nodes(&nodes, &[]);
         let preview = &mut assessed.preview;
-        // An earlier rollout may still be in progress. `apply` waits for it.
-        let mut outdated = observed.outdated_nodes();
-        outdated.retain(|name| !preview.replaces.contains(name));
-        preview.replaces.extend(outdated);
         preview.warn_about_sick_nodes(&nodes);
         preview.warn_if_node_rejoins(document, &nodes);
         Ok(assessed)

@@ -5,6 +5,7 @@ use sdk_transport::Error;
 use super::proposal::Proposal;
 use crate::inventory::usage::Usage;
 use crate::plan::safety_limits::OperationLimits;
+use crate::remaining::{WorkKind, of_kind};
 use crate::{ClusterPreview, Problem};
 
 /// A preview, and the proposal that it shows.
@@ -43,6 +44,12 @@ impl Assessment<ClusterPreview> {
         preview.feasible = verdict.is_feasible();
         preview.needs_approval = verdict.needs_approval();
         preview.replaces = proposal.effect.replaced_nodes();
+        let remaining = of_kind(&preview.remaining, WorkKind::ReplaceNode);
+        for node in remaining.filter(|node| node.is_open()) {
+            if !preview.replaces.contains(&node.name) {
+                preview.replaces.push(node.name.clone());
+            }
+        }
         preview.in_use = proposal.in_use;
         preview.agreement = preview.feasible.then(|| proposal.effect.to_saved_plan());
         proposal.effect.hide_revisions(&mut preview.plan);

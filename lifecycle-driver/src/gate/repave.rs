@@ -12,7 +12,7 @@ pub(crate) struct Repave {
     pub(crate) is_approved_earlier: bool,
     /// Whether Palette will hold the change until it is approved.
     pub(crate) is_held_by_palette: bool,
-    /// Whether only changes to the cluster profile replace nodes. Palette holds no other change.
+    /// Whether only changes to the cluster profile replace nodes. Palette may not hold another change.
     pub(crate) is_profile_change_only: bool,
 }
 

@@ -17,6 +17,7 @@ mod store;
 
 pub use self::cluster_or_gateway::ClusterOrGateway;
 pub use self::commands::create::CreatedCluster;
+pub use self::commands::list::is_update_unfinished;
 pub use self::commands::scale::select_pool_to_scale;
 pub use self::commands::update::UpdatedCluster;
 pub(crate) use self::context::PlannedProfile;

@@ -121,7 +121,7 @@ impl ApprovalPolicy {
                 message![
                     "approve the replacement with ",
                     Suggestion::Option("approve_repave"),
-                    "; Palette does not hold this kind of change for approval"
+                    "; Palette may not hold this kind of change for approval"
                 ]
             }
             Self::Proceed | Self::Fail => {

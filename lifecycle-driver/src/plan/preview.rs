@@ -15,6 +15,8 @@ use super::render::{PlanView, display_as_plan};
 use super::saved_plan::PoolTurnover;
 use super::steps::{describe_actions, timed_steps};
 use super::text::{append_lines, append_reports};
+use crate::remaining::text::{describe_releases_and_packs, names_by_group};
+use crate::remaining::{RemainingWork, WorkKind};
 use crate::warning_codes::NODE_NOT_READY;
 use crate::{Change, ObservedNode, Problem, SavedPlan, Status};
 
@@ -55,6 +57,9 @@ pub struct ClusterPreview {
     pub in_use: u32,
     /// The plan to save and approve. Absent if the document cannot be applied.
     pub agreement: Option<SavedPlan>,
+    /// What remains of earlier changes. The steps and the duration in `plan` include it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub remaining: Vec<RemainingWork>,
 }
 
 impl ClusterPreview {
@@ -176,7 +181,12 @@ impl ClusterPreview {
         let in_place = format_count(view.rows.len(), "change");
         pools.retain(|name, pool| {
             let is_unfinished = self.is_surplus_of_earlier_change(name, pool);
-            if is_unfinished {
+            if is_unfinished
+                && !self
+                    .remaining
+                    .iter()
+                    .any(|item| item.kind == WorkKind::ReplaceNode && item.group == *name)
+            {
                 let nodes = format_count(pool.leaving, "node");
                 view.add_pool_row(
                     LineKind::Update,
@@ -189,7 +199,8 @@ impl ClusterPreview {
 
         view.add_pack_values(self.plan.pack_values.as_deref().unwrap_or_default());
         view.add_turnover(&pools, &self.plan, "node");
-        if pools.is_empty() {
+        let has_remaining_nodes = self.feasible && self.add_remaining_nodes(&mut view, &pools);
+        if pools.is_empty() && !has_remaining_nodes {
             view.summary = match (self.is_new, &*self.changes, self.unfinished) {
                 (true, ..) => "create the cluster".to_owned(),
                 (_, [_, ..], _) => format!("{in_place}, no nodes to add, replace or remove"),
@@ -214,6 +225,8 @@ impl ClusterPreview {
                     "The cluster is not healthy; `apply` waits until it has recovered.".to_owned()
                 }
             }));
+        view.notes
+            .extend(describe_releases_and_packs(&self.remaining));
         if self.feasible {
             view.notes.extend(self.plan.notes.iter().cloned());
         }
@@ -238,6 +251,35 @@ impl ClusterPreview {
         }
 
         view.with_problems(&self.blockers, &self.warnings, &self.plan)
+    }
+
+    /// Adds the nodes that an earlier change has yet to replace to the rows and the totals. Returns whether there are any.
+    fn add_remaining_nodes(
+        &self,
+        view: &mut PlanView,
+        shown: &BTreeMap<String, PoolTurnover>,
+    ) -> bool {
+        let mut pools = names_by_group(&self.remaining, WorkKind::ReplaceNode);
+        pools.retain(|name, _| {
+            shown
+                .get(*name)
+                .is_none_or(|pool| pool.leaving.min(pool.joining) == 0)
+        });
+
+        let mut totals = view.counts;
+        for (pool, [open, unknown]) in &pools {
+            for (nodes, remark) in [(open, "unfinished update"), (unknown, "not verified")] {
+                if !nodes.is_empty() {
+                    let detail = format!("{} ({remark})", view.names(nodes));
+                    view.add_pool_row(LineKind::Replace, pool, detail);
+                    totals[1] += nodes.len();
+                }
+            }
+        }
+        if !pools.is_empty() {
+            view.set_totals(totals, "node", &self.plan);
+        }
+        !pools.is_empty()
     }
 
     fn turnover(&self) -> BTreeMap<String, PoolTurnover> {
@@ -312,7 +354,7 @@ pub struct ApplyOptions {
     /// Approve replacing nodes. Without approval, an operation that would replace nodes fails with `APPROVAL_NEEDED`
     /// before it changes anything.
     pub approve_repave: bool,
-    /// Wait for approval in Palette. Palette requires approval only for profile changes, so other changes that replace
+    /// Wait for approval in Palette. Only a profile change is certain to wait for it, so other changes that replace
     /// nodes still need `approve_repave`.
     pub wait_for_approval: bool,
     /// Start although the plan has a blocker, such as too few machines. Palette then waits until the blocker is

@@ -19,6 +19,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::EventKind;
 use crate::inventory::{MachineSummary, convert_machine_status};
+use crate::remaining::text::name_remaining_work;
+use crate::remaining::{RemainingWork, WorkKind};
 
 /// A snapshot of the status of a cluster or machine pools.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -56,6 +58,9 @@ pub struct Status {
     /// When the next maintenance window opens, in milliseconds since the epoch. Present only while work is waiting for it,
     /// and only in a status that was read with the document.
     pub next_window_ms: Option<Millis>,
+    /// The nodes to replace, machines to release, hooks to run and packs to install for the changes that were accepted.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub remaining: Vec<RemainingWork>,
 }
 
 /// A Palette pack that has failed or is being installed.
@@ -200,13 +205,19 @@ impl Status {
         }
         if self.repave_pending {
             text.push_str(", waiting for repave approval");
-        } else if self.is("Running") && self.is_adding_nodes() {
+        } else if self.is("Running") && self.is_update_unfinished() {
             text.push_str(", update unfinished");
         }
         for pack in &self.unready_packs {
             text = format!("{text}, pack {} {}", pack.name, pack.state());
         }
         text
+    }
+
+    /// Whether nodes are still to be added or replaced, or their machines to be released.
+    pub(crate) fn is_update_unfinished(&self) -> bool {
+        let mut work = self.remaining.iter();
+        self.is_adding_nodes() || work.any(|item| item.kind != WorkKind::InstallPack)
     }
 
     /// Whether Palette reports that a pool still lacks a node.
@@ -407,7 +418,8 @@ pub(crate) fn cluster_timeout_error(cluster: &str, elapsed_ms: Millis, last: &St
     let message =
         format!("timed out after {elapsed} waiting for cluster \"{cluster}\" to be {goal}");
     let ready = count(last.nodes.iter().filter(|node| node.ready));
-    Error::new(ErrorKind::Timeout, message)
+    let error = Error::new(ErrorKind::Timeout, message)
         .with_evidence("status", last.describe())
-        .with_evidence("ready nodes", format!("{ready} of {}", last.nodes.len()))
+        .with_evidence("ready nodes", format!("{ready} of {}", last.nodes.len()));
+    name_remaining_work(error, &last.remaining)
 }

@@ -44,7 +44,8 @@ include!("client_types.rs");
 
 enums! {
     driver::CheckName, driver::CheckOutcome, driver::DocumentKind, driver::HolderKind, driver::ProfileAction,
-    driver::Purpose, driver::ResourceKind, driver::Unfinished, lifecycle::Code, lifecycle::DeleteAction,
+    driver::Purpose, driver::ResourceKind, driver::Unfinished, driver::WorkKind, driver::WorkState,
+    lifecycle::Code, lifecycle::DeleteAction,
     lifecycle::Erase, lifecycle::ManagedBy, lifecycle::OnDrainDeadline, lifecycle::OnNoSpare, lifecycle::Pct,
     lifecycle::PoolRole, lifecycle::Role, lifecycle::Severity, lifecycle::State, lifecycle::Strategy,
     lifecycle::Version, lifecycle::spec::Arch, lifecycle::spec::BindingSubjectKind, lifecycle::spec::BoundRoleKind,
@@ -76,6 +77,7 @@ family! {
     driver::ManagementCluster, driver::ObservedCondition, driver::ObservedMachine, driver::ObservedNode,
     driver::OperationUpdate<()>, driver::Preflight, driver::Problem, driver::ProfileChange, driver::ProfilePreview,
     driver::Remainder, driver::RepairStatus, driver::Resource, driver::SavedPlan, driver::SetCheck, driver::SetOutcome,
+    driver::RemainingWork,
     driver::SetPreview, driver::Status, driver::UnreadyPack, pools::AdoptedMachines, pools::AdoptionPreview,
     pools::AppliedPools, pools::DisownPreview, pools::DisownedMachines, pools::PoolsPreview, pools::ReleasedPools,
     pools::RepairPreview, pools::RepairedMachines, pools::ServicePreview, pools::ServicedPools, pools::UnhealthyMachine,

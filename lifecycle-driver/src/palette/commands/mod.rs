@@ -4,6 +4,7 @@ pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod describe;
 pub(crate) mod follow;
+pub(crate) mod list;
 pub(crate) mod preflight;
 pub(crate) mod preview;
 pub(crate) mod profile_export;

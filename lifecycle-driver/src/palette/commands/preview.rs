@@ -1,6 +1,7 @@
 //! The preview and check of `apply`, for new and existing clusters.
 
 use futures_util::future::BoxFuture;
+use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{PreviewOptions, preview};
 use sdk_transport::Error;
 
@@ -12,10 +13,10 @@ use crate::palette::context::Context;
 use crate::palette::observe::project::{find_cluster_and_project, try_scope_to_cluster_project};
 use crate::palette::observe::watch::failed_packs_error;
 use crate::palette::plan::diff::ClusterDiff;
-use crate::palette::plan::goal::UpdateGoal;
+use crate::palette::plan::estimate::{Rollout, add_remaining_work};
+use crate::palette::plan::goal::{UpdateGoal, awaited_packs, awaited_profiles};
 use crate::palette::plan::proposal::ProposedUpdate;
 use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
-use crate::palette::plan::unfinished_upgrade::unfinished_upgrade_warnings;
 use crate::palette::plan::update::{blockers_with_source_positions, build_update_plan};
 use crate::palette::plan::usage::describe_usage;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
@@ -23,10 +24,9 @@ use crate::palette::store::gateway_cluster::is_gateway_cluster;
 use crate::palette::store::node_pool_spec::autoscaling_bounds;
 use crate::plan::kept_fields::KeptField;
 use crate::plan::preview::workload_downtime_s;
+use crate::remaining::WorkKind;
+use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::{ClusterPreview, DocumentRef, Preflight, Problem, Unfinished};
-
-/// A rolling update may create no further node for this long while it deploys one.
-const MAX_DEPLOYMENT_MS: i64 = 60 * 60_000;
 
 /// Boxed and not generic, so that the future is compiled here rather than in each calling crate.
 pub(crate) fn assess_apply<'a>(
@@ -63,7 +63,8 @@ pub(crate) async fn assess_existing_cluster(
     let mut proposed = ProposedUpdate::new(plan, source);
     let mut result = ClusterPreview {
         changes: proposed.diff.changes.to_changes(),
-        unfinished: find_unfinished(&proposed.diff),
+        unfinished: find_unfinished(&proposed.diff, source.document),
+        remaining: proposed.diff.earlier_work(),
         ..ClusterPreview::empty(source.name())
     };
     if proposed.is_rejected() {
@@ -83,6 +84,7 @@ pub(crate) async fn assess_existing_cluster(
     } = proposed;
 
     let mut stalls = Vec::new();
+    let mut shortages = Vec::new();
     match outcome {
         Ok(update) => {
             // `apply` has nothing to send, and would fail only after waiting for the earlier change.
@@ -91,6 +93,8 @@ pub(crate) async fn assess_existing_cluster(
             }
             result.warnings = update.warnings;
             result.plan = update.plan;
+            let rollout = Rollout::of_update(&diff, source.document);
+            shortages = Box::pin(add_remaining_work(context, rollout, &mut result.plan)).await;
         }
         Err(still_creating) => {
             let problem = Problem::from_error(&still_creating).into_warning();
@@ -103,7 +107,10 @@ pub(crate) async fn assess_existing_cluster(
     }
 
     result.warnings.extend(key_warning);
-    result.warnings.extend(unfinished_upgrade_warnings(&diff));
+    result
+        .warnings
+        .extend(unfinished_upgrade_warnings(&result.remaining));
+    result.warnings.extend(shortages);
     result
         .warnings
         .extend(kept_field_warnings(source, &diff.stored));
@@ -159,23 +166,23 @@ fn kept_field_warnings(source: DocumentRef<'_>, stored: &StoredCluster) -> Vec<P
         .collect()
 }
 
-fn find_unfinished(diff: &ClusterDiff) -> Option<Unfinished> {
+fn find_unfinished(diff: &ClusterDiff, document: &ClusterDocument) -> Option<Unfinished> {
     if diff.is_being_created() {
         return Some(Unfinished::Creation);
     }
-    let mut goal = UpdateGoal::for_update(diff);
-    // An interrupted run leaves its approval behind. A plan cannot watch the nodes settle, but it knows their age.
-    let times = diff
-        .status
-        .nodes
-        .iter()
-        .map(|node| node.created_ms)
-        .chain([diff.stored.modified_ms]);
-    if let Some(times) = times.collect::<Option<Vec<_>>>() {
-        goal.since_ms = times.into_iter().fold(0, i64::max) + MAX_DEPLOYMENT_MS;
+
+    let status = &diff.status;
+    let profiles = awaited_profiles(document, Some(&diff.stored));
+    let mut work = status.remaining.iter();
+    if work.any(|item| item.kind != WorkKind::InstallPack)
+        || awaited_packs(status, &profiles).next().is_some()
+    {
+        return Some(Unfinished::Change);
     }
 
-    if !diff.changes.steps.is_empty() || goal.is_reached(&diff.status) {
+    // While the document has changes, the pools are not expected to have its sizes.
+    let goal = UpdateGoal::for_update(diff);
+    if !diff.changes.steps.is_empty() || goal.is_reached(status) {
         return None;
     }
 

@@ -17,13 +17,12 @@ use crate::palette::execute::gateway_pool::update_gateway_pool;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::project::find_cluster_or_fail;
-use crate::palette::observe::watch::{
-    ClusterWatch, are_old_machines_released, is_ready_and_staying, poll_status_once,
-};
+use crate::palette::observe::watch::{ClusterWatch, is_ready_and_staying, poll_status_once};
 use crate::palette::plan::awaited::Expectation;
 use crate::palette::plan::gateway_pool::single_route_warning;
+use crate::palette::plan::goal::awaited_without_document;
 use crate::palette::plan::maintenance::{read_guests, read_protections};
-use crate::palette::plan::pool_edit::plan_pool_edit;
+use crate::palette::plan::pool_edit::{plan_pool_edit, plan_remaining_work};
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::validation::overridable;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
@@ -33,9 +32,11 @@ use crate::plan::saved_plan::plan_changed_error;
 use crate::plan::text::outcome_so_far;
 use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
+use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::status::count;
 use crate::{
     AppliedCluster, Change, ClusterPreview, Operation, Problem, Purpose, SavedPlan, Status,
+    Unfinished,
 };
 
 /// After this time without progress, the pool is read again to see whether it still has the awaited size.
@@ -184,7 +185,18 @@ impl Resize {
             proposal.protections = protections;
         }
 
-        if current != self.size {
+        let remaining = awaited_without_document(&self.status).into_iter();
+        preview.remaining = remaining.cloned().collect();
+        preview.warnings = unfinished_upgrade_warnings(&self.status.remaining);
+        if current == self.size {
+            preview.unfinished = (!self.is_resized(&self.status)).then_some(Unfinished::Change);
+            if !preview.remaining.is_empty() {
+                let rest = plan_remaining_work(context, &self.stored, self.is_gateway);
+                let (plan, shortages) = Box::pin(rest).await?;
+                preview.plan = plan;
+                preview.warnings.extend(shortages);
+            }
+        } else {
             let gateway_pool = self.stored.pool(&self.pool).filter(|_| self.is_gateway);
             let warning =
                 gateway_pool.and_then(|pool| single_route_warning(&self.stored, &pool.tags));
@@ -220,6 +232,13 @@ impl Resize {
         }
 
         Ok(Assessment::of_cluster(preview, proposal, &context.limits))
+    }
+
+    /// The result says that the cluster is up to date, so this includes the work of earlier changes.
+    fn is_resized(&self, status: &Status) -> bool {
+        count(status.pool(&self.pool)) == self.size
+            && status.pool(&self.pool).all(is_ready_and_staying)
+            && awaited_without_document(status).is_empty()
     }
 
     /// Palette chooses which nodes to remove, so every machine of a shrinking pool is a candidate.
@@ -291,18 +310,20 @@ impl Resize {
             ));
         }
 
-        let is_resized = |status: &Status| {
-            count(status.pool(pool)) == self.size
-                && status.pool(pool).all(is_ready_and_staying)
-                && are_old_machines_released(status)
-        };
+        let is_resized = |status: &Status| self.is_resized(status);
         let status = self
             .wait_until(&watch, "its nodes", is_resized, report)
             .await?;
 
+        // Scaling waits for no repave that lacks its approval, so the result names it.
+        let warnings = unfinished_upgrade_warnings(&status.remaining);
+        warnings
+            .iter()
+            .for_each(|warning| report.warn(warning.clone()));
         Ok(AppliedCluster {
             is_new: false,
             changes: preview.changes,
+            warnings,
             duration_s: report.duration_s(),
             ..build_apply_result(name, self.stored.uid.clone(), status)
         })
@@ -338,7 +359,8 @@ impl Resize {
             let expectation = Expectation {
                 cluster: &self.stored.name,
                 sizes: BTreeMap::from([(&*self.pool, (self.size, self.size))]),
-                outdated: None,
+                removed: None,
+                remaining: awaited_without_document(&status),
             };
             let field = expectation
                 .find_awaited(&status)

@@ -19,11 +19,13 @@ use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::{
     Approval, UpdateOptions, clear_approval, report_and_save_approval,
 };
+use crate::palette::execute::rollout_record::{kept_nodes_warning, settle_record};
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
 use crate::palette::observe::project::{find_cluster_and_project, find_cluster_or_fail};
 use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::ClusterDiff;
+use crate::palette::plan::estimate::{Rollout, add_remaining_work};
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::requests::profile_options;
 use crate::palette::plan::proposal::{
@@ -38,6 +40,7 @@ use crate::plan::binding::concurrent_change_warning;
 use crate::plan::text::{append_lines, append_reports};
 use crate::problem::problems_to_error;
 use crate::reconcile::{Reporter, Supervisor, retry};
+use crate::remaining::text::unfinished_upgrade_warnings;
 use crate::{
     AppliedCluster, Change, Comparison, DocumentRef, EventKind, Operation, Problem, Status,
 };
@@ -53,6 +56,12 @@ pub(crate) fn preview_cluster_update<'a>(
         let needs_approval = palette_requires_approval(&scoped, &plan.diff).await?;
         let mut preview = plan.outcome?;
         plan.shortage.map_or(Ok(()), Err)?;
+        let rollout = Rollout::of_update(&plan.diff, source.document);
+        let shortages = Box::pin(add_remaining_work(&scoped, rollout, &mut preview.plan)).await;
+        preview
+            .warnings
+            .extend(unfinished_upgrade_warnings(&plan.diff.earlier_work()));
+        preview.warnings.extend(shortages);
 
         let protections = locate_protections(&plan.diff, source);
         let problems = protections.check(&plan.diff.effect, true);
@@ -169,16 +178,18 @@ async fn run_update(
         outcome,
         permit,
     } = admitted;
-    let preview = outcome?;
+    let mut preview = outcome?;
+    let rollout = Rollout::of_update(&diff, source.document);
+    let shortages = Box::pin(add_remaining_work(context, rollout, &mut preview.plan)).await;
     let name = source.name();
     let uid = &diff.uid().to_owned();
     let approval = Approval::new(&diff, &with_plan_approval(context, options));
 
-    for problem in preview.warnings.iter().cloned() {
+    for problem in preview.warnings.iter().cloned().chain(shortages) {
         report.warn(problem);
     }
 
-    let done = |status: Status, comparison, concurrent_change: Option<Problem>| UpdatedCluster {
+    let done = |status: Status, comparison, later_warnings: Vec<Problem>| UpdatedCluster {
         name: name.to_owned(),
         uid: uid.to_owned(),
         changes: preview.changes.clone(),
@@ -186,7 +197,7 @@ async fn run_update(
             .warnings
             .iter()
             .cloned()
-            .chain(concurrent_change)
+            .chain(later_warnings)
             .collect(),
         plan: preview.plan.clone(),
         comparison,
@@ -204,10 +215,17 @@ async fn run_update(
         if was_approved {
             clear_approval(context, uid, report).await;
         }
+        if diff.stored.rollout.is_unfinished() {
+            let status = reconciler.watch.poll(None).await?;
+            settle_record(&reconciler.watch, &status, report).await;
+        }
+        let concurrent_change = concurrent_change_warning(name, &diff.changes.left);
+        let kept = kept_nodes_warning(&reconciler.watch);
+        kept.iter().for_each(|warning| report.warn(warning.clone()));
         return Ok(done(
             diff.status,
             Comparison::default(),
-            concurrent_change_warning(name, &diff.changes.left),
+            concurrent_change.into_iter().chain(kept).collect(),
         ));
     }
 
@@ -218,7 +236,10 @@ async fn run_update(
     if was_approved || needs_annotation {
         clear_approval(context, uid, report).await;
     }
+    settle_record(&reconciler.watch, &reconciler.watch.last, report).await;
     reconciler.watch.fail_if_packs_failed()?;
+    let kept = kept_nodes_warning(&reconciler.watch);
+    kept.iter().for_each(|warning| report.warn(warning.clone()));
 
     let mut comparison = reconciler.recorder.compare_with_plan(&preview.plan);
     if nothing_differs {
@@ -241,7 +262,11 @@ async fn run_update(
     Ok(done(
         reconciler.watch.last,
         comparison,
-        reconciler.concurrent_change,
+        reconciler
+            .concurrent_change
+            .into_iter()
+            .chain(kept)
+            .collect(),
     ))
 }
 

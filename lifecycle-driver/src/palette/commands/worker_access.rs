@@ -16,6 +16,7 @@ use crate::palette::observe::project::find_cluster_or_fail;
 use crate::palette::observe::watch::poll_status_once;
 use crate::palette::store::cluster::ClusterState;
 use crate::palette::store::packs::parse_yaml_or_null;
+use crate::remaining::{WorkKind, of_kind};
 
 /// Palette's health check replaces a node that is not ready for this many seconds, unless it is configured otherwise.
 const DEFAULT_HEALTH_TIMEOUT_S: u32 = 600;
@@ -103,6 +104,16 @@ impl ClusterManager for Context {
         let state = status.state.unwrap_or_default();
         if ClusterState::parse(&state) != ClusterState::Running {
             managed.busy_reason = Some(format!("the cluster is {state}"));
+        }
+
+        // No node is replaced while a repave awaits approval.
+        let mut replaced = of_kind(&status.remaining, WorkKind::ReplaceNode);
+        if let Some(node) = replaced.next().filter(|_| !status.repave_pending) {
+            let verb = if node.is_open() { "is" } else { "may be" };
+            managed.busy_reason = Some(format!(
+                "the upgrade of pool \"{}\" {verb} unfinished",
+                node.group
+            ));
         }
 
         let is_control_plane = |name: &str| {

@@ -7,5 +7,6 @@ pub(crate) mod node_pools;
 pub(crate) mod profiles;
 pub(crate) mod reconciler;
 pub(crate) mod repave;
+pub(crate) mod rollout_record;
 pub(crate) mod sections;
 pub(crate) mod sender;

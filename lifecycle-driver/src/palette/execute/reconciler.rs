@@ -6,6 +6,7 @@ use std::iter::once;
 
 use lifecycle_core::{MachineStatus, Millis};
 use sdk_transport::{Error, ErrorKind};
+use tokio::sync::Mutex;
 
 use super::failed_checks::FailedChecks;
 use super::node_pools::delete_removed_pools;
@@ -13,6 +14,7 @@ use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
     save_palette_ui_approval,
 };
+use super::rollout_record::{settle_record, store_record};
 use super::sections::send_update_request;
 use super::sender::UpdateSender;
 use crate::gate::Permit;
@@ -20,15 +22,17 @@ use crate::palette::context::Context;
 use crate::palette::observe::cluster::is_missing_cloud_config_error;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::binding::UpdateBinding;
-use crate::palette::plan::diff::{ClusterDiff, PendingRepave, UpdateRequest};
-use crate::palette::plan::goal::UpdateGoal;
+use crate::palette::plan::diff::{ChangeStep, ClusterDiff, PendingRepave, UpdateRequest};
+use crate::palette::plan::goal::{UpdateGoal, awaited_packs, awaited_profiles};
 use crate::palette::plan::observation::settings_match;
 use crate::palette::plan::proposal::locate_protections;
 use crate::palette::plan::recheck_schedule::{Finding, RecheckSchedule};
+use crate::palette::plan::rollout_record::{record_for_pending_repave, record_for_steps};
 use crate::palette::plan::update::{
     UpdatePlan, build_bound_plan, build_routine_plan, validate_changes,
 };
-use crate::palette::store::cluster::{ClusterState, StoredCluster};
+use crate::palette::store::cluster::{ClusterState, StoredCluster, cluster_to_status};
+use crate::palette::store::rollout_record::RolloutRecord;
 use crate::palette::store::stored_forms::{
     ReadBack, STORED_FORM_LABEL_PREFIX, StoredForms, Verdict,
 };
@@ -68,6 +72,8 @@ pub(crate) struct UpdateReconciler<'a> {
     pub(crate) watch: ClusterWatch<'a>,
     pub(crate) recorder: FiguresRecorder,
     goal: UpdateGoal,
+    /// The names of the profiles whose packs are awaited.
+    profiles: BTreeSet<String>,
     attempts: NodeAttempts,
     canary: CanaryWatch,
     /// The fingerprints of the requests that were sent.
@@ -102,8 +108,8 @@ pub(crate) struct UpdateObservation {
 }
 
 pub(crate) enum UpdateStep {
-    /// Approves a pending repave, or asks the user to.
-    HandleRepave,
+    /// Approves a pending repave, or asks the user to. Contains the record of its nodes, if that is new.
+    HandleRepave(Option<RolloutRecord>),
     /// Sends changes, up to the first one that may need repave approval.
     SendChanges(Box<ClusterDiff>),
     /// Sends changes again that Palette has never shown.
@@ -124,7 +130,7 @@ impl<'a> UpdateReconciler<'a> {
         let status = &diff.status;
         let binding = UpdateBinding::new(diff);
         let mut goal = UpdateGoal::for_update(diff);
-        goal.ignores_pending_repave = !binding.covers_repave();
+        goal.ignores_pending_repave = !binding.may_cause_repave();
 
         let mut watch = ClusterWatch::for_cluster(context, source.name(), &diff.stored);
         watch.add_watched_pools(diff.target.pools().map(|pool| pool.id.clone()));
@@ -138,6 +144,7 @@ impl<'a> UpdateReconciler<'a> {
         Self {
             approval,
             binding,
+            profiles: awaited_profiles(document, Some(&diff.stored)),
             losses: ClusterLosses::new(limit, planned, in_use, pools),
             unchanged_pools: if diff.resumes_approved_repave() {
                 BTreeSet::new()
@@ -211,6 +218,7 @@ impl<'a> UpdateReconciler<'a> {
             approval: Approval::default(),
             watch,
             goal,
+            profiles: awaited_profiles(source.document, None),
             attempts: NodeAttempts::new(context.maas.client(), status),
             canary: CanaryWatch::default(),
             sent: Vec::new(),
@@ -234,13 +242,17 @@ impl<'a> UpdateReconciler<'a> {
         let context = self.context;
         // Do not report the initial state as changes.
         if !self.is_created {
-            self.watch.poll_initial_status().await?;
+            let status = self.watch.poll_initial_status().await?;
+            // Otherwise, the nodes that this run adds could make an earlier upgrade look unfinished.
+            if self.binding.has_requests() {
+                settle_record(&self.watch, &status, report).await;
+            }
         }
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await
     }
 
     pub(crate) fn is_complete(&self, status: &Status) -> bool {
-        self.goal.is_reached(status) && !self.awaits_canary(status)
+        self.goal.is_reached(status) && !self.awaits_packs(status) && !self.awaits_canary(status)
     }
 
     /// A failed pack ends the wait, and then fails the operation.
@@ -250,24 +262,13 @@ impl<'a> UpdateReconciler<'a> {
             && status.unready_packs.iter().all(|pack| !pack.failed)
     }
 
-    /// Returns whether to wait for packs: always while the document's add-on profiles install, and briefly for others.
+    /// Returns whether to wait for packs: for those that remain, and briefly for any other that is not ready.
     fn awaits_packs(&self, status: &Status) -> bool {
-        if self.watch.packs.has_stale_status(status.at_ms) {
-            return true;
-        }
-
         let is_recent =
             |write_ms: Millis| status.at_ms - write_ms.max(self.goal.since_ms) < PACK_RETRY_MS;
-        if self.last_write_ms.is_some_and(is_recent) {
-            return !status.unready_packs.is_empty();
-        }
-        let addons = &self.source.document.addon_profiles;
-        let packs = &status.unready_packs;
-        // Later packs may be waiting for one that has failed.
-        packs.iter().all(|pack| !pack.failed)
-            && packs
-                .iter()
-                .any(|pack| addons.iter().any(|addon| addon.name == pack.profile))
+        let may_recover =
+            self.last_write_ms.is_some_and(is_recent) && !status.unready_packs.is_empty();
+        may_recover || awaited_packs(status, &self.profiles).next().is_some()
     }
 
     /// A machine can become usable or unusable without a MAAS event, so a blocked operation needs a complete list.
@@ -360,12 +361,7 @@ impl<'a> UpdateReconciler<'a> {
     fn judge_differences(&mut self, diff: &ClusterDiff, is_drift_check_due: bool) -> Verdict {
         let is_overdue = is_drift_check_due && self.failed_checks.would_fail_on_drift();
         self.binding.settings.expects_defaults = false;
-        let verdict = self.read_back.judge(&diff.changes.fields, is_overdue);
-        let mut steps = diff.changes.steps.iter();
-        if matches!(verdict, Verdict::Accept(_)) && steps.any(|step| step.change.replaces_nodes()) {
-            self.goal.doubt_outdated_nodes();
-        }
-        verdict
+        self.read_back.judge(&diff.changes.fields, is_overdue)
     }
 
     fn has_obsolete_forms(&self, stored: &StoredCluster, current: &StoredForms) -> bool {
@@ -392,8 +388,7 @@ impl<'a> UpdateReconciler<'a> {
 
     fn describe_wait(&self) -> Awaited {
         let status = &self.watch.last;
-        let is_watching =
-            self.watch.packs.has_stale_status(status.at_ms) || self.awaits_canary(status);
+        let is_watching = self.awaits_packs(status) || self.awaits_canary(status);
         if is_watching && self.goal.is_reached(status) && status.unready_packs.is_empty() {
             let cluster = format!("cluster \"{}\"", self.source.name());
             return Awaited::new(
@@ -408,6 +403,11 @@ impl<'a> UpdateReconciler<'a> {
         awaited.caused_by(self.watch.rejected_key.as_ref())
     }
 
+    fn foreign_repave_error(&self) -> Error {
+        let excess = ["approve a repave that another client has caused".to_owned()];
+        plan_changed_error(self.source.name(), &excess, outcome_so_far())
+    }
+
     /// Checks the remaining changes again before a request.
     fn check_before_request(&self, final_diff: &ClusterDiff) -> Result<(), Error> {
         self.losses
@@ -415,12 +415,7 @@ impl<'a> UpdateReconciler<'a> {
         self.binding.check(final_diff)?;
         // Palette accepts no other change while a repave is pending.
         if final_diff.status.repave_pending && self.goal.ignores_pending_repave {
-            let excess = ["approve a repave that another client has caused".to_owned()];
-            return Err(plan_changed_error(
-                self.source.name(),
-                &excess,
-                outcome_so_far(),
-            ));
+            return Err(self.foreign_repave_error());
         }
         // Another client's change can make the update invalid after it has started.
         validate_changes(final_diff, self.source)?;
@@ -454,6 +449,12 @@ impl<'a> UpdateReconciler<'a> {
     }
 
     fn record_other_changes(&mut self, diff: &ClusterDiff, report: &Reporter) {
+        self.goal.is_replaced_by_others = diff.changes.is_replaced_by_others;
+        self.goal.ignores_pending_repave = if diff.status.repave_pending {
+            diff.changes.pending_repave == PendingRepave::None
+        } else {
+            !self.binding.may_cause_repave()
+        };
         self.goal
             .resized_by_others
             .extend(diff.changes.resized_by_others.iter().cloned());
@@ -500,14 +501,14 @@ impl<'a> UpdateReconciler<'a> {
         self.has_sent_changes = true;
         self.read_back.record_request();
 
-        let sender = self.sender(current, report);
-        for step in &current.changes.steps {
-            if step.request == UpdateRequest::RemovePool
-                || self.is_request_already_sent(&step.request, current)
-            {
-                continue;
-            }
+        let steps = self.list_next_steps(current);
+        let record = record_for_steps(&self.watch.rollout, current, &steps);
+        if let Some(record) = &record {
+            self.watch.rollout.announce(record.clone());
+        }
 
+        let sender = self.sender(current, record, report);
+        for (index, step) in steps.iter().enumerate() {
             let identity = request_identity(&step.request, current);
             if let Err(error) = send_update_request(&sender, &step.request).await {
                 let is_first_loss = error.kind() == ErrorKind::OutcomeUnknown
@@ -524,6 +525,7 @@ impl<'a> UpdateReconciler<'a> {
                 UpdateRequest::Variables | UpdateRequest::AddonVariables(_)
             ) {
                 self.watch
+                    .rollout
                     .packs
                     .record_changed_variables(self.context.now_ms());
             }
@@ -531,15 +533,38 @@ impl<'a> UpdateReconciler<'a> {
                 self.read_back.record_new_pool(pool);
                 self.binding.settings.expects_defaults = true;
             }
-            if step.request.changes_profile() {
-                // Palette may now ask for repave approval.
+            let may_be_held = step.change.replaces_nodes() && index + 1 < steps.len();
+            if may_be_held && self.is_repave_pending().await {
                 break;
             }
         }
         Ok(())
     }
 
-    fn sender<'s>(&self, diff: &'s ClusterDiff, report: &'s Reporter) -> UpdateSender<'s>
+    /// Returns the unsent steps up to the first change of the cluster profile, after which Palette asks for approval.
+    fn list_next_steps<'d>(&self, diff: &'d ClusterDiff) -> Vec<&'d ChangeStep> {
+        let mut steps: Vec<&ChangeStep> = diff.changes.steps.iter().collect();
+        steps.retain(|step| {
+            step.request != UpdateRequest::RemovePool
+                && !self.is_request_already_sent(&step.request, diff)
+        });
+        let profile = steps.iter().position(|step| step.request.changes_profile());
+        steps.truncate(profile.map_or(usize::MAX, |index| index + 1));
+        steps
+    }
+
+    /// After a failed read, Palette itself decides on the next request.
+    async fn is_repave_pending(&self) -> bool {
+        let cluster = Box::pin(self.watch.cluster_handle().get()).await;
+        cluster.is_ok_and(|cluster| cluster_to_status(&cluster, 0).repave_pending)
+    }
+
+    fn sender<'s>(
+        &self,
+        diff: &'s ClusterDiff,
+        record: Option<RolloutRecord>,
+        report: &'s Reporter,
+    ) -> UpdateSender<'s>
     where
         'a: 's,
     {
@@ -549,6 +574,7 @@ impl<'a> UpdateReconciler<'a> {
             diff,
             report,
             permit: self.permit,
+            record: Mutex::new(record),
         }
     }
 }
@@ -651,7 +677,14 @@ impl Reconciler for UpdateReconciler<'_> {
         }
 
         if let Some(plan) = &observation.plan {
-            self.record_other_changes(&plan.diff, report);
+            let diff = &plan.diff;
+            self.record_other_changes(diff, report);
+            self.profiles = awaited_profiles(self.source.document, Some(&diff.stored));
+            self.watch.update_settings(&diff.stored);
+            observation
+                .status
+                .remaining
+                .clone_from(&self.watch.last.remaining);
         }
         self.needs_replan &= observation.plan.is_none();
         Ok(observation)
@@ -670,6 +703,9 @@ impl Reconciler for UpdateReconciler<'_> {
             return Ok(Next::Done);
         }
 
+        if final_diff.changes.shares_pending_repave {
+            return Err(self.foreign_repave_error());
+        }
         if self.goal.awaits_repave(status)
             && final_diff.changes.pending_repave != PendingRepave::Reverted
         {
@@ -679,13 +715,13 @@ impl Reconciler for UpdateReconciler<'_> {
             }
 
             self.check_before_request(final_diff)?;
-            self.goal.expect_pending_repave(final_diff);
             let mut repaved = final_diff.pool_sizes();
             repaved.retain(|pool| final_diff.changes.is_in_pending_repave(&pool.name));
             self.losses.record_request(&repaved);
             self.unchanged_pools
                 .retain(|pool| !final_diff.changes.is_in_pending_repave(pool));
-            return Ok(Next::Execute(UpdateStep::HandleRepave));
+            let record = record_for_pending_repave(&self.watch.rollout, final_diff);
+            return Ok(Next::Execute(UpdateStep::HandleRepave(record)));
         }
 
         let is_reached = self.goal.is_reached(status);
@@ -768,7 +804,11 @@ impl Reconciler for UpdateReconciler<'_> {
         self.rechecks = RecheckSchedule::new(&self.context.watch, observed_ms);
 
         match step {
-            UpdateStep::HandleRepave => {
+            UpdateStep::HandleRepave(record) => {
+                if let Some(record) = record {
+                    store_record(&self.watch.cluster_handle(), &record, report).await;
+                    self.watch.rollout.announce(record);
+                }
                 let name = self.source.name();
                 let uid = &self.watch.uid;
                 let approval = &self.approval;
@@ -790,7 +830,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 self.send_changes(&diff, report).await?;
             }
             UpdateStep::RepeatChanges(diff) => {
-                let sender = self.sender(&diff, report);
+                let sender = self.sender(&diff, None, report);
                 for step in &diff.changes.steps {
                     if matches!(step.change, Change::Pool { .. } | Change::Settings { .. }) {
                         send_update_request(&sender, &step.request).await?;

@@ -1,4 +1,4 @@
-//! Approval of node replacement. Palette calls a replacement a repave, and asks for approval only of profile changes.
+//! Approval of node replacement. Palette calls a replacement a repave, and may hold it until it is approved.
 
 use call_definitions::Setters;
 use palette_client::RepaveState;
@@ -173,8 +173,7 @@ pub(crate) async fn approve_pending_repave_if_allowed(
 
     let options = &approval.options;
     if !options.approve_repave && options.unapproved == ApprovalPolicy::Fail {
-        let message =
-            format!("the profile change replaces nodes of cluster \"{name}\" and needs approval");
+        let message = format!("the change replaces nodes of cluster \"{name}\" and needs approval");
         let error = Error::refused(APPROVAL_NEEDED, message).with_evidence(
             "current state",
             "Palette has the change, and the repave is pending",

@@ -3,10 +3,13 @@
 use lifecycle_core::spec::ClusterDocument;
 use palette_client::ClusterHandle;
 use sdk_transport::Error;
+use tokio::sync::Mutex;
 
+use super::rollout_record::store_record;
 use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::plan::diff::ClusterDiff;
+use crate::palette::store::rollout_record::RolloutRecord;
 use crate::reconcile::Reporter;
 
 pub(crate) struct UpdateSender<'a> {
@@ -15,6 +18,8 @@ pub(crate) struct UpdateSender<'a> {
     pub(crate) diff: &'a ClusterDiff,
     pub(crate) report: &'a Reporter,
     pub(crate) permit: Permit,
+    /// The record that must precede the first request, until it is stored.
+    pub(crate) record: Mutex<Option<RolloutRecord>>,
 }
 
 impl UpdateSender<'_> {
@@ -22,7 +27,7 @@ impl UpdateSender<'_> {
         self.context.palette.cluster(self.diff.uid())
     }
 
-    /// Reports the next request, and how to resume if the operation is interrupted.
+    /// Reports the next request, and how to resume if the operation is interrupted. Stores the record first.
     pub(crate) async fn announce_step(&self, message: String) -> Result<(), Error> {
         self.report.announce_prepared_step(message).await?;
         let name = &self.document.name;
@@ -30,6 +35,9 @@ impl UpdateSender<'_> {
         self.report.set_resume_hint(format!(
             "Palette continues to update \"{name}\": run {call} with the same document to wait for it"
         ));
+        if let Some(record) = self.record.lock().await.take() {
+            store_record(&self.cluster(), &record, self.report).await;
+        }
         Ok(())
     }
 

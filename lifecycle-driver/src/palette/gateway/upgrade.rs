@@ -10,11 +10,14 @@ use super::upgrade_plan::GatewayUpgrade;
 use crate::gate::{Assessment, Consent, Permit};
 use crate::palette::commands::update::build_apply_result;
 use crate::palette::context::Context;
+use crate::palette::execute::rollout_record::{kept_nodes_warning, settle_record, store_record};
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::watch::{ClusterWatch, is_ready_and_staying};
-use crate::palette::plan::goal::UpdateGoal;
+use crate::palette::plan::goal::{UpdateGoal, awaited_packs};
+use crate::palette::plan::rollout_record::record_for_gateway_upgrade;
 use crate::plan::approval::describe_replacement;
 use crate::reconcile::{Reporter, Supervisor, Wait, poll_until, without_timeout};
+use crate::warning_codes::UNFINISHED_UPGRADE;
 use crate::{AppliedCluster, Operation, Problem, Status};
 
 pub(crate) fn start_gateway_upgrade(
@@ -69,14 +72,23 @@ async fn run_upgrade(
         if let Some(watch) = &mut watch {
             watch.poll_initial_status().await?;
         }
-        if !preview.replaces.is_empty() {
+        if preview.plan.duration_p50_s > 0 {
             report.set_eta(preview.plan.duration_p50_s);
+        }
+        if !preview.replaces.is_empty() {
             report.report_step(describe_replacement(name, &preview.replaces));
         }
-        accept_updates(upgrade, permit, report).await?;
+        accept_updates(upgrade, watch.as_mut(), permit, report).await?;
 
-        if let Some(watch) = watch {
+        if let Some(watch) = &mut watch {
             status = Box::pin(wait_for_nodes(upgrade, watch, report)).await?;
+            settle_record(watch, &status, report).await;
+            let kept = kept_nodes_warning(watch);
+            kept.iter().for_each(|warning| report.warn(warning.clone()));
+            preview
+                .warnings
+                .retain(|warning| warning.code != UNFINISHED_UPGRADE);
+            preview.warnings.extend(kept);
         }
         Box::pin(wait_until_gateway_running(
             context,
@@ -99,6 +111,7 @@ async fn run_upgrade(
 /// After a lost response, the remaining updates show whether the request has arrived.
 async fn accept_updates(
     upgrade: &GatewayUpgrade,
+    watch: Option<&mut ClusterWatch<'_>>,
     permit: Permit,
     report: &Reporter,
 ) -> Result<(), Error> {
@@ -114,6 +127,12 @@ async fn accept_updates(
         .announce_step(format!("{name} (gateway): starting the upgrade"))
         .await;
     report.set_resume_hint(hint);
+    if let Some((watch, (stored, _))) = watch.zip(upgrade.cluster.as_ref()) {
+        let record = record_for_gateway_upgrade(&watch.rollout, stored, &watch.last);
+        store_record(&watch.cluster_handle(), &record, report).await;
+        watch.rollout.announce(record);
+    }
+
     let gateway = upgrade
         .context
         .palette
@@ -130,7 +149,7 @@ async fn accept_updates(
 
 async fn wait_for_nodes(
     upgrade: &GatewayUpgrade,
-    watch: ClusterWatch<'_>,
+    watch: &mut ClusterWatch<'_>,
     report: &Reporter,
 ) -> Result<Status, Error> {
     let context = &upgrade.context;
@@ -139,23 +158,25 @@ async fn wait_for_nodes(
     if let Some((stored, _)) = &upgrade.cluster {
         goal.set_pool_sizes(&stored.to_cluster_spec());
     }
-    goal.mark_nodes_possibly_outdated(&watch.last);
-    goal.expect_replacement_of_all_pools();
+    let profiles = upgrade.profile_names();
     let state = Mutex::new((watch, goal, Default::default()));
 
     let poll = || async {
         let (watch, goal, reported) = &mut *state.lock().await;
-        let status = watch.poll(Some(report)).await?;
+        let mut status = watch.poll(Some(report)).await?;
         watch.fail_if_ended(&status)?;
         watch.fail_if_readiness_is_unknown()?;
 
         // Another user may resize the gateway meanwhile, so the sizes are read whenever the nodes are at rest.
         if status.nodes.iter().all(is_ready_and_staying) {
-            goal.set_pool_sizes(&fetch_cluster(context, &watch.uid).await?.to_cluster_spec());
+            let stored = fetch_cluster(context, &watch.uid).await?;
+            goal.set_pool_sizes(&stored.to_cluster_spec());
+            watch.update_settings(&stored);
+            status = watch.last.clone();
         }
         goal.track_node_changes(&status);
         let (percent, done, total) = goal.progress(&status, &context.policy.timings);
-        if goal.is_reached(&status) {
+        if goal.is_reached(&status) && awaited_packs(&status, &profiles).next().is_none() {
             report.report_progress(reported, (100, total, total));
             return Ok(ControlFlow::Break(Ok(status)));
         }

@@ -1,5 +1,7 @@
 //! Plans the installation of the updates that Palette offers for a gateway. Makes no writes.
 
+use std::collections::BTreeSet;
+
 use lifecycle_core::spec::fingerprint;
 use lifecycle_core::{Code, PoolSpec};
 use palette_client::{ClusterProfileTemplate, Gateway};
@@ -12,14 +14,17 @@ use crate::palette::context::Context;
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::watch::poll_status_once;
+use crate::palette::plan::goal::awaited_packs;
 use crate::palette::plan::maintenance::{read_guests, read_protections};
-use crate::palette::plan::pool_edit::plan_pool_edit;
+use crate::palette::plan::pool_edit::{plan_pool_edit, plan_remaining_work};
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::update::blocked_plan_error;
 use crate::palette::store::cluster::{ClusterState, StoredCluster};
 use crate::palette::store::gateway_cluster::adapt_plan_to_gateway;
 use crate::plan::settings::CONTENT;
 use crate::problem::plan_blocking_problems;
+use crate::remaining::text::unfinished_upgrade_warnings;
+use crate::remaining::{WorkKind, of_kind};
 use crate::status::count;
 use crate::{Change, ClusterPreview, Problem, Purpose, SavedPlan, Status, Unfinished};
 
@@ -73,10 +78,21 @@ impl GatewayUpgrade {
         !self.offered.is_empty()
     }
 
+    pub(super) fn profile_names(&self) -> BTreeSet<String> {
+        let profiles = self.cluster.iter().flat_map(|(stored, _)| &stored.profiles);
+        profiles.map(|profile| profile.name.clone()).collect()
+    }
+
     fn is_in_progress(&self) -> bool {
         let is_replacing_nodes = self.cluster.as_ref().is_some_and(|(stored, status)| {
             let size: u32 = stored.pools.iter().map(|pool| pool.size).sum();
             count(status.nodes.iter()) > size
+                || of_kind(&status.remaining, WorkKind::ReplaceNode)
+                    .next()
+                    .is_some()
+                || awaited_packs(status, &self.profile_names())
+                    .next()
+                    .is_some()
         });
         self.gateway.is_upgrading() || (self.gateway.is_running() && is_replacing_nodes)
     }
@@ -96,6 +112,15 @@ impl GatewayUpgrade {
         if !self.has_updates() {
             proposal.progress = Progress::Idle;
             preview.unfinished = self.is_in_progress().then_some(Unfinished::Change);
+            if let Some((stored, status)) = self.cluster.as_ref().filter(|_| self.is_in_progress())
+            {
+                preview.remaining.clone_from(&status.remaining);
+                preview.warnings = unfinished_upgrade_warnings(&status.remaining);
+                let (plan, shortages) =
+                    Box::pin(plan_remaining_work(context, stored, true)).await?;
+                preview.plan = plan;
+                preview.warnings.extend(shortages);
+            }
             return Ok(Assessment::of_cluster(preview, proposal, &context.limits));
         }
 

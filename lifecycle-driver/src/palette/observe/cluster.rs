@@ -15,6 +15,7 @@ use crate::palette::store::cluster::{
     format_cluster_state, string_or_empty,
 };
 use crate::palette::store::profile_annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
+use crate::palette::store::rollout_record::RolloutRecord;
 use crate::palette::store::stored_forms::STORED_FORM_LABEL_PREFIX;
 
 /// Returns why a repave is pending. Without reasons, it counts as replacing the nodes of all pools that receive updates.
@@ -24,6 +25,13 @@ pub(crate) async fn fetch_repave_reasons(
 ) -> Result<Vec<RepaveReason>, Error> {
     let repave = none_if_unavailable(context.palette.cluster(uid).repave().await)?;
     Ok(repave.map(|repave| repave.spec.reasons).unwrap_or_default())
+}
+
+/// Returns when the last repave was approved, if Palette says so.
+pub(crate) async fn fetch_repave_time(context: &Context, uid: &str) -> Result<Option<i64>, Error> {
+    let repave = none_if_unavailable(context.palette.cluster(uid).repave().await)?;
+    let time = repave.and_then(|repave| repave.status.repave_transition_time);
+    Ok(time.map(jiff::Timestamp::as_millisecond))
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -116,12 +124,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     });
 
     Ok(StoredCluster {
-        upgraded_ms: status
-            .upgrades
-            .iter()
-            .filter_map(|upgrade| upgrade.timestamp)
-            .max()
-            .map(jiff::Timestamp::as_millisecond),
+        rollout: RolloutRecord::from_annotations(&metadata.annotations),
         has_deferred_profile_change: status.spc_apply.as_ref().is_some_and(is_update_deferred),
         config_uid,
         account,

@@ -13,5 +13,7 @@ pub(crate) mod project;
 mod quiet_machines;
 pub(crate) mod readiness;
 pub(crate) mod region;
+pub(crate) mod rollout;
 pub(crate) mod settings;
+pub(crate) mod timeline;
 pub(crate) mod watch;

@@ -4,16 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::try_join_all;
 use lifecycle_core::{MachineStatus, Millis};
-use palette_client::{ClusterHandle, ClusterOverview, Machine, MachineState, NodePoolHandle};
+use palette_client::{
+    Cluster, ClusterHandle, ClusterOverview, Machine, MachineState, NodePoolHandle, RepaveState,
+};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::account_key::check_account_key;
-use super::cluster::fetch_cluster;
+use super::cluster::{fetch_cluster, fetch_repave_time};
 use super::event_feed::EventFeed;
 use super::node_machines::NodeMachines;
-use super::pack_updates::PackUpdates;
 use super::readiness::{Omission, ReadinessEvidence, reported_readiness};
 use super::region::check_region;
+use super::rollout::RolloutTracker;
+use super::timeline::Timeline;
 use crate::deletion::{Leftover, find_unreleased_machines};
 use crate::inventory::{convert_machine_status, is_being_released, is_free, is_in_use};
 use crate::palette::context::Context;
@@ -32,6 +35,15 @@ use crate::{Holder, Problem, Resource};
 /// While an operation makes no progress, the cloud account's key is tested at this interval.
 const KEY_CHECK_INTERVAL_MS: Millis = 5 * 60_000;
 
+#[derive(Default)]
+struct ListedNodes {
+    nodes: Vec<ObservedNode>,
+    /// The UIDs of the nodes without a reported readiness.
+    unreported: BTreeSet<String>,
+    /// When the state of each node last changed, by UID.
+    state_changes: BTreeMap<String, Millis>,
+}
+
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
 pub(crate) struct ClusterWatch<'a> {
     pub(crate) context: &'a Context,
@@ -47,7 +59,9 @@ pub(crate) struct ClusterWatch<'a> {
     /// The system IDs of machines whose annotations name another cluster.
     foreign: BTreeSet<String>,
     events: EventFeed,
-    pub(crate) packs: PackUpdates,
+    pub(crate) rollout: RolloutTracker,
+    /// When the current repave was approved, once that has been read.
+    approved_ms: Option<Option<Millis>>,
     /// The optional field that Palette omits, and since when.
     omission: Option<(Omission, Millis)>,
     has_reported_omission: bool,
@@ -75,7 +89,8 @@ impl<'a> ClusterWatch<'a> {
             cluster_annotations: BTreeSet::new(),
             foreign: BTreeSet::new(),
             events: EventFeed::default(),
-            packs: PackUpdates::default(),
+            rollout: RolloutTracker::default(),
+            approved_ms: None,
             omission: None,
             has_reported_omission: false,
             rejected_key: None,
@@ -89,7 +104,10 @@ impl<'a> ClusterWatch<'a> {
     }
 
     pub(crate) fn for_cluster(context: &'a Context, name: &str, stored: &StoredCluster) -> Self {
-        Self::new(context, name, &stored.uid, stored.pool_names())
+        Self {
+            rollout: RolloutTracker::for_cluster(stored),
+            ..Self::new(context, name, &stored.uid, stored.pool_names())
+        }
     }
 
     pub(crate) fn cluster_handle(&self) -> ClusterHandle {
@@ -115,7 +133,6 @@ impl<'a> ClusterWatch<'a> {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
                 }
-                self.packs.observe(cluster, at_ms);
                 cluster_to_status(cluster, at_ms)
             }
             None => Status {
@@ -139,7 +156,11 @@ impl<'a> ClusterWatch<'a> {
             self.events.fetch_new(&handle, event_limit),
         );
         let overview = overview?;
-        let (nodes, unreported) = nodes?;
+        let ListedNodes {
+            nodes,
+            unreported,
+            state_changes,
+        } = nodes?;
         status.nodes = nodes;
 
         let conditions = cluster.iter().flat_map(|cluster| cluster.conditions());
@@ -169,6 +190,15 @@ impl<'a> ClusterWatch<'a> {
         if !is_deleting {
             self.track_reallocated_machines(&mut status);
         }
+        if let Some(cluster) = &cluster {
+            let mut timeline = Box::pin(self.read_timeline(cluster)).await?;
+            timeline.state_changes = state_changes;
+            let heartbeat = overview.and_then(|it| it.status.health?.last_heart_beat_timestamp);
+            let heartbeat_ms = heartbeat.map(jiff::Timestamp::as_millisecond);
+            self.rollout
+                .observe(cluster, timeline, heartbeat_ms, &status);
+        }
+        status.remaining = self.rollout.derive(&status);
 
         if let Some(report) = report {
             self.events.emit(events, &status, report);
@@ -183,6 +213,26 @@ impl<'a> ClusterWatch<'a> {
         }
         self.last = status.clone();
         Ok(status)
+    }
+
+    /// If Palette lists no upgrades, the approval of a repave dates the last one.
+    async fn read_timeline(&mut self, cluster: &Cluster) -> Result<Timeline, Error> {
+        let mut timeline = Timeline::new(cluster);
+        let status = cluster.status.as_ref();
+        let repave = status.and_then(|status| status.repave.as_ref()?.state.as_ref());
+        if repave != Some(&RepaveState::Approved) || !timeline.upgrades.is_empty() {
+            self.approved_ms = None;
+        } else if self.approved_ms.is_none() {
+            self.approved_ms = Some(fetch_repave_time(self.context, &self.uid).await?);
+        }
+        timeline.upgrades.extend(self.approved_ms.flatten());
+        Ok(timeline)
+    }
+
+    /// Derives the remaining work of the last poll again, with settings that were read after it.
+    pub(crate) fn update_settings(&mut self, stored: &StoredCluster) {
+        self.rollout.update_settings(stored);
+        self.last.remaining = self.rollout.derive(&self.last);
     }
 
     fn track_omission(
@@ -284,29 +334,30 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
-    /// Returns the nodes, and the UIDs of those without a reported readiness.
-    async fn fetch_nodes(
-        &self,
-        deleted: bool,
-    ) -> Result<(Vec<ObservedNode>, BTreeSet<String>), Error> {
+    async fn fetch_nodes(&self, deleted: bool) -> Result<ListedNodes, Error> {
         let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
-            return Ok(Default::default());
+            return Ok(ListedNodes::default());
         };
         let config = self.context.palette.cloud_config(config_uid);
         let pools = self.pools.iter();
         let lists = pools.map(|pool| list_pool_machines(config.node_pool(pool)));
 
-        let mut nodes = Vec::new();
-        let mut unreported = BTreeSet::new();
+        let mut listed = ListedNodes::default();
         for (pool, machines) in self.pools.iter().zip(try_join_all(lists).await?) {
             for machine in &machines {
-                nodes.push(to_observed_node(pool, machine));
+                let uid = &machine.metadata.uid;
+                listed.nodes.push(to_observed_node(pool, machine));
                 if reported_readiness(machine).is_none() {
-                    unreported.insert(machine.metadata.uid.clone());
+                    listed.unreported.insert(uid.clone());
+                }
+                if let Some(changed) = machine.status.instance_state_last_update {
+                    listed
+                        .state_changes
+                        .insert(uid.clone(), changed.as_millisecond());
                 }
             }
         }
-        Ok((nodes, unreported))
+        Ok(listed)
     }
 
     /// Counts a released machine as in use if the cluster has allocated the machine again.
@@ -451,21 +502,6 @@ pub(crate) fn failed_packs_error(cluster: &str, status: &Status) -> Option<Error
     }
 
     Some(error.with_hint("correct the pack's values or variables, then apply the document again"))
-}
-
-/// Finds a machine without a node that is neither released nor being erased.
-pub(crate) fn find_unreleased_old_machine(status: &Status) -> Option<&ObservedMachine> {
-    status.machines.iter().find(|machine| {
-        let is_released = machine.back
-            || machine.status.is_gone()
-            || machine.status == MachineStatus::DiskErasing;
-        let mut nodes = status.nodes.iter();
-        !is_released && !nodes.any(|node| node.runs_on(&machine.system_id, &machine.hostname))
-    })
-}
-
-pub(crate) fn are_old_machines_released(status: &Status) -> bool {
-    find_unreleased_old_machine(status).is_none()
 }
 
 /// Whether a node counts towards its pool's size. A node stays ready while Palette drains it for its removal.

@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use sdk_transport::{Suggestion, message};
 
 use crate::deletion::awaited_release;
-use crate::palette::observe::watch::{find_unreleased_old_machine, is_ready_and_staying};
+use crate::palette::observe::watch::is_ready_and_staying;
 use crate::palette::store::cluster::describe_unmet_conditions;
 use crate::reconcile::Awaited;
+use crate::remaining::{QUIET_MARGIN_MS, RemainingWork, WorkKind};
 use crate::status::count;
 use crate::{ObservedNode, Status};
 
@@ -18,8 +19,9 @@ pub(crate) struct Expectation<'a> {
     pub(crate) cluster: &'a str,
     /// The minimum and maximum size of each awaited pool.
     pub(crate) sizes: BTreeMap<&'a str, (u32, u32)>,
-    /// The first node that Palette has yet to replace or remove.
-    pub(crate) outdated: Option<&'a ObservedNode>,
+    /// The first node of a removed pool that Palette still lists.
+    pub(crate) removed: Option<&'a ObservedNode>,
+    pub(crate) remaining: Vec<&'a RemainingWork>,
 }
 
 impl Expectation<'_> {
@@ -46,8 +48,8 @@ impl Expectation<'_> {
                 .with_evidence("conditions", describe_unmet_conditions(status));
         }
 
-        self.find_awaited_pool(status)
-            .unwrap_or_else(|| awaited_health(&cluster, status))
+        let awaited = self.find_awaited_pool(status);
+        awaited.unwrap_or_else(|| awaited_health(&cluster, status))
     }
 
     fn find_awaited_pool(&self, status: &Status) -> Option<Awaited> {
@@ -61,8 +63,11 @@ impl Expectation<'_> {
             }
         }
 
-        if let Some(node) = self.outdated {
-            let node = format!("the outdated node \"{}\"", node.name);
+        let mut open = self.remaining.iter().filter(|item| item.is_open());
+        let outdated = open.find(|item| item.kind == WorkKind::ReplaceNode);
+        let leaving = outdated.map(|item| &item.name);
+        if let Some(name) = leaving.or(self.removed.map(|node| &node.name)) {
+            let node = format!("the outdated node \"{name}\"");
             return Some(Awaited::new(
                 "status.instanceState",
                 &node,
@@ -70,8 +75,33 @@ impl Expectation<'_> {
                 hint,
             ));
         }
-        let machine = find_unreleased_old_machine(status)?;
-        Some(awaited_release(&machine.hostname, &machine.label))
+
+        let machines = self
+            .remaining
+            .iter()
+            .filter(|item| item.kind != WorkKind::InstallPack);
+        let item = machines.min_by_key(|item| !item.is_open())?;
+        if item.kind == WorkKind::ReleaseMachine {
+            let mut machines = status.machines.iter();
+            let machine = machines.find(|machine| machine.system_id == item.id)?;
+            return Some(awaited_release(&machine.hostname, &machine.label));
+        }
+
+        let minutes = QUIET_MARGIN_MS / 60_000;
+        let goal = format!(
+            "be replaced, or stay unchanged for the pool's repave interval plus {minutes} minutes"
+        );
+        let hint = if status.is_adding_nodes() {
+            hint
+        } else {
+            "keep waiting"
+        };
+        Some(Awaited::new(
+            "machines",
+            &format!("pool \"{}\"", item.group),
+            &goal,
+            hint,
+        ))
     }
 }
 

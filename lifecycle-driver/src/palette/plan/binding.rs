@@ -1,10 +1,13 @@
 //! Takes the steps that would undo another client's change out of a running update. Performs no I/O.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use lifecycle_core::spec::ClusterDocument;
+use palette_client::RepaveReason;
 use sdk_transport::Error;
 use serde_json::json;
 
-use super::diff::{ChangeSet, ChangeStep, ClusterDiff, UpdateRequest};
+use super::diff::{ChangeSet, ChangeStep, ClusterDiff, PendingRepave, UpdateRequest};
 use super::profiles::settings::settings_path;
 use crate::Change;
 use crate::palette::store::cluster::StoredCluster;
@@ -19,6 +22,19 @@ pub(crate) struct UpdateBinding {
     pub(crate) settings: Binding,
     /// Decides for the steps that change only a record.
     requests: Vec<UpdateRequest>,
+    /// Whether the plan has shown a repave that was pending already.
+    shows_repave: bool,
+    /// The settings outside the cluster profile whose planned change replaces nodes, and the pools of those nodes.
+    replacing: BTreeMap<Vec<String>, BTreeSet<String>>,
+}
+
+/// Who has caused a pending repave.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum RepaveCause {
+    /// This run's change, or one that its plan has shown.
+    ThisRun,
+    OtherClient,
+    Both,
 }
 
 impl UpdateBinding {
@@ -27,6 +43,12 @@ impl UpdateBinding {
         Self {
             settings: Binding::new(&opening.effect.settings, list_removals(opening)),
             requests: steps.map(|step| step.request.clone()).collect(),
+            shows_repave: opening.changes.pending_repave != PendingRepave::None,
+            replacing: list_replacing_settings(
+                &opening.changes,
+                &opening.stored,
+                &opening.profiles,
+            ),
         }
     }
 
@@ -34,6 +56,8 @@ impl UpdateBinding {
         Self {
             settings: Binding::for_creation(),
             requests: Vec::new(),
+            shows_repave: false,
+            replacing: BTreeMap::new(),
         }
     }
 
@@ -45,10 +69,60 @@ impl UpdateBinding {
         )
     }
 
+    pub(crate) const fn has_requests(&self) -> bool {
+        !self.requests.is_empty()
+    }
+
     /// Returns whether a pending repave can belong to this run.
-    pub(crate) fn covers_repave(&self) -> bool {
+    pub(crate) fn may_cause_repave(&self) -> bool {
+        self.covers_profile() || self.shows_repave || !self.replacing.is_empty()
+    }
+
+    pub(super) fn covers_profile(&self) -> bool {
         self.settings
             .covers(&["cluster_profile", "pending_repave"].map(String::from))
+    }
+
+    /// Returns the pools whose nodes this run's stored changes outside the cluster profile replace.
+    pub(super) fn replaced_pools(
+        &self,
+        changes: &ChangeSet,
+        stored: &StoredCluster,
+        profiles: &ObservedProfiles,
+    ) -> BTreeSet<String> {
+        let unsent = list_replacing_settings(changes, stored, profiles);
+        let sent = self.replacing.iter();
+        let sent = sent.filter(|(settings, _)| !unsent.contains_key(*settings));
+        sent.flat_map(|(_, pools)| pools).cloned().collect()
+    }
+
+    /// `changes` must be without the other clients' differences. `replaced` comes from [`Self::replaced_pools`].
+    pub(super) fn find_repave_cause(
+        &self,
+        reasons: &[RepaveReason],
+        changes: &ChangeSet,
+        replaced: &BTreeSet<String>,
+    ) -> RepaveCause {
+        let is_for_pack = |reason: &RepaveReason| reason.pack.is_some();
+        let names_pack = reasons.iter().any(is_for_pack);
+        let names_other = !reasons.iter().all(is_for_pack);
+        let has_own_setting = self.shows_repave || !replaced.is_empty();
+
+        // Without reasons, the repave can be for a pack or for another setting.
+        let is_own = if self.covers_profile() {
+            names_pack || has_own_setting || !names_other || !changes.is_replaced_by_others
+        } else {
+            has_own_setting && (names_other || !names_pack)
+        };
+        let has_foreign_pack = names_pack && !self.covers_profile();
+        let has_foreign_setting = changes.is_replaced_by_others
+            && (names_other || (reasons.is_empty() && !self.covers_profile()));
+
+        match (is_own, has_foreign_pack || has_foreign_setting) {
+            (true, false) => RepaveCause::ThisRun,
+            (true, true) => RepaveCause::Both,
+            (false, _) => RepaveCause::OtherClient,
+        }
     }
 
     /// Removes the other clients' differences from `changes`, and gives `document` the pool sizes that they have set.
@@ -73,6 +147,7 @@ impl UpdateBinding {
                 continue;
             }
 
+            changes.is_replaced_by_others |= step.change.replaces_nodes();
             changes.left.extend(changes.settings.split_off(&group));
             changes.fields.retain(|path, _| !is_below_any(path, &group));
             if let Some(pool) = pool_of(&step.change)
@@ -90,6 +165,22 @@ impl UpdateBinding {
             changes.problems.retain(|problem| !problem.is_error());
         }
     }
+}
+
+fn list_replacing_settings(
+    changes: &ChangeSet,
+    stored: &StoredCluster,
+    profiles: &ObservedProfiles,
+) -> BTreeMap<Vec<String>, BTreeSet<String>> {
+    let steps = changes.steps.iter().filter(|step| {
+        step.is_certain && step.change.replaces_nodes() && !step.request.changes_profile()
+    });
+    let settings = steps.map(|step| {
+        let pools = stored.pool_names().into_iter();
+        let pools = pools.filter(|pool| changes.does_step_replace_pool(step, pool));
+        (settings_of(step, profiles), pools.collect())
+    });
+    settings.collect()
 }
 
 /// Returns the paths of the settings that the request of a step writes.
@@ -148,6 +239,7 @@ fn adopt_size(document: &mut ClusterDocument, stored: &StoredCluster, name: &str
     pool.max_size = current.max_size;
     std::mem::replace(&mut pool.size, current.size) != current.size
 }
+
 fn list_removals(diff: &ClusterDiff) -> Removals {
     let pools = diff.changes.removed_pools().into_iter().filter_map(|name| {
         let mut pool = pool_from_palette(diff.stored.pool(&name)?).document;

@@ -21,6 +21,7 @@ use crate::plan::approval::ReplacementTargets;
 use crate::plan::diff::FieldDiff;
 use crate::plan::loss_limit::PoolSize;
 use crate::plan::settings::PlannedSettings;
+use crate::remaining::{RemainingWork, WorkKind};
 use crate::status::{Status, count};
 use crate::{Change, Edit, Problem};
 
@@ -50,6 +51,18 @@ impl ClusterDiff {
                 .iter()
                 .filter(|node| !node.name.is_empty()),
         )
+    }
+
+    /// Returns the remaining work, without what this update withdraws or replaces anyway.
+    pub(crate) fn earlier_work(&self) -> Vec<RemainingWork> {
+        let mut work = self.status.remaining.clone();
+        work.retain(|item| match item.kind {
+            WorkKind::ReleaseMachine => true,
+            _ if self.changes.pending_repave == PendingRepave::Reverted => false,
+            WorkKind::ReplaceNode => !self.changes.may_replace_pool(&item.group),
+            _ => true,
+        });
+        work
     }
 
     pub(crate) fn is_being_created(&self) -> bool {
@@ -114,6 +127,8 @@ pub(crate) enum ReplacedNodes {
     #[default]
     Nothing,
     Pool(String),
+    /// The pools of a change whose repave is pending.
+    Pools(BTreeSet<String>),
     ControlPlane,
     /// All nodes except those in pools that skip updates.
     Updated,
@@ -139,8 +154,10 @@ pub(crate) struct ChangeSet {
     pub(crate) pending_repave: PendingRepave,
     /// The Kubernetes version that the nodes run until the pending repave is approved.
     pub(crate) approved_version: Option<Version>,
-    /// Whether the pending repave changes only pack values, so that Palette may replace fewer nodes than predicted.
-    pub(crate) is_repave_for_values: bool,
+    /// Whether one of the differences in `left` replaces nodes.
+    pub(crate) is_replaced_by_others: bool,
+    /// Whether a pending repave holds both a change of this run and another client's.
+    pub(crate) shares_pending_repave: bool,
     pub(crate) control_plane: String,
     /// The pools that skip updates before and after this update.
     pub(crate) skipping_before: BTreeSet<String>,
@@ -149,7 +166,7 @@ pub(crate) struct ChangeSet {
     pub(crate) replaced_twice: BTreeSet<String>,
 }
 
-/// The state of an earlier profile change that is waiting in Palette for repave approval.
+/// The state of an earlier change that is waiting in Palette for repave approval.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum PendingRepave {
     #[default]
@@ -241,7 +258,7 @@ impl ChangeSet {
         self.steps.iter().map(|step| step.change.clone()).collect()
     }
 
-    /// Returns whether only profile changes replace nodes. Palette asks for approval of no other change.
+    /// Returns whether only profile changes replace nodes. Only those are certain to be held for approval.
     pub(crate) fn only_profile_replaces_nodes(&self) -> bool {
         let mut replacing = self
             .steps
@@ -283,11 +300,6 @@ impl ChangeSet {
         self.is_in_pending_repave(pool) || self.has_step_replacing_pool(pool, |_| true)
     }
 
-    pub(crate) fn certainly_replaces_pool(&self, pool: &str) -> bool {
-        self.is_in_pending_repave(pool) && !self.is_repave_for_values
-            || self.has_step_replacing_pool(pool, |step| step.is_certain)
-    }
-
     /// Returns whether a step replaces the pool's nodes even while the pool skips updates.
     pub(crate) fn replaces_pool_despite_skip_update(&self, pool: &str) -> bool {
         self.has_step_replacing_pool(pool, |step| match step.replaces {
@@ -299,7 +311,11 @@ impl ChangeSet {
 
     fn has_step_replacing_pool(&self, pool: &str, counts: impl Fn(&ChangeStep) -> bool) -> bool {
         let mut steps = self.steps.iter().filter(|step| counts(step));
-        steps.any(|step| self.covers(&step.replaces, pool, &self.skipping_after))
+        steps.any(|step| self.does_step_replace_pool(step, pool))
+    }
+
+    pub(crate) fn does_step_replace_pool(&self, step: &ChangeStep, pool: &str) -> bool {
+        self.covers(&step.replaces, pool, &self.skipping_after)
     }
 
     /// Returns whether approving the pending repave replaces the nodes of this pool.
@@ -311,6 +327,7 @@ impl ChangeSet {
         match replaces {
             ReplacedNodes::Nothing => false,
             ReplacedNodes::Pool(name) => name == pool,
+            ReplacedNodes::Pools(names) => names.contains(pool),
             ReplacedNodes::ControlPlane => self.control_plane == pool,
             ReplacedNodes::Updated => !skipping.contains(pool),
             ReplacedNodes::All => true,

@@ -2,32 +2,33 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{ClusterSpec, Millis, Timings};
 
 use super::awaited::Expectation;
 use super::diff::ClusterDiff;
-use crate::palette::observe::watch::{are_old_machines_released, is_ready_and_staying};
+use crate::palette::observe::pack_updates::PACK_INSTALLATION_MS;
+use crate::palette::observe::watch::is_ready_and_staying;
+use crate::palette::store::cluster::StoredCluster;
 use crate::reconcile::Awaited;
+use crate::remaining::{RemainingWork, WorkKind, of_kind};
 use crate::status::{ObservedNode, Status, count};
 
-/// If Palette may have nothing to do, the cluster counts as settled once its nodes are unchanged for this long.
-const SETTLE_TIME_MS: Millis = 10 * 60_000;
-
+/// The sizes that the pools must reach. All other conditions come from [`Status::remaining`].
 #[derive(Default)]
 pub(crate) struct UpdateGoal {
     sizes: BTreeMap<String, u32>,
     /// The minimum and maximum size of each autoscaled pool.
     pub(crate) autoscaled: BTreeMap<String, (u32, u32)>,
-    /// The UIDs of the nodes that must be replaced.
-    outdated: BTreeSet<String>,
-    /// The UIDs of the nodes that Palette may find to be up to date.
-    possibly_outdated: BTreeSet<String>,
-    /// Whether an earlier replacement is unfinished. A change may then restore the settings that its nodes still have.
-    pub(crate) follows_unfinished_replacement: bool,
     /// The UID and readiness of each node, unchanged since `since_ms`.
     last_nodes: Vec<(String, bool)>,
     pub(crate) since_ms: Millis,
+    /// The pools in which nodes were to be replaced during this run. The progress counts their nodes.
     replaced: BTreeSet<String>,
+    /// The pools whose replacement this run has found or requested.
+    own_pools: BTreeSet<String>,
+    /// Whether another client has begun to replace nodes during the run. The run then waits only for its own pools.
+    pub(crate) is_replaced_by_others: bool,
     pub(crate) removed_pools: Vec<String>,
     /// The pools whose size another client has set. Only their replacement is awaited.
     pub(crate) resized_by_others: BTreeSet<String>,
@@ -38,18 +39,10 @@ pub(crate) struct UpdateGoal {
 impl UpdateGoal {
     /// Returns the goal at the start of an update.
     pub(crate) fn for_update(diff: &ClusterDiff) -> Self {
-        let status = &diff.status;
-        let mut goal = Self::new(status);
-        goal.set_pool_sizes(&diff.target);
-        goal.autoscaled.clone_from(&diff.autoscaled);
-        goal.follows_unfinished_replacement = status.is_adding_nodes();
-        if diff.changes.steps.is_empty() {
-            // An earlier change may still be in progress.
-            goal.set_expected_changes(diff);
-            if diff.stored.approved.is_some() {
-                goal.mark_nodes_possibly_outdated(status);
-            }
-        }
+        let mut goal = Self::new(&diff.status);
+        goal.set_expected_changes(diff);
+        let found = of_kind(&diff.status.remaining, WorkKind::ReplaceNode);
+        goal.own_pools.extend(found.map(|item| item.group.clone()));
         goal
     }
 
@@ -68,46 +61,11 @@ impl UpdateGoal {
     pub(crate) fn set_expected_changes(&mut self, diff: &ClusterDiff) {
         self.set_pool_sizes(&diff.target);
         self.autoscaled.clone_from(&diff.autoscaled);
-        for node in &diff.status.nodes {
-            let is_certain = diff.changes.certainly_replaces_pool(&node.pool);
-            if is_certain && !self.follows_unfinished_replacement {
-                self.outdated.insert(node.uid.clone());
-            } else if diff.changes.may_replace_pool(&node.pool) {
-                self.possibly_outdated.insert(node.uid.clone());
-            }
-        }
-        let pools = diff.target.pools().map(|pool| &pool.id);
-        let replaced = pools.filter(|pool| diff.changes.may_replace_pool(pool));
-        self.replaced.extend(replaced.cloned());
-    }
-
-    /// Waits for a repave that another client has caused. Once it is approved, no diff shows it.
-    pub(crate) fn expect_pending_repave(&mut self, diff: &ClusterDiff) {
-        for node in diff
-            .status
-            .nodes
-            .iter()
-            .filter(|node| diff.changes.is_in_pending_repave(&node.pool))
-        {
-            self.possibly_outdated.insert(node.uid.clone());
-            self.replaced.insert(node.pool.clone());
-        }
-    }
-
-    /// An interrupted operation may have left any of the nodes outdated.
-    pub(crate) fn mark_nodes_possibly_outdated(&mut self, status: &Status) {
-        let nodes = status.nodes.iter().map(|node| node.uid.clone());
-        self.possibly_outdated.extend(nodes);
-    }
-
-    /// Makes the progress count only new nodes.
-    pub(crate) fn expect_replacement_of_all_pools(&mut self) {
-        self.replaced.extend(self.sizes.keys().cloned());
-    }
-
-    /// Palette has not stored a change that was to replace nodes, so it may keep them.
-    pub(crate) fn doubt_outdated_nodes(&mut self) {
-        self.possibly_outdated.append(&mut self.outdated);
+        let requested = self
+            .sizes
+            .keys()
+            .filter(|pool| diff.changes.may_replace_pool(pool));
+        self.own_pools.extend(requested.cloned());
     }
 
     pub(crate) const fn awaits_repave(&self, status: &Status) -> bool {
@@ -127,19 +85,28 @@ impl UpdateGoal {
         self.autoscaled.get(pool).copied().unwrap_or((size, size))
     }
 
+    /// Returns the nodes to replace and the machines to release. A pool that is about to be removed need not roll out.
+    fn remaining_machines<'a>(&self, status: &'a Status) -> Vec<&'a RemainingWork> {
+        let items = status.remaining.iter().filter(|item| match item.kind {
+            WorkKind::ReplaceNode => {
+                self.sizes.contains_key(&item.group)
+                    && (!self.is_replaced_by_others || self.own_pools.contains(&item.group))
+            }
+            kind => kind == WorkKind::ReleaseMachine,
+        });
+        items.collect()
+    }
+
     pub(crate) fn awaited(&self, cluster: &str, status: &Status) -> Awaited {
         let sizes = self.awaited_sizes();
-        let is_outdated = |node: &&ObservedNode| {
-            self.outdated.contains(&node.uid)
-                || self.removed_pools.contains(&node.pool)
-                || (status.is_adding_nodes() && self.possibly_outdated.contains(&node.uid))
-        };
+        let mut nodes = status.nodes.iter();
         let expectation = Expectation {
             cluster,
             sizes: sizes
                 .map(|(pool, size)| (&**pool, self.bounds(pool, *size)))
                 .collect(),
-            outdated: status.nodes.iter().find(is_outdated),
+            removed: nodes.find(|node| self.removed_pools.contains(&node.pool)),
+            remaining: self.remaining_machines(status),
         };
         expectation.find_awaited(status)
     }
@@ -151,29 +118,25 @@ impl UpdateGoal {
             self.last_nodes = last_nodes;
             self.since_ms = status.at_ms;
         }
+
+        let replacements = of_kind(&status.remaining, WorkKind::ReplaceNode);
+        self.replaced
+            .extend(replacements.map(|item| item.group.clone()));
     }
 
-    /// Returns whether every pool has enough ready, up-to-date nodes, and the old machines are released. Does not wait
-    /// for disk erasure, which can take a day.
+    /// Returns whether every pool has enough ready nodes, no node remains to be replaced, and no machine to be released.
     pub(crate) fn is_reached(&self, status: &Status) -> bool {
         let complete = self.awaited_sizes().all(|(pool, size)| {
             let (min, max) = self.bounds(pool, *size);
             (min..=max).contains(&count(status.pool(pool)))
-                && status
-                    .pool(pool)
-                    .all(|node| is_ready_and_staying(node) && !self.outdated.contains(&node.uid))
+                && status.pool(pool).all(is_ready_and_staying)
         });
         let is_in_removed_pool = |node: &ObservedNode| self.removed_pools.contains(&node.pool);
-        let mut possibly_outdated = status.nodes.iter().map(|node| &node.uid);
-        let is_quiet = status.at_ms.saturating_sub(self.since_ms) >= SETTLE_TIME_MS;
-        let settled = (is_quiet && !status.is_adding_nodes())
-            || !possibly_outdated.any(|uid| self.possibly_outdated.contains(uid));
         status.is_running_and_healthy()
             && !self.awaits_repave(status)
             && complete
             && !status.nodes.iter().any(is_in_removed_pool)
-            && are_old_machines_released(status)
-            && settled
+            && self.remaining_machines(status).is_empty()
     }
 
     pub(crate) fn progress(&self, status: &Status, timings: &Timings) -> (u8, u32, u32) {
@@ -182,10 +145,49 @@ impl UpdateGoal {
         if total == 0 {
             return status.creation_progress(&self.sizes, timings);
         }
+
+        let replacements = of_kind(&status.remaining, WorkKind::ReplaceNode);
+        let old: BTreeSet<&String> = replacements.map(|item| &item.id).collect();
         status.progress(total, timings, |node| {
-            self.replaced.contains(&node.pool)
-                && !self.outdated.contains(&node.uid)
-                && !self.possibly_outdated.contains(&node.uid)
+            self.replaced.contains(&node.pool) && !old.contains(&node.uid)
         })
     }
+}
+
+/// Returns the work that an operation without a document waits for. A pending repave holds up every replacement.
+pub(crate) fn awaited_without_document(status: &Status) -> Vec<&RemainingWork> {
+    static NO_PROFILES: BTreeSet<String> = BTreeSet::new();
+    let machines = status.remaining.iter().filter(|item| match item.kind {
+        WorkKind::ReplaceNode => !status.repave_pending,
+        kind => kind == WorkKind::ReleaseMachine,
+    });
+    machines
+        .chain(awaited_packs(status, &NO_PROFILES))
+        .collect()
+}
+
+/// Returns the names of the profiles whose packs `apply` waits for. Another user's add-on profile may never be ready.
+pub(crate) fn awaited_profiles(
+    document: &ClusterDocument,
+    stored: Option<&StoredCluster>,
+) -> BTreeSet<String> {
+    let addons = document.addon_profiles.iter().map(|addon| &addon.name);
+    let infra = stored.and_then(StoredCluster::infra_profile);
+    let names = addons.chain(infra.map(|profile| &profile.name));
+    names.cloned().collect()
+}
+
+/// Returns the packs that a run waits for: those of `profiles`, and for a short time any other.
+pub(crate) fn awaited_packs<'a>(
+    status: &'a Status,
+    profiles: &'a BTreeSet<String>,
+) -> impl Iterator<Item = &'a RemainingWork> {
+    // Later packs may be waiting for one that has failed.
+    let has_failure = status.unready_packs.iter().any(|pack| pack.failed);
+    let packs = of_kind(&status.remaining, WorkKind::InstallPack);
+    let is_recent = |since_ms: Millis| status.at_ms - since_ms < PACK_INSTALLATION_MS;
+    packs.filter(move |pack| {
+        let is_awaited = profiles.contains(&pack.group) || pack.since_ms.is_some_and(is_recent);
+        !pack.is_open() || (is_awaited && !has_failure)
+    })
 }

@@ -1,8 +1,9 @@
 //! Plans a change to the pools of a cluster as Palette has them, for the operations that have no document.
 
-use lifecycle_core::{Code, Plan, PoolSpec, Request, admit};
+use lifecycle_core::{ClusterSpec, Code, Plan, PoolSpec, Request, World, admit};
 use sdk_transport::Error;
 
+use super::estimate::{Rollout, add_remaining_work};
 use crate::gate::Proposal;
 use crate::inventory::reservations::check_reservations;
 use crate::inventory::{list_candidate_machines, list_resource_pools};
@@ -13,6 +14,7 @@ use crate::palette::store::cluster::StoredCluster;
 use crate::plan::plan_update;
 use crate::problem::plan_rejection_to_error;
 use crate::status::planning_input::EngineInput;
+use crate::{Problem, Status};
 
 /// Returns the engine's plan for applying `edit` to each pool. Adds a refusal and the reserved machines to the proposal.
 pub(crate) async fn plan_pool_edit(
@@ -21,6 +23,47 @@ pub(crate) async fn plan_pool_edit(
     edit: impl Fn(&mut PoolSpec),
     proposal: &mut Proposal,
 ) -> Result<Plan, Error> {
+    let (world, target, _) = observe_pool_edit(context, stored, edit).await?;
+    // The paths would refer to a document.
+    let reserved = check_reservations(&target, &world.observed.machines).into_iter();
+    proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
+
+    match admit(&Request::update(target.clone()), &world) {
+        Ok(_) => return Ok(plan_update(&world, target)),
+        // The caller deals with a cluster that is not running yet.
+        Err(refusal) if refusal.code == Code::UpdateWhileProvisioning => {}
+        Err(refusal) => proposal.reject(plan_rejection_to_error(refusal)),
+    }
+    Ok(Plan::default())
+}
+
+/// Returns the plan for the rest of earlier changes, and the warnings of [`add_remaining_work`].
+pub(crate) async fn plan_remaining_work(
+    context: &Context,
+    stored: &StoredCluster,
+    is_gateway: bool,
+) -> Result<(Plan, Vec<Problem>), Error> {
+    let (world, target, status) = observe_pool_edit(context, stored, |_| ()).await?;
+    let rollout = Rollout {
+        world: &world,
+        target: &target,
+        remaining: status.remaining,
+        is_gateway,
+    };
+    let mut plan = Plan {
+        feasible: true,
+        ..Plan::default()
+    };
+    let warnings = add_remaining_work(context, rollout, &mut plan).await;
+    Ok((plan, warnings))
+}
+
+/// Returns the engine's input, the edited cluster and its status.
+async fn observe_pool_edit(
+    context: &Context,
+    stored: &StoredCluster,
+    edit: impl Fn(&mut PoolSpec),
+) -> Result<(World, ClusterSpec, Status), Error> {
     let maas = &context.maas;
     let (gateways, resource_pools) = tokio::try_join!(
         list_gateways(&context.palette),
@@ -45,9 +88,6 @@ pub(crate) async fn plan_pool_edit(
         list_candidate_machines(maas, &target, &resource_pools, &no_nodes, &context.forecast)
     };
     let machines = maas.read(list).await?.unwrap_or_default();
-    // The paths would refer to a document.
-    let reserved = check_reservations(&target, &machines).into_iter();
-    proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
 
     // Listing a large region takes long enough for the engine to reject the status as stale.
     let status = poll_status_once(context, &stored.name, stored).await?;
@@ -59,12 +99,5 @@ pub(crate) async fn plan_pool_edit(
         ..EngineInput::default()
     };
     let world = context.build_input_for_change(input, &target);
-
-    match admit(&Request::update(target.clone()), &world) {
-        Ok(_) => return Ok(plan_update(&world, target)),
-        // The caller deals with a cluster that is not running yet.
-        Err(refusal) if refusal.code == Code::UpdateWhileProvisioning => {}
-        Err(refusal) => proposal.reject(plan_rejection_to_error(refusal)),
-    }
-    Ok(Plan::default())
+    Ok((world, target, status))
 }

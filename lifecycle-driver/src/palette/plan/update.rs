@@ -9,8 +9,8 @@ use lifecycle_core::{
 };
 use sdk_transport::{Error, Suggestion, message};
 
-use super::binding::UpdateBinding;
-use super::diff::{ChangeSet, ClusterDiff, PendingRepave};
+use super::binding::{RepaveCause, UpdateBinding};
+use super::diff::{ChangeSet, ClusterDiff, PendingRepave, ReplacedNodes};
 use super::effects::Update;
 use super::gateway_pool::single_route_warning;
 use super::maintenance::warn_if_maintenance_machines_allocatable;
@@ -305,12 +305,30 @@ fn diff_cluster(
     if let Some(binding) = binding {
         binding.leave_other_changes(&mut changes, &mut scaled, &stored, &profiles);
     }
-    let may_repave = binding.is_none_or(UpdateBinding::covers_repave);
-    let profile = profiles.cluster_profile().filter(|_| may_repave);
-    if status.repave_pending && may_repave {
+    let reasons = &observed.repave_reasons;
+    let own_pools = binding.map(|binding| binding.replaced_pools(&changes, &stored, &profiles));
+    let own_pools = own_pools.unwrap_or_default();
+    let cause = match binding.filter(|_| status.repave_pending) {
+        Some(binding) => binding.find_repave_cause(reasons, &changes, &own_pools),
+        None => RepaveCause::ThisRun,
+    };
+    changes.shares_pending_repave = cause == RepaveCause::Both;
+
+    let may_change_profile = binding.is_none_or(UpdateBinding::covers_profile);
+    let profile = profiles.cluster_profile().filter(|_| may_change_profile);
+    // The record, or else this run, knows which pools a repave without a pack is for.
+    let own_pools = Some(own_pools).filter(|pools| !pools.is_empty());
+    let recorded_pools = stored.rollout.targets_outside_profile().or(own_pools);
+    let recorded_pools = recorded_pools.filter(|_| reasons.iter().all(|it| it.pack.is_none()));
+    let is_recorded_repave = recorded_pools.is_some();
+    if status.repave_pending && cause == RepaveCause::ThisRun {
         let desired = scaled.cluster_profile.as_ref();
-        let reasons = &observed.repave_reasons;
         adjust_for_pending_repave(&mut changes, &stored.name, reasons, desired, profile);
+        if let Some(pools) = recorded_pools
+            && let PendingRepave::AwaitsApproval(replaces) = &mut changes.pending_repave
+        {
+            *replaces = ReplacedNodes::Pools(pools);
+        }
     }
 
     if is_gateway_cluster(document) && changes.changed_pools().next().is_some() {
@@ -319,7 +337,9 @@ fn diff_cluster(
     }
     warn_of_replacements_in_removed_pools(&mut changes);
     record_delayed_pools(document, &mut changes);
-    record_pending_repave(&profiles, &mut changes);
+    if !is_recorded_repave {
+        record_pending_repave(&profiles, &mut changes);
+    }
     let named = document.cluster_profile.as_ref();
     check_kubernetes_version(&mut changes, &stored, named, profile);
 

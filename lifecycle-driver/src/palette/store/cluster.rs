@@ -14,6 +14,7 @@ use super::added_bindings::AddedBindings;
 use super::node_pool_spec::pool_from_palette;
 use super::packs::kubernetes_version;
 use super::profile_annotation::AppliedProfiles;
+use super::rollout_record::RolloutRecord;
 use super::stored_forms::StoredForms;
 use crate::palette::optional_routes::not_reported;
 use crate::{ObservedCondition, Problem, Status, UnreadyPack};
@@ -82,8 +83,7 @@ pub(crate) struct StoredCluster {
     pub(crate) template_uid: Option<String>,
     pub(crate) created_ms: Option<i64>,
     pub(crate) modified_ms: Option<i64>,
-    /// When the last upgrade began.
-    pub(crate) upgraded_ms: Option<i64>,
+    pub(crate) rollout: RolloutRecord,
     pub(crate) pools: Vec<NodePool>,
     /// The MAAS settings that apply to every machine.
     pub(crate) config: MaasConfig,

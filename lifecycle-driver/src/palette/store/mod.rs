@@ -10,5 +10,6 @@ pub(crate) mod profile_annotation;
 pub(crate) mod profile_values;
 pub(crate) mod profiles;
 pub(crate) mod role_bindings;
+pub(crate) mod rollout_record;
 pub(crate) mod schedules;
 pub(crate) mod stored_forms;

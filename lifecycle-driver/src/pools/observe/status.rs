@@ -2,12 +2,14 @@
 
 use lifecycle_core::repair::Membership;
 use lifecycle_core::{Memory, Owner};
+use maas_client::NodeStatus;
 
 use super::snapshot::Snapshot;
 use crate::inventory::convert_machine_status;
 use crate::pools::store::machine_queries::addresses_of;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_rejoining;
+use crate::remaining::{Facts, derive_remaining_work};
 use crate::status::repairs::repair_status;
 use crate::{ObservedCondition, ObservedMachine, ObservedNode, Status};
 
@@ -93,7 +95,20 @@ pub(crate) fn to_status(snapshot: &Snapshot, state: Option<String>) -> Status {
         status.repairs.extend(repair);
     }
 
+    status.remaining = derive_remaining_work(&status, &list_facts(snapshot));
     status
+}
+
+/// The engine plans the replacements and releases of machine pools, so only the hooks remain outside of a plan.
+fn list_facts(snapshot: &Snapshot) -> Facts {
+    let awaiting = snapshot.member_machines().filter(|machine| {
+        machine.status == NodeStatus::Deployed
+            && snapshot.pool_membership_state(machine) == Membership::Joining
+    });
+    Facts {
+        awaiting_hook: awaiting.map(|machine| machine.system_id.clone()).collect(),
+        ..Facts::default()
+    }
 }
 
 pub(crate) fn to_node_status(snapshot: &Snapshot, machine: &Member, owner: &Owner) -> ObservedNode {

@@ -74,7 +74,12 @@ async fn interrupted_upgrade_replaces_each_planned_node_once() {
         .unwrap()
         .look
         .nodes;
-    assert_eq!(write_summaries(&lab.testbed), [""; 0]);
+    // The only write removes the record of the rollout.
+    let writes = write_summaries(&lab.testbed);
+    assert!(
+        matches!(&*writes, [only] if only.ends_with("/metadata")),
+        "{writes:?}"
+    );
     assert_eq!(after.len(), 3);
     assert!(
         after

@@ -176,14 +176,16 @@ async fn create_upgrade_and_delete_leave_no_resources() {
 
     // The engine's own actions never reach Palette, and a refused request is not sent.
     let sent = write_summaries(&fixture.testbed);
-    let expected = ["POST", "POST", "PATCH", "PATCH", "DELETE", "DELETE"];
+    let expected = [
+        "POST", "POST", "PATCH", "PATCH", "PATCH", "PATCH", "DELETE", "DELETE",
+    ];
     let methods: Vec<&str> = sent
         .iter()
         .filter_map(|call| call.split(' ').next())
         .collect();
     assert_eq!(methods, expected, "{sent:?}");
     assert!(
-        sent[2].ends_with("/profiles") && sent[3].ends_with("/repave/approve"),
+        sent[3].ends_with("/profiles") && sent[4].ends_with("/repave/approve"),
         "{sent:?}"
     );
     assert!(sent.iter().all(|call| call.contains(" /v1/")), "{sent:?}");

@@ -27,6 +27,7 @@ mod profile_checks;
 mod profile_documents;
 mod profile_updates;
 mod projects;
+mod remaining_work;
 mod repair;
 mod repave_approval;
 mod reported_behavior;

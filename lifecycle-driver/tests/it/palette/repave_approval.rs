@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, UpdateOptions};
-use serde_json::json;
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, EventKind, PLAN_CHANGED, UpdateOptions};
+use serde_json::{Value, json};
 use testbed::Testbed;
 
-use crate::support::event_collection::run_with_events;
+use crate::support::event_collection::{pause_at_event, run_with_events};
 use crate::support::palette_fixture::{
     PaletteFixture, create_cluster, driver_with_keys, start_palette, start_palette_with,
 };
+use crate::support::profiles_fixture::ProfilesFixture;
 use crate::support::request_history::write_summaries;
 use crate::support::sample_documents::example_cluster;
 
@@ -54,7 +55,7 @@ async fn node_replacement_requires_approval() {
     for (wanted, replaced) in [(&with_key, 2), (&larger, 1), (&upgraded, 2)] {
         let preview = fixture.driver.preview(wanted).await.unwrap();
         assert!(preview.needs_approval, "{preview}");
-        // Palette requests approval only for profile changes, so waiting for approval of other changes would never end.
+        // Only a profile change is certain to wait for approval in Palette.
         for options in [
             ApplyOptions::new(),
             ApplyOptions::new().wait_for_approval(true),
@@ -143,4 +144,99 @@ async fn interrupted_approved_update_needs_no_second_approval() {
     back.ssh_keys.pop();
     let preview = other.preview(&back).await.unwrap();
     assert!(preview.needs_approval, "{preview}");
+}
+
+/// Starts with a cluster whose every repave needs approval in Palette.
+async fn start_with_strict_palette() -> ProfilesFixture {
+    let lab = ProfilesFixture::start().await;
+    lab.set_rules(json!({"every_repave_needs_approval": true}));
+    lab.apply().await.unwrap();
+    lab
+}
+
+fn count_approvals(lab: &ProfilesFixture) -> usize {
+    let writes = write_summaries(&lab.testbed);
+    writes
+        .iter()
+        .filter(|it| it.contains("/repave/approve"))
+        .count()
+}
+
+#[tokio::test]
+async fn run_approves_the_repave_of_its_own_change_also_after_an_interruption() {
+    let edits = [
+        ("/ssh_keys", json!([KEY]), 2),
+        ("/workers/0/machines/min_memory_mib", json!(4000), 1),
+    ];
+    for (pointer, value, replaced) in edits {
+        for is_interrupted in [false, true] {
+            let mut lab = start_with_strict_palette().await;
+            let before = lab.driver.status("shop").await.unwrap().nodes;
+            lab.fields["ssh_keys"] = json!([]);
+            *lab.fields.pointer_mut(pointer).unwrap() = value.clone();
+            let plan = lab.driver.preview(&lab.document()).await.unwrap();
+            let driver = lab.driver.clone().plan(&plan.agreement.unwrap());
+            let driver = driver.max_lost(lifecycle_core::Pct::Count(replaced));
+
+            if is_interrupted {
+                let mut run = driver.apply(&lab.document(), &ApplyOptions::new());
+                pause_at_event(&mut run, "approving the repave").await;
+                drop(run);
+                let rest = lab.driver.preview(&lab.document()).await.unwrap();
+                assert_eq!(
+                    (rest.needs_approval, &rest.replaces),
+                    (false, &plan.replaces)
+                );
+            }
+            let after = driver
+                .apply(&lab.document(), &ApplyOptions::new())
+                .await
+                .unwrap()
+                .look
+                .nodes;
+            let new = after
+                .iter()
+                .filter(|node| before.iter().all(|old| old.uid != node.uid));
+            assert_eq!((new.count(), count_approvals(&lab)), (replaced as usize, 1));
+        }
+    }
+}
+
+#[tokio::test]
+async fn run_never_approves_a_repave_that_its_plan_lacks() {
+    // A colleague's change arrives before this run's request, or after it.
+    for moment in ["replacing 1 node", "workers (pool): updating"] {
+        for is_profile in [false, true] {
+            let mut lab = start_with_strict_palette().await;
+            lab.fields["workers"][0]["machines"]["min_memory_mib"] = json!(4000);
+            let approved = ApplyOptions::new().approve_repave(true);
+            let mut run = lab.driver.apply(&lab.document(), &approved);
+            pause_at_event(&mut run, moment).await;
+
+            let cluster = lab.call("GET", "", Value::Null).await;
+            if is_profile {
+                let versions = lab.testbed.palette().profile_versions();
+                let (_, uid) = versions
+                    .iter()
+                    .find(|(version, _)| version == "1.1.0")
+                    .unwrap();
+                let current = &cluster["spec"]["clusterProfileTemplates"][0]["uid"];
+                lab.attach(json!({"uid": uid, "replaceWithProfile": current}))
+                    .await;
+            } else {
+                let config = lab
+                    .palette
+                    .cloud_config(cluster["spec"]["cloudConfigRef"]["uid"].as_str().unwrap());
+                let options = config.get().await.unwrap().spec.cluster_config.to_options();
+                config.update(&options.ssh_keys([KEY])).await.unwrap();
+            }
+
+            let error = run.await.unwrap_err();
+            assert_eq!(
+                (error.code(), count_approvals(&lab)),
+                (PLAN_CHANGED, 0),
+                "{error}"
+            );
+        }
+    }
 }

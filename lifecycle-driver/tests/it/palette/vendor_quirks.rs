@@ -234,8 +234,8 @@ async fn pending_repave_approval_blocks_further_writes() {
     assert_eq!(written_endpoints(&fixture, before), Vec::<String>::new());
     let approved = unapproved.approve_repave(true);
     fixture.driver.apply(&next, &approved).await.unwrap();
-    // The two metadata writes record the approval on the cluster and remove it again.
-    let expected = ["metadata", "approve", "workers", "metadata"];
+    // The metadata writes record the approval, remove it again, and end the record of the rollout.
+    let expected = ["metadata", "approve", "workers", "metadata", "metadata"];
     assert_eq!(written_endpoints(&fixture, before), expected);
 }
 

@@ -5,12 +5,12 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex};
 
 use lifecycle_core::spec::ReadyCheck;
-use lifecycle_driver::{EventKind, ObservedNode};
+use lifecycle_driver::{EventKind, ObservedNode, WorkKind};
 use maas_client::UpdateSubnet;
 use sdk_transport::Error;
 use tokio::net::TcpListener;
 
-use crate::support::event_collection::run_with_events;
+use crate::support::event_collection::{pause_at_event, run_with_events};
 use crate::support::member_origin::{create_pools, repeat_with_adopted_members};
 use crate::support::pools_fixture::{allocated_hostnames, start_region, storage_pool};
 
@@ -152,3 +152,29 @@ async fn unready_machine_is_replaced_after_the_configured_delay() {
 }
 
 repeat_with_adopted_members!(unready_machine_is_replaced_after_the_configured_delay,);
+
+#[tokio::test(start_paused = true)]
+async fn plan_and_status_show_a_machine_that_awaits_its_hook() {
+    let (testbed, driver, _) = start_region().await;
+    create_pools(&testbed, &driver, &storage_pool(1, "a: 1")).await;
+    let file = storage_pool(2, "a: 1");
+    let failing = driver
+        .clone()
+        .after_deploy(|_: ObservedNode| async { Err(Error::invalid_input("no balancer")) });
+    pause_at_event(&mut failing.apply(&file), "no balancer").await;
+
+    let remaining = driver.status("lab").await.unwrap().remaining;
+    let [machine] = &*remaining else {
+        panic!("{remaining:?}");
+    };
+    assert_eq!(machine.kind, WorkKind::RunHook);
+    let plan = driver.preview(&file).await.unwrap();
+    assert!(
+        plan.has_changes() && plan.to_string().contains(&machine.name),
+        "{plan}"
+    );
+
+    driver.apply(&file).await.unwrap();
+    assert!(!driver.preview(&file).await.unwrap().has_changes());
+    assert_eq!(driver.status("lab").await.unwrap().remaining, []);
+}

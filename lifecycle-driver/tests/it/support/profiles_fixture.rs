@@ -6,7 +6,7 @@ use lifecycle_driver::{AppliedCluster, ApplyOptions, Driver};
 use palette_client::Client;
 use sdk_transport::Error;
 use serde_json::{Value, json};
-use testbed::Testbed;
+use testbed::{Testbed, TestbedBuilder};
 
 use super::request_history::write_summaries;
 use super::simulated_time::{palette_client, palette_driver, testbed_builder};
@@ -93,7 +93,11 @@ pub(crate) struct ProfilesFixture {
 
 impl ProfilesFixture {
     pub(crate) async fn start() -> Self {
-        let testbed = testbed_builder().machines(30).start().await.unwrap();
+        Self::start_with(testbed_builder().machines(30)).await
+    }
+
+    pub(crate) async fn start_with(builder: TestbedBuilder) -> Self {
+        let testbed = builder.start().await.unwrap();
         let machines = json!({"resource_pool": "default", "min_cpu": 2, "min_memory_mib": 4096});
         let fields = json!({
             "name": "shop", "domain": "lab.test",

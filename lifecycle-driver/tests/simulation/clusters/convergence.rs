@@ -12,7 +12,6 @@ use super::lab::Lab;
 use super::other_people::{OTHER_USER, TROUBLE_SECONDS, try_action};
 use super::steps::{Apply, Command, OtherAction};
 use crate::checks::Check;
-use crate::processes::MINUTE;
 
 const APPLY: Command = Command::Apply(Apply::APPROVED);
 const APPLY_GATEWAY: Command = Command::ApplyGateway(Apply::APPROVED);
@@ -39,8 +38,6 @@ pub(super) async fn check(lab: &Lab, users: &mut Users) {
     }
     delete_accounts_of_deleted_gateways(lab).await;
     accept_updates(lab).await;
-    // In this time, Palette installs the accepted packs.
-    tokio::time::sleep(MINUTE).await;
     converge_cluster(lab, users).await;
     let abort_or_delete = match lab.checker().cluster(Subject::Cluster).map(|it| it.state) {
         Some("Pending" | "Provisioning") => Command::Abort,

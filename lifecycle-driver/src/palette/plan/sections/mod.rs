@@ -218,7 +218,6 @@ pub(crate) fn adjust_for_pending_repave(
 ) {
     let (replaces, version) = pending_repave_nodes(reasons);
     changes.approved_version = version;
-    changes.is_repave_for_values = reasons.iter().all(profile::changes_only_values);
     changes.pending_repave = PendingRepave::AwaitsApproval(replaces);
 
     let profile_step = changes

@@ -376,18 +376,13 @@ pub(crate) fn pending_repave_nodes(reasons: &[RepaveReason]) -> (ReplacedNodes, 
         });
     let before = packs.filter_map(|pack| pack.current.as_ref());
     let kubernetes = find_pack_by_layer(before, &PackLayer::Kubernetes);
+    // A reason without a pack can be a change of SSH keys, which no pool skips.
+    let others = reasons.iter().filter(|reason| reason.pack.is_none());
+    let replaces = replaces.chain(others.map(|_| ReplacedNodes::All));
     (
         replaces.max().unwrap_or(ReplacedNodes::Updated),
         kubernetes.and_then(|pack| pack.resolved_version().parse().ok()),
     )
-}
-
-pub(crate) fn changes_only_values(reason: &RepaveReason) -> bool {
-    let packs = reason
-        .pack
-        .as_ref()
-        .and_then(|pack| pack.current.as_ref().zip(pack.target.as_ref()));
-    packs.is_some_and(|(before, after)| packs_differ_only_in_values(before, after))
 }
 
 /// Names the repave that awaits approval, and says what that means for this run.

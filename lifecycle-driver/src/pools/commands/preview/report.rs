@@ -21,6 +21,7 @@ use crate::inventory::usage::Usage;
 use crate::plan::format_count;
 use crate::plan::settings::PlannedSettings;
 use crate::plan::steps::{describe_actions, timed_steps};
+use crate::plan::text::format_names;
 use crate::pools::commands::preflight::undeclared_pools_error;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -32,6 +33,7 @@ use crate::pools::observe::nodes::ambiguity::ambiguity_warnings;
 use crate::pools::observe::pause::{pause_warning, suspension_hint};
 use crate::pools::observe::size_overrides::changed_bounds;
 use crate::pools::observe::snapshot::Snapshot;
+use crate::pools::observe::status::to_status;
 use crate::pools::plan::data_warnings::{reallocation_race_risk, secret_annotation_warning};
 use crate::pools::plan::deployability::rate_obstacles;
 use crate::pools::plan::saved_plan::{add_allocations, effect_on_members, ids_to_release, propose};
@@ -43,6 +45,7 @@ use crate::pools::plan::windows::AwaitedWindow;
 use crate::pools::store::lease::ControllerId;
 use crate::pools::store::member::Member;
 use crate::pools::store::ownership::RELEASE_STATUSES;
+use crate::remaining::{WorkKind, of_kind};
 use crate::{Problem, Purpose as PlanPurpose, SavedPlan};
 
 /// Everything that a plan was made from.
@@ -280,7 +283,35 @@ impl PreviewReport<'_> {
 
         adapt_plan(plan, file, &hostnames);
         add_replacement_causes(plan, file, user_data, &read_deployments(desired, snapshot));
-        timed_steps(plan, &describe_actions(plan, &hostnames))
+        let steps = timed_steps(plan, &describe_actions(plan, &hostnames));
+        self.describe_awaited_hooks(plan)
+            .into_iter()
+            .chain(steps)
+            .collect()
+    }
+
+    /// Returns a step for the deployed machines that have yet to join. The engine's plan has no action to show for them.
+    fn describe_awaited_hooks(&self, plan: &Plan) -> Option<(u32, String)> {
+        if !self.desired.purpose.applies_document() {
+            return None;
+        }
+
+        let released = ids_to_release(plan.steps.iter().flat_map(|step| &step.actions));
+        let is_skipped = |id: &str| {
+            let machine = self.snapshot.machine(id);
+            machine.is_some_and(|machine| machine.locked || machine.is_in_maintenance)
+        };
+        let remaining = to_status(self.snapshot, None).remaining;
+        let machines = of_kind(&remaining, WorkKind::RunHook)
+            .filter(|machine| !released.contains(&*machine.id) && !is_skipped(&machine.id));
+        let mut names: Vec<String> = machines.map(|machine| machine.name.clone()).collect();
+        names.sort();
+
+        let step = format!(
+            "run the ready checks and any `after_deploy` hook for {}",
+            format_names(&names)
+        );
+        (!names.is_empty()).then_some((0, step))
     }
 }
 

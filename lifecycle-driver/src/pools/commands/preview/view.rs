@@ -128,7 +128,10 @@ impl PoolsPreview {
             let changes = format_count(view.rows.len(), "change");
             view.summary = format!("{changes}, no machines to add, replace or remove");
         } else if self.feasible {
+            let settings = view.rows.len();
             self.add_machine_rows(&mut view);
+            // A machine that only awaits its hook has no row.
+            view.shows_steps |= view.rows.len() == settings;
         }
         view.with_problems(&self.blockers, &self.warnings, &self.plan)
     }

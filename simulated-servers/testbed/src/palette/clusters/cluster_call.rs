@@ -293,7 +293,6 @@ pub(crate) fn apply_deferred_profiles(state: &mut State, call: &Call) -> Handler
     let now_ms = state.now_ms;
     let cluster = state.cluster_mut(call.path_param("uid"))?;
     if let Some((_, profiles)) = cluster.deferred_profiles.take() {
-        cluster.applied_ms = Some(now_ms);
         cluster.apply_profiles(profiles, now_ms);
     }
     Ok(Reply::accepted())

@@ -203,6 +203,7 @@ impl Cluster {
 
         self.record_pack_updates(&profiles, now_ms);
         self.profiles = profiles;
+        self.applied_ms = Some(now_ms);
         self.modified_ms = now_ms;
         let fresh = revision_of(self);
         if fresh == old {
