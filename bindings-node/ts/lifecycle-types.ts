@@ -590,6 +590,8 @@ export interface ClusterPreview {
    * projects.
    */
   project?: string | null;
+  /** What remains of earlier changes. The steps and the duration in `plan` include it. */
+  remaining?: RemainingWork[];
   /** The hostnames of the nodes that will be replaced. */
   replaces: string[];
   /** An earlier operation that is still in progress, and that `apply` will wait for. */
@@ -851,7 +853,10 @@ export interface DeletedCluster {
   duration_s: number;
   /** Resources that you must remove manually. Normally empty. */
   leftovers: Leftover[];
-  /** Its former machines, with their current MAAS status. */
+  /**
+   * Its former machines, with their current MAAS status. The label is `not verified` if MAAS has not shown whether a
+   * machine is released. Such an entry without a hostname stands for machines that could not be identified.
+   */
   machines: ObservedMachine[];
   /** The name of the cluster or gateway. */
   name: string;
@@ -1077,6 +1082,8 @@ export interface DriverStatus {
   next_window_ms?: number | null;
   /** The nodes. */
   nodes: ObservedNode[];
+  /** The nodes to replace, machines to release, hooks to run and packs to install for the changes that were accepted. */
+  remaining?: RemainingWork[];
   /** The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`. */
   repairs?: RepairStatus[];
   /** Whether replacing nodes is waiting for approval. */
@@ -3041,6 +3048,22 @@ export interface ReleasedPools {
   toString(): string;
 }
 
+/** One part of an accepted change that the servers do not show as finished. */
+export interface RemainingWork {
+  /** The pool of the node or machine, or the profile of the pack. */
+  group: string;
+  /** The `uid` of the node, or the system ID of the machine. Empty for a pack. */
+  id: string;
+  /** What has yet to happen. */
+  kind: WorkKind;
+  /** The hostname of the node or machine, or the name of the pack. */
+  name: string;
+  /** When the installation of a pack began, in milliseconds since the epoch on the driver's clock. Absent for other work. */
+  since_ms?: number | null;
+  /** Whether it is certain to happen. */
+  state: WorkState;
+}
+
 /**
  * Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
  *
@@ -3744,6 +3767,12 @@ export interface WindowSchedule {
   /** Number of windows in which machines are taken out of service. */
   windows: number;
 }
+
+/** The kind of a `RemainingWork` item. */
+export type WorkKind = 'replace_node' | 'release_machine' | 'run_hook' | 'install_pack';
+
+/** The state of a `RemainingWork` item. Work that is finished has no item. */
+export type WorkState = 'open' | 'unknown';
 
 /** One entry of `workers` in a cluster document: a pool of identically configured worker nodes. */
 export interface WorkerPoolDocument {

@@ -17,8 +17,10 @@ use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::safety_limits::OperationLimits;
 use crate::plan::settings::REGION_ERASES;
+use crate::plan::text::format_names;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
+use crate::releases::{NOT_VERIFIED, ReleaseRecord};
 use crate::status::{ObservedMachine, Status, count};
 use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};
 
@@ -149,7 +151,8 @@ pub struct DeletedCluster {
     pub uid: Option<String>,
     /// Seconds until all machines were released, on the driver's clock.
     pub duration_s: u32,
-    /// Its former machines, with their current MAAS status.
+    /// Its former machines, with their current MAAS status. The label is `not verified` if MAAS has not shown whether a
+    /// machine is released. Such an entry without a hostname stands for machines that could not be identified.
     pub machines: Vec<ObservedMachine>,
     /// Resources that you must remove manually. Normally empty.
     pub leftovers: Vec<Leftover>,
@@ -176,8 +179,20 @@ impl fmt::Display for DeletedCluster {
                 format_count(count, "machine")
             )?;
         }
+
+        let machines = self.machines.iter();
+        let unverified = machines.filter(|machine| machine.label == NOT_VERIFIED);
+        let unverified: Vec<String> = unverified.map(|it| it.hostname.clone()).collect();
+        if unverified.iter().any(String::is_empty) {
+            f.write_str("; the release of its machines was not verified")?;
+        } else if !unverified.is_empty() {
+            let hostnames = format_names(&unverified);
+            write_escaped!(f, "; the release of {hostnames} was not verified")?;
+        }
+
         f.write_str(match (&*self.leftovers, &*self.dns_names, &*self.objects) {
             ([], [], []) => "",
+            ([], _, []) if !unverified.is_empty() => "; the DNS name of its API server remains:",
             ([], _, []) => "; only the DNS name of its API server remains:",
             ([], ..) => "; these harmless resources remain:",
             _ => "; these resources remain and need manual cleanup:",
@@ -323,6 +338,19 @@ pub(crate) fn find_unreleased_machines(
         detail: format!("its MAAS status is {}", machine.label),
     });
     leftovers.collect()
+}
+
+/// Returns the machines for the result of a deletion that has found no record of them.
+pub(crate) fn list_unrecorded_machines(name: &str, report: &Reporter) -> Vec<ObservedMachine> {
+    let record = ReleaseRecord::lost();
+    let status = Status {
+        at_ms: report.now_ms(),
+        ..Status::default()
+    };
+    if let Some(warning) = record.unverified_warning(name, &status) {
+        report.warn(warning);
+    }
+    record.list_unverified(&status)
 }
 
 /// Describes the wait for a machine's release. `label` is its current MAAS status.

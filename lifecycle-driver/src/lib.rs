@@ -46,6 +46,7 @@ mod problem;
 pub mod progress;
 mod reconcile;
 mod region;
+mod releases;
 mod remaining;
 mod set;
 #[doc(hidden)]

@@ -7,18 +7,20 @@ pub(crate) const CONCURRENT_CHANGE: &str = "W_CONCURRENT_CHANGE";
 pub const MAAS_UNCHECKED: &str = "W_MAAS_UNCHECKED";
 pub(crate) const NODE_NOT_READY: &str = "W_NODE_NOT_READY";
 pub(crate) const NOT_VERIFIED: &str = "W_NOT_VERIFIED";
+pub(crate) const RELEASE_UNVERIFIED: &str = "W_RELEASE_UNVERIFIED";
 pub(crate) const SINGLE_ROUTE: &str = "W_PCG_SINGLE_ROUTE";
 pub(crate) const UNFINISHED_UPGRADE: &str = "W_UNFINISHED_UPGRADE";
 
 /// All of these codes, for the reference.
 #[doc(hidden)]
-pub const WARNING_CODES: [&str; 8] = [
+pub const WARNING_CODES: [&str; 9] = [
     ANNOTATION_AT_RISK,
     AWAITS_RELEASE,
     CONCURRENT_CHANGE,
     MAAS_UNCHECKED,
     NODE_NOT_READY,
     NOT_VERIFIED,
+    RELEASE_UNVERIFIED,
     SINGLE_ROUTE,
     UNFINISHED_UPGRADE,
 ];

@@ -589,6 +589,7 @@ class ErrorCode(StrEnum):
     W_NAMESPACE_KEPT: Final = "W_NAMESPACE_KEPT"
     W_NODE_NOT_READY: Final = "W_NODE_NOT_READY"
     W_NOT_REPORTED: Final = "W_NOT_REPORTED"
+    W_NOT_VERIFIED: Final = "W_NOT_VERIFIED"
     W_NO_PROGRESS: Final = "W_NO_PROGRESS"
     W_NO_SPARE: Final = "W_NO_SPARE"
     W_NO_ZONES: Final = "W_NO_ZONES"
@@ -601,6 +602,7 @@ class ErrorCode(StrEnum):
     W_PODS_SHARED: Final = "W_PODS_SHARED"
     W_POWER_CUT: Final = "W_POWER_CUT"
     W_PROTECTION_REMOVED: Final = "W_PROTECTION_REMOVED"
+    W_RELEASE_UNVERIFIED: Final = "W_RELEASE_UNVERIFIED"
     W_REPLACED: Final = "W_REPLACED"
     W_SAME_REVISION: Final = "W_SAME_REVISION"
     W_SMALL_MEMORY: Final = "W_SMALL_MEMORY"
@@ -1317,6 +1319,22 @@ class Verdict(StrEnum):
     WAITING: Final = "waiting"
     BLOCKED: Final = "blocked"
     REFUSED: Final = "refused"
+
+
+class WorkKind(StrEnum):
+    """The values of `lifecycle_types.WorkKind`."""
+
+    REPLACE_NODE: Final = "replace_node"
+    RELEASE_MACHINE: Final = "release_machine"
+    RUN_HOOK: Final = "run_hook"
+    INSTALL_PACK: Final = "install_pack"
+
+
+class WorkState(StrEnum):
+    """The values of `lifecycle_types.WorkState`."""
+
+    OPEN: Final = "open"
+    UNKNOWN: Final = "unknown"
 
 
 class XmitHashPolicy(StrEnum):

@@ -815,6 +815,8 @@ class ClusterPreview(Data):
     """The cluster's Palette project. Empty for the tenant scope. Absent if it is unknown or the back end has no
     projects.
     """
+    remaining: list[RemainingWork] = default([])
+    """What remains of earlier changes. The steps and the duration in `plan` include it."""
     replaces: list[str]
     """The hostnames of the nodes that will be replaced."""
     unfinished: Unfinished | None = None
@@ -1053,7 +1055,9 @@ class DeletedCluster(Data):
     leftovers: list[Leftover]
     """Resources that you must remove manually. Normally empty."""
     machines: list[ObservedMachine]
-    """Its former machines, with their current MAAS status."""
+    """Its former machines, with their current MAAS status. The label is `not verified` if MAAS has not shown whether a
+    machine is released. Such an entry without a hostname stands for machines that could not be identified.
+    """
     name: str
     """The name of the cluster or gateway."""
     objects: list[Leftover] = default([])
@@ -1267,6 +1271,8 @@ class DriverStatus(Data):
     """
     nodes: list[ObservedNode]
     """The nodes."""
+    remaining: list[RemainingWork] = default([])
+    """The nodes to replace, machines to release, hooks to run and packs to install for the changes that were accepted."""
     repairs: list[RepairStatus] = default([])
     """The machines that are unhealthy, in repair or stuck. A stuck machine has left its pool, and is not in `nodes`."""
     repave_pending: bool
@@ -3413,6 +3419,23 @@ class ReleasedPools(Data):
     """The name of the document."""
 
 
+class RemainingWork(Data):
+    """One part of an accepted change that the servers do not show as finished."""
+
+    group: str
+    """The pool of the node or machine, or the profile of the pack."""
+    id: str
+    """The `uid` of the node, or the system ID of the machine. Empty for a pack."""
+    kind: WorkKind
+    """What has yet to happen."""
+    name: str
+    """The hostname of the node or machine, or the name of the pack."""
+    since_ms: int | None = None
+    """When the installation of a pack began, in milliseconds since the epoch on the driver's clock. Absent for other work."""
+    state: WorkState
+    """Whether it is certain to happen."""
+
+
 class Repair(Data):
     """Repair steps to try on an unreachable in-use machine before `ready.replace_after_s` replaces it.
 
@@ -4380,6 +4403,10 @@ Verdict = Literal['did', 'waiting', 'blocked', 'refused']
 """Outcome of a rule for a cluster, pool or node."""
 Version = str
 """A Kubernetes version."""
+WorkKind = Literal['replace_node', 'release_machine', 'run_hook', 'install_pack']
+"""The kind of a `RemainingWork` item."""
+WorkState = Literal['open', 'unknown']
+"""The state of a `RemainingWork` item. Work that is finished has no item."""
 
 # Former names.
 Agreement = SavedPlan

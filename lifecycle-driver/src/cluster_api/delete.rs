@@ -8,21 +8,25 @@ use sdk_transport::{Error, ErrorKind, Suggestion};
 use super::context::{Context, FIELD_MANAGER};
 use super::machine_maintenance::{clear_remediation_holds, read_protections};
 use super::object::{CONFIG_MAP, KUBEADM_TEMPLATE, MACHINE_TEMPLATE, Object, RESOURCE_SET, SECRET};
-use super::observe::{
-    ClusterState, Snapshot, flatten_message, observe_existing_cluster, read_cluster_status,
+use super::observe::{ClusterState, Snapshot, flatten_message, observe_existing_cluster};
+use super::releases::{
+    find_deletion_record, read_record, remove_deletion_record, save_deletion_record,
 };
 use super::watch::{ClusterWatcher, machine_as_created_resource};
 use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
     with_erasure_if_planned,
 };
-use crate::gate::{Cause, Consent, Effect, Permit, Proposal, Target};
+use crate::gate::{Cause, Consent, Effect, Permit, Progress, Proposal, Target};
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::plan::saved_plan::SavedPlan;
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::{Reporter, Supervisor};
+use crate::releases::ReleaseRecord;
 use crate::status::machine_tracking::AllocationTracker;
-use crate::{DeletedCluster, DeletionPreview, Leftover, Operation, Resource, ResourceKind, Status};
+use crate::{
+    DeletedCluster, DeletionPreview, Leftover, Operation, Purpose, Resource, ResourceKind, Status,
+};
 
 /// Field managers of GitOps tools, which would recreate the cluster.
 const GITOPS_MANAGERS: [(&str, &str); 4] = [
@@ -42,9 +46,24 @@ pub(super) fn start_delete(ctx: &Context, name: &str) -> Operation<DeletedCluste
 }
 
 pub(super) async fn preview_deletion(ctx: &Context, name: &str) -> Result<DeletionPreview, Error> {
-    let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
+    let (observed, cluster) = &match observe_existing_cluster(ctx, name).await {
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            find_deletion_record(ctx, name).await?.ok_or(error)?;
+            return Ok(DeletionPreview::of(&propose_cleanup(ctx, name).await?));
+        }
+        found => found?,
+    };
     let proposal = propose_deletion(ctx, observed, cluster).await?;
     Ok(DeletionPreview::with_erasure(proposal, Some(&ctx.maas)).await)
+}
+
+/// Returns the proposal to finish an interrupted deletion whose Cluster is gone.
+async fn propose_cleanup(ctx: &Context, name: &str) -> Result<Proposal, Error> {
+    let place = ctx.management_cluster_id().await?;
+    let base = SavedPlan::new(Purpose::Delete, name, place, String::new());
+    let mut proposal = Proposal::new(Effect::new(base));
+    proposal.progress = Progress::Cleanup;
+    Ok(proposal)
 }
 
 async fn propose_deletion(
@@ -89,28 +108,98 @@ async fn delete_cluster(
     report: &Reporter,
 ) -> Result<DeletedCluster, Error> {
     report.report_step(format!("{name} (cluster): reading current state"));
-    let (observed, cluster) = &observe_existing_cluster(ctx, name).await?;
+    let (observed, cluster) = &match observe_existing_cluster(ctx, name).await {
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            let config_map = find_deletion_record(ctx, name).await?.ok_or(error)?;
+            return Box::pin(finish_earlier_deletion(ctx, name, &config_map, report)).await;
+        }
+        found => found?,
+    };
     let proposal = propose_deletion(ctx, observed, cluster).await?;
     let proposal = with_erasure_if_planned(proposal, Some(&ctx.maas), &ctx.limits).await;
     let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
-    let before = read_cluster_status(ctx, observed, &Status::default()).await?;
+
+    let mut config_map = None;
+    if cluster.is_deleting() {
+        config_map = find_deletion_record(ctx, name).await?;
+    }
+    // The ConfigMap can also be that of an earlier cluster with this name.
+    let record = read_record(config_map.as_ref());
+    let record = record.filter(|record| record.deleted_cluster.as_deref() == Some(cluster.uid()));
+    let mut watch = ClusterWatcher::start(ctx, name, observed, record).await?;
 
     let resource = Resource::cluster(name, Some(cluster.uid().to_owned()));
     let resource = resource.in_namespace(&ctx.namespace);
     report.update_created_resources(|created| created.put(resource.clone()));
-    AllocationTracker::default().track_allocations(&before, machine_as_created_resource, report);
+    AllocationTracker::default().track_allocations(
+        &watch.last,
+        machine_as_created_resource,
+        report,
+    );
 
     report
         .announce_step(format!("{name} (cluster): deleting"))
         .await;
+    let releases = &mut watch.releases;
+    let is_new = releases.record_deletion(cluster.uid(), cluster.is_deleting());
+    let nodes = observed.nodes_with_maas_machine();
+    let has_more = releases.record_nodes(Some(&ctx.maas), nodes.iter().collect());
+    if has_more.await || is_new {
+        config_map = save_deletion_record(&watch, permit, report)
+            .await
+            .or(config_map);
+    }
     clear_remediation_holds(ctx, observed, permit).await?;
     report.set_resume_hint(format!(
         "Cluster API is still deleting cluster \"{name}\"; run {} again to wait for it",
         Suggestion::Delete
     ));
 
+    delete_and_wait(&mut watch, Some(cluster), permit, report).await?;
+    report.mark_resource_removed(&resource);
+    report.report_step(format!("{} (namespace): kept", ctx.namespace));
+
+    let deleted = build_result(&watch, Some(cluster), report).await?;
+    if let Some(config_map) = &config_map {
+        remove_deletion_record(ctx, config_map, permit, report).await;
+    }
+    Ok(deleted)
+}
+
+/// Verifies the release of the recorded machines of a cluster that is already deleted.
+async fn finish_earlier_deletion(
+    ctx: &Context,
+    name: &str,
+    config_map: &Object,
+    report: &Reporter,
+) -> Result<DeletedCluster, Error> {
+    let proposal = propose_cleanup(ctx, name).await?;
+    let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
+
+    let record = read_record(Some(config_map)).unwrap_or_else(ReleaseRecord::lost);
+    let mut watch = ClusterWatcher::start(ctx, name, &Snapshot::default(), Some(record)).await?;
+    if watch.last.unreleased_machines().next().is_some() {
+        report.report_step(format!(
+            "{name} (cluster): waiting for the release of its machines"
+        ));
+        delete_and_wait(&mut watch, None, permit, report).await?;
+    }
+
+    let deleted = build_result(&watch, None, report).await?;
+    remove_deletion_record(ctx, config_map, permit, report).await;
+    Ok(deleted)
+}
+
+/// Deletes the Cluster if it still exists, and waits until MAAS has released the machines.
+async fn delete_and_wait(
+    watch: &mut ClusterWatcher<'_>,
+    cluster: Option<&Object>,
+    permit: Permit,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let ctx = watch.ctx;
     let backend = ClusterDeletion {
-        watch: ClusterWatcher::new(ctx, name, before),
+        watch,
         cluster,
         permit,
         stages: BTreeSet::new(),
@@ -118,15 +207,35 @@ async fn delete_cluster(
     let deletion = DeletionReconciler::new(backend, false);
     let status = deletion.run(&ctx.clock, &ctx.watch, report).await?;
 
-    report.mark_resource_removed(&resource);
-    report.report_step(format!("{} (namespace): kept", ctx.namespace));
-    let host = cluster.str_at("/spec/controlPlaneEndpoint/host");
+    // A machine that another user has just allocated must not become a leftover.
+    let has_leftovers = !find_unreleased_machines(&status, machine_as_created_resource).is_empty();
+    if has_leftovers && !report.is_timed_out(&ctx.watch) {
+        watch.releases.expire_checks();
+        if let Err(error) = watch.poll(report).await {
+            report.report_poll_failure(&error);
+        }
+    }
+    Ok(())
+}
+
+async fn build_result(
+    watch: &ClusterWatcher<'_>,
+    cluster: Option<&Object>,
+    report: &Reporter,
+) -> Result<DeletedCluster, Error> {
+    let (ctx, name, status) = (watch.ctx, watch.name, &watch.last);
+    let record = watch.releases.unreleased();
+    if let Some(warning) = record.unverified_warning(name, status) {
+        report.warn(warning);
+    }
+
+    let host = cluster.map_or("", |it| it.str_at("/spec/controlPlaneEndpoint/host"));
     Ok(DeletedCluster {
         name: name.to_owned(),
-        uid: Some(cluster.uid().to_owned()),
+        uid: cluster.map(|cluster| cluster.uid().to_owned()),
         duration_s: report.duration_s(),
-        leftovers: find_unreleased_machines(&status, machine_as_created_resource),
-        machines: status.machines.clone(),
+        leftovers: find_unreleased_machines(status, machine_as_created_resource),
+        machines: [status.machines.clone(), record.list_unverified(status)].concat(),
         dns_names: find_leftover_dns_names(ctx, name, host, report).await,
         objects: find_leftover_objects(ctx, name).await?,
     })
@@ -219,15 +328,16 @@ async fn find_leftover_objects(ctx: &Context, name: &str) -> Result<Vec<Leftover
     Ok(leftovers.collect())
 }
 
-struct ClusterDeletion<'a> {
-    watch: ClusterWatcher<'a>,
-    cluster: &'a Object,
+struct ClusterDeletion<'w, 'a> {
+    watch: &'w mut ClusterWatcher<'a>,
+    /// `None` if the Cluster is already deleted.
+    cluster: Option<&'w Object>,
     permit: Permit,
     /// The deletion stages that have been reported.
     stages: BTreeSet<String>,
 }
 
-impl DeletionBackend for ClusterDeletion<'_> {
+impl DeletionBackend for ClusterDeletion<'_, '_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
         let observed = self.watch.poll(report).await?;
         // The reason names the deletion stage, and the message says what that stage waits for.
@@ -237,12 +347,12 @@ impl DeletionBackend for ClusterDeletion<'_> {
             && self.stages.insert(deleting.reason.to_owned())
             && !deleting.message.is_empty()
         {
-            let name = self.cluster.name();
+            let name = self.watch.name;
             let stage = flatten_message(deleting.message);
             report.report_step(format!("{name} (cluster): deleting: {stage}"));
         }
         let mut status = self.watch.last.clone();
-        if cluster.is_some_and(|cluster| cluster.uid() != self.cluster.uid()) {
+        if cluster.is_some_and(|cluster| Some(cluster.uid()) != self.cluster.map(Object::uid)) {
             // A new cluster with the same name has been created.
             status.state = Some(ClusterState::Deleted.as_str().to_owned());
         }
@@ -250,7 +360,10 @@ impl DeletionBackend for ClusterDeletion<'_> {
     }
 
     async fn delete(&mut self) -> Result<(), Error> {
-        self.watch.ctx.delete(self.cluster, self.permit).await
+        match self.cluster {
+            Some(cluster) => self.watch.ctx.delete(cluster, self.permit).await,
+            None => Ok(()),
+        }
     }
 
     fn timeout_error(&self) -> Error {

@@ -23,6 +23,7 @@ mod preflight;
 mod preview;
 mod provider_version;
 mod reconciler;
+mod releases;
 mod rollout_stages;
 mod scaling;
 mod settings;

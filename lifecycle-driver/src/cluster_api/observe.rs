@@ -18,6 +18,7 @@ use crate::inventory::{
 };
 use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
+use crate::releases::{RELEASING_ANNOTATION, ReleaseRecord, ReleaseTracker};
 use crate::remaining::{Facts, WorkState, derive_remaining_work};
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
@@ -435,6 +436,11 @@ impl Snapshot {
         self.cluster.as_ref()?.annotation(APPROVED_ANNOTATION)
     }
 
+    /// Returns the machines whose release an unfinished operation had yet to verify.
+    pub(super) fn release_record(&self) -> Option<ReleaseRecord> {
+        ReleaseRecord::parse(self.cluster.as_ref()?.annotation(RELEASING_ANNOTATION))
+    }
+
     /// Returns the Machines as nodes. A node without a hostname has the name of its Machine.
     pub(super) fn nodes(&self) -> Vec<ObservedNode> {
         self.machines
@@ -627,6 +633,17 @@ pub(super) async fn read_cluster_status(
     observed: &Snapshot,
     before: &Status,
 ) -> Result<Status, Error> {
+    read_tracked_status(ctx, observed, before, &mut ReleaseTracker::default()).await
+}
+
+/// Like [`read_cluster_status`]. The machines that `releases` or the Cluster has recorded are listed too.
+pub(super) async fn read_tracked_status(
+    ctx: &Context,
+    observed: &Snapshot,
+    before: &Status,
+    releases: &mut ReleaseTracker,
+) -> Result<Status, Error> {
+    releases.adopt(observed.release_record());
     let at_ms = ctx.now_ms();
     let to_entry = |machine: &Object| {
         (
@@ -640,7 +657,9 @@ pub(super) async fn read_cluster_status(
 
     let earlier = before.machines.iter();
     let earlier = earlier.map(|machine| (machine.system_id.clone(), machine.pool.clone()));
-    let pools: BTreeMap<String, String> = earlier.chain(allocated.clone()).collect();
+    let recorded = releases.record().machines.iter();
+    let recorded = recorded.filter_map(|it| Some((it.system_id.clone()?, it.pool.clone())));
+    let pools: BTreeMap<_, _> = recorded.chain(earlier).chain(allocated.clone()).collect();
     let ids: Vec<String> = pools.keys().cloned().collect();
     let machines = list_machines_by_filter(MachineFilter::system_id, &ids, &ctx.maas).await?;
 
@@ -657,16 +676,19 @@ pub(super) async fn read_cluster_status(
     }
 
     add_cluster_repairs(&mut status, &machines);
+    releases.observe_holders(&machines, &[]);
     let machines = machines.into_iter().map(|machine| {
         let status = convert_machine_status(machine.status);
         let is_allocated = allocated.contains_key(&machine.system_id);
-        // If the provider no longer has the machine and it is in use, another user has allocated it.
+        // If the provider no longer has the machine and it is in use, another user has allocated it. For a
+        // recorded machine, the tracker replaces this assumption with evidence.
         let is_released =
             !is_allocated && !is_being_released(status) && (is_free(status) || is_in_use(status));
         let pool = pools.get(&machine.system_id).cloned().unwrap_or_default();
         ObservedMachine::from_summary(machine, pool, is_released, (before, at_ms))
     });
     status.machines = machines.collect();
+    Box::pin(releases.judge(&ctx.maas, &mut status)).await?;
     status.remaining = derive_remaining_work(&status, &observed.facts());
     Ok(status)
 }

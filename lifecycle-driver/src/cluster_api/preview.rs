@@ -9,9 +9,10 @@ use sdk_transport::{Error, ErrorKind};
 
 use super::addons::{AddonResult, has_unsent_addons};
 use super::context::Context;
-use super::observe::{ClusterState, Snapshot, pool_name};
+use super::observe::{ClusterState, Snapshot, pool_name, read_cluster_status};
 use super::plan::plan_changes;
 use super::preflight;
+use super::releases::{find_awaited_machine, unreleased_machine_warning};
 use super::rollout_stages::{StagedChanges, is_capacity_problem};
 use super::stall_detection::find_pauses;
 use crate::gate::Assessment;
@@ -67,6 +68,17 @@ pub(super) fn assess_apply<'a>(
             ClusterState::Updating => Some(Unfinished::Change),
             _ => None,
         };
+
+        if let Some(record) = observed.release_record() {
+            let status = read_cluster_status(ctx, observed, &Status::default()).await?;
+            let unverified = record.unverified_warning(source.name(), &status);
+            preview.warnings.extend(unverified);
+            if let Some(machine) = find_awaited_machine(&record, &status) {
+                preview.unfinished.get_or_insert(Unfinished::Change);
+                preview.warnings.push(unreleased_machine_warning(machine));
+            }
+            preview.remaining = status.remaining;
+        }
 
         let keeps_addons = !document.addons.is_empty() && !has_unsent_addons(&staged);
         if keeps_addons && let Some(addons) = AddonResult::read(ctx, observed).await {

@@ -14,13 +14,14 @@ use super::object::{
     CLUSTER, CONTROL_PLANE, KUBEADM_TEMPLATE, MAAS_MACHINE, MACHINE_DEPLOYMENT, MACHINE_SET,
     MACHINE_TEMPLATE, Object, RESOURCE_SET, is_node_pool_object, template_refs,
 };
-use super::observe::{CLONED_FROM, Snapshot, pool_name, read_cluster_status};
+use super::observe::{CLONED_FROM, Snapshot, pool_name};
 use super::plan::plan_changes;
 use super::preview::simulate_rollout;
+use super::releases::{find_awaited_machine, finish_pool_removal, record_removed_pools};
 use super::rollout_stages::{Stage, StagedChanges};
 use super::waits::Awaited;
 use super::watch::ClusterWatcher;
-use crate::deletion::cluster_deleting_error;
+use crate::deletion::{awaited_release, cluster_deleting_error};
 use crate::gate::{Consent, Effect, Permit, Progress, Repave};
 use crate::plan::approval::{
     APPROVAL_NOT_CLEARED, APPROVAL_NOT_SAVED, ApprovalPolicy, approval_not_saved_warning,
@@ -31,7 +32,6 @@ use crate::plan::diff::concurrent_change_error;
 use crate::plan::loss_limit::ClusterLosses;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, Supervisor, reconcile};
-use crate::status::Status;
 use crate::status::node_attempts::NodeAttempts;
 use crate::{AppliedCluster, ApplyOptions, DocumentRef, Endpoints, Operation, Problem, Resource};
 
@@ -84,10 +84,9 @@ impl<'a> ApplyReconciler<'a> {
         ctx: &'a Context,
         source: DocumentRef<'a>,
         staged: StagedChanges,
-        before: Status,
+        mut watch: ClusterWatcher<'a>,
         permit: Permit,
     ) -> Self {
-        let mut watch = ClusterWatcher::new(ctx, source.name(), before);
         let version = source.document.kubernetes_version;
         watch.version = version.map_or_else(String::new, |version| format!("v{version}"));
 
@@ -155,6 +154,17 @@ impl<'a> ApplyReconciler<'a> {
         self.addons
             .as_ref()
             .is_some_and(|addons| addons.outcome().is_none())
+    }
+
+    /// Describes the wait for the machine of a removed pool.
+    fn find_awaited_release(&self) -> Option<crate::reconcile::Awaited> {
+        let machine = find_awaited_machine(self.watch.releases.record(), &self.watch.last)?;
+        Some(awaited_release(&machine.hostname, &machine.label))
+    }
+
+    /// Returns whether to wait although the management cluster has every change.
+    fn awaits_outcome(&self) -> bool {
+        self.awaits_addons() || self.find_awaited_release().is_some()
     }
 
     /// Waits for `awaited` from now on. Returns whether it has already settled.
@@ -284,8 +294,8 @@ impl Reconciler for ApplyReconciler<'_> {
         let polls = self.settled_polls + 1;
         self.settled_polls = if is_settled { polls } else { 0 };
         let is_due = self.settled_polls >= self.required_polls || self.is_interrupted;
-        let awaits_only_addons = self.has_sent_everything && self.awaits_addons();
-        if self.staged.is_none() && is_due && !awaits_only_addons {
+        let awaits_only_outcome = self.has_sent_everything && self.awaits_outcome();
+        if self.staged.is_none() && is_due && !awaits_only_outcome {
             let mut staged = plan_changes(self.ctx, self.source, None).await?;
             let left = leave_other_changes(&self.binding, &mut staged);
             let warning = concurrent_change_warning(self.source.name(), &left);
@@ -329,7 +339,7 @@ impl Reconciler for ApplyReconciler<'_> {
             }
             if staged.surplus.is_empty() {
                 self.has_sent_everything = true;
-                return Ok(if self.awaits_addons() {
+                return Ok(if self.awaits_outcome() {
                     Next::Wait
                 } else {
                     Next::Done
@@ -382,6 +392,7 @@ impl Reconciler for ApplyReconciler<'_> {
                 let names: Vec<String> = names.collect();
                 let message = format!("{}: deleting {}", self.source.name(), names.join(", "));
                 report.announce_prepared_step(message).await?;
+                record_removed_pools(&mut self.watch, &surplus, self.permit, report).await;
                 for object in &surplus {
                     self.ctx.delete(object, self.permit).await?;
                 }
@@ -399,8 +410,17 @@ impl Reconciler for ApplyReconciler<'_> {
         Some(self.watch.progress())
     }
 
+    fn awaited(&self) -> Option<crate::reconcile::Awaited> {
+        self.find_awaited_release()
+            .filter(|_| self.has_sent_everything)
+    }
+
     fn timeout_error(&self) -> Error {
-        self.watch.timeout_error()
+        let error = self.watch.timeout_error();
+        match self.find_awaited_release() {
+            Some(release) => release.add_to_error(error),
+            None => error,
+        }
     }
 }
 
@@ -451,7 +471,7 @@ async fn apply_document(
         report.report_step(format!("{} (namespace): created", ctx.namespace));
     }
 
-    let before = read_cluster_status(ctx, &staged.observed, &Default::default()).await?;
+    let watch = ClusterWatcher::start(ctx, name, &staged.observed, None).await?;
     let changes = staged.changes.clone();
     let mut warnings = staged.warnings.clone();
     let limit = ctx.limits.effective_max_lost(document.max_lost);
@@ -462,9 +482,10 @@ async fn apply_document(
         losses,
         approved: replacement_targets(document, &effect).to_string(),
         unchanged_pools: pools.map(|owner| owner.pool.clone()).collect(),
-        ..ApplyReconciler::new(ctx, source, staged, before, permit)
+        ..ApplyReconciler::new(ctx, source, staged, watch, permit)
     };
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
+    finish_pool_removal(&rollout.watch, permit, report).await;
     warnings.extend(rollout.concurrent_change);
     warnings.extend(
         rollout

@@ -7,11 +7,12 @@ use lifecycle_core::Millis;
 use sdk_transport::{Error, ErrorKind, Suggestion::Retry, message};
 
 use super::context::Context;
-use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_cluster_status};
+use super::observe::{Snapshot, observe_cluster, observe_existing_cluster, read_tracked_status};
 use super::stall_detection::{Stall, find_rollout_stalls};
 use crate::reconcile::{
     Next, Reconciler, Reporter, Requeue, Supervisor, reconcile, without_timeout,
 };
+use crate::releases::{ReleaseRecord, ReleaseTracker};
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::{ObservedMachine, Status, cluster_timeout_error};
 use crate::{Operation, Resource};
@@ -56,7 +57,8 @@ pub(super) struct ClusterWatcher<'a> {
     pub(super) last: Status,
     /// The age of each stall when it was last reported.
     reported: BTreeMap<String, Millis>,
-    observed: Snapshot,
+    pub(super) observed: Snapshot,
+    pub(super) releases: ReleaseTracker,
     oldest_stall: Option<Stall>,
     fatal_polls: u32,
     allocations: AllocationTracker,
@@ -66,13 +68,22 @@ pub(super) struct ClusterWatcher<'a> {
 }
 
 impl<'a> ClusterWatcher<'a> {
-    /// Changes are reported relative to `last`.
-    pub(super) fn new(ctx: &'a Context, name: &'a str, last: Status) -> Self {
-        Self {
+    /// Reads the status for `observed`, relative to which changes are reported. `record` adds machines to follow.
+    pub(super) async fn start(
+        ctx: &'a Context,
+        name: &'a str,
+        observed: &Snapshot,
+        record: Option<ReleaseRecord>,
+    ) -> Result<Self, Error> {
+        let mut releases = ReleaseTracker::default();
+        releases.adopt(record);
+        let last = read_tracked_status(ctx, observed, &Status::default(), &mut releases).await?;
+        Ok(Self {
             ctx,
             name,
             reported: BTreeMap::new(),
-            observed: Snapshot::default(),
+            observed: observed.clone(),
+            releases,
             oldest_stall: None,
             fatal_polls: 0,
             allocations: AllocationTracker::new(&last),
@@ -80,13 +91,14 @@ impl<'a> ClusterWatcher<'a> {
             failures: MachineFailures::new(Some(&ctx.maas), DEPLOYMENT_RETRY_NOTE),
             version: String::new(),
             last,
-        }
+        })
     }
 
     /// Observes the cluster and reports changes. Fails with `FailedState` on a persistent fatal stall.
     pub(super) async fn poll(&mut self, report: &Reporter) -> Result<Snapshot, Error> {
         let observed = observe_cluster(self.ctx, self.name).await?;
-        let status = read_cluster_status(self.ctx, &observed, &self.last).await?;
+        let status =
+            read_tracked_status(self.ctx, &observed, &self.last, &mut self.releases).await?;
         let changes = self.failures.explain_failures(&self.last, &status).await;
         changes.into_iter().for_each(|change| report.emit(change));
         self.allocations
@@ -145,8 +157,8 @@ pub(super) fn stream_cluster_events(ctx: &Context, name: &str) -> Operation<()> 
     let supervisor = Supervisor::new("follow", &name, &ctx.clock);
     Operation::start(supervisor, |report| async move {
         let (observed, _) = observe_existing_cluster(&ctx, &name).await?;
-        let initial = read_cluster_status(&ctx, &observed, &Status::default()).await?;
-        let mut reconciler = FollowReconciler(ClusterWatcher::new(&ctx, &name, initial));
+        let mut reconciler =
+            FollowReconciler(ClusterWatcher::start(&ctx, &name, &observed, None).await?);
         // Report the current state as the first changes.
         reconciler.0.last = Status::default();
         let options = without_timeout(&ctx.watch);

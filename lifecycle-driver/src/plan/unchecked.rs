@@ -14,9 +14,7 @@ impl SavedPlan {
                 "disk erasure, release of the machines, leftover DNS names"
             }
             Purpose::Delete => return None,
-            _ => {
-                "reserved machines, free machines and addresses, zones, resource pools, domain, image"
-            }
+            _ => "reserved machines, free machines and addresses, domain, image",
         };
         let warning = Problem::warning(MAAS_UNCHECKED, "the checks that need MAAS were skipped")
             .with_evidence(

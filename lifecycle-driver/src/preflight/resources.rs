@@ -12,6 +12,8 @@ use crate::problem::{Problem, did_you_mean_hint};
 /// The summary of a check that was skipped because MAAS is unknown or unreachable.
 pub(crate) const REQUIRES_MAAS: &str = "requires access to MAAS";
 
+pub(crate) const ALL_PLACEMENTS_EXIST: &str = "all zones and resource pools exist";
+
 pub(crate) fn skipped_maas_checks() -> [Check; 4] {
     use CheckName::{Domain, Image, Machines, Placement};
     [Domain, Image, Placement, Machines].map(|name| Check::skipped(name, REQUIRES_MAAS))
@@ -90,33 +92,50 @@ pub(crate) fn check_zone_and_pool(document: &ClusterDocument, inventory: &MaasIn
     let mut problems = Vec::new();
     let plan = document.plan();
     for (path, pool) in pools_with_paths(&plan) {
-        if !pool.resource_pool.is_empty() && !pools.contains(&pool.resource_pool) {
-            let message = format!(
-                "resource pool \"{}\" does not exist in MAAS",
-                pool.resource_pool
-            );
-            let hint = did_you_mean_hint(&pool.resource_pool, pools.iter().map(String::as_str));
-            let place = format!("{path}/machines/resource_pool");
-            problems.push(Problem::new(Code::NotFound, place, message).hint(hint));
-        }
-
-        let named = pool.azs.iter().enumerate();
-        for (index, zone) in named.filter(|(_, zone)| !zones.contains(zone)) {
-            let place = format!("{path}/machines/availability_zones/{index}");
-            let problem = Problem::new(
-                Code::AzUnknown,
-                place,
-                format!("zone \"{zone}\" does not exist in MAAS"),
-            );
-            let hint = did_you_mean_hint(zone, zones.iter().map(String::as_str));
-            problems.push(problem.hint(hint).arg("zone", zone.clone()));
-        }
+        problems.extend(find_unknown_resource_pool(&path, pool, pools));
+        problems.extend(find_unknown_zones(&path, pool, zones, |_| true));
     }
 
     if !problems.is_empty() {
         return Check::new(NAME, "not found", problems);
     }
-    Check::passed(NAME, "all zones and resource pools exist")
+    Check::passed(NAME, ALL_PLACEMENTS_EXIST)
+}
+
+/// `path` is the pool's place in the document.
+pub(crate) fn find_unknown_resource_pool(
+    path: &str,
+    pool: &PoolSpec,
+    known: &[String],
+) -> Option<Problem> {
+    let name = &pool.resource_pool;
+    if name.is_empty() || known.contains(name) {
+        return None;
+    }
+    let message = format!("resource pool \"{name}\" does not exist in MAAS");
+    let hint = did_you_mean_hint(name, known.iter().map(String::as_str));
+    let place = format!("{path}/machines/resource_pool");
+    Some(Problem::new(Code::NotFound, place, message).hint(hint))
+}
+
+/// Checks those of the pool's zones that `counts` selects.
+pub(crate) fn find_unknown_zones(
+    path: &str,
+    pool: &PoolSpec,
+    known: &[String],
+    counts: impl Fn(&String) -> bool,
+) -> Vec<Problem> {
+    let named = pool.azs.iter().enumerate();
+    let unknown = named.filter(|(_, zone)| counts(zone) && !known.contains(zone));
+    let problems = unknown.map(|(index, zone)| {
+        let place = format!("{path}/machines/availability_zones/{index}");
+        let message = format!("zone \"{zone}\" does not exist in MAAS");
+        let hint = did_you_mean_hint(zone, known.iter().map(String::as_str));
+        Problem::new(Code::AzUnknown, place, message)
+            .hint(hint)
+            .arg("zone", zone.clone())
+    });
+    problems.collect()
 }
 
 pub(crate) fn pools_with_paths(plan: &lifecycle_core::ClusterSpec) -> Vec<(String, &PoolSpec)> {

@@ -23,14 +23,15 @@ use crate::palette::observe::project::find_cluster_and_project;
 use crate::palette::plan::cloud_account::{find_mismatch, new_account_credentials};
 use crate::palette::plan::create_request::{cluster_create_options, validate_new_cluster};
 use crate::palette::plan::effects::{creation_effect, new_cluster_effect};
+use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::plan::profiles::compare::{ProfileComparison, all_value_changes};
 use crate::palette::plan::sections::cluster_settings::reject_other_back_end;
 use crate::palette::plan::sections::namespaces::describe_new_namespace;
 use crate::palette::plan::sections::profile::addon_change;
 use crate::palette::plan::sections::role_bindings::describe_new_grants;
-use crate::palette::plan::update::{blocked_plan_error, new_cluster_planning_input};
+use crate::palette::plan::update::{blocked_plan_error, locate, new_cluster_planning_input};
 use crate::palette::store::cluster::is_palette_not_found_error;
-use crate::problem::{plan_blocking_problems, plan_rejection_to_error};
+use crate::problem::{plan_blocking_problems, plan_rejection_to_error, problems_to_error};
 use crate::reconcile::options::without_timeout;
 use crate::reconcile::poll::poll_until;
 use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, is_transient, retry};
@@ -311,6 +312,11 @@ pub(crate) async fn submit_new_cluster(
         .flatten()
         .any(|known| known.metadata.uid == account)
     {
+        if context.maas.is_unknown() {
+            let problems = check_placements_of_new_cluster(context, document, &account).await;
+            fail_or_warn(problems, source, report)?;
+        }
+
         // Palette may have needed the new account to validate the cluster.
         let problems = Box::pin(validate_new_cluster(
             context,
@@ -320,7 +326,7 @@ pub(crate) async fn submit_new_cluster(
         ))
         .await;
         if problems.iter().any(Problem::is_error) {
-            return Err(crate::problem::problems_to_error(&problems));
+            return Err(problems_to_error(&problems));
         }
     }
 
@@ -340,6 +346,23 @@ pub(crate) async fn submit_new_cluster(
 
     let uid = send_create_cluster(context, document, &account, &palette, permit, report).await?;
     Ok((uid, permit))
+}
+
+/// Fails if any problem is an error, and otherwise reports the warnings.
+pub(crate) fn fail_or_warn(
+    problems: Vec<Problem>,
+    source: DocumentRef<'_>,
+    report: &Reporter,
+) -> Result<(), Error> {
+    let problems = problems.into_iter().map(|problem| locate(problem, source));
+    let (errors, warnings): (Vec<_>, Vec<_>) = problems.partition(Problem::is_error);
+    if !errors.is_empty() {
+        return Err(problems_to_error(&errors));
+    }
+    for warning in warnings {
+        report.warn(warning);
+    }
+    Ok(())
 }
 
 /// Describes the wait for a gateway to run.

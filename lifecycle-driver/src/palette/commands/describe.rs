@@ -123,7 +123,9 @@ pub(crate) async fn export_cluster_api_document(
     document.kubernetes_version = stored.kubernetes_version();
 
     let status = Box::pin(fetch_status(context, name)).await?;
-    if let Some(deployed) = status.unreleased_machines().next() {
+    // The status also lists the unreleased machines of a removed pool.
+    let mut machines = status.unreleased_machines();
+    if let Some(deployed) = machines.find(|machine| stored.pool(&machine.pool).is_some()) {
         let machine = maas.machine(&deployed.system_id).get().await?;
         document.image = Some(match machine.distro_series {
             series if series.contains('/') => series,

@@ -20,6 +20,7 @@ use crate::palette::optional_routes::not_reported;
 use crate::palette::plan::cloud_account::check_cloud_account;
 use crate::palette::plan::create_request::validate_new_cluster;
 use crate::palette::plan::maintenance::warn_if_maintenance_machines_allocatable;
+use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::plan::profiles::compare::ProfileComparison;
 use crate::palette::plan::profiles::ranges::check_range_overlaps;
 use crate::palette::plan::sections::cluster_settings::{check_managed_by_palette, check_tag_keys};
@@ -134,7 +135,9 @@ pub(crate) async fn run_preflight_checks(
         let problems = [reserved, machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {
-        checks.extend(resources::skipped_maas_checks());
+        let [domain, image, skipped, machines] = resources::skipped_maas_checks();
+        let placement = Box::pin(check_placement_without_maas(context, document, palette)).await;
+        checks.extend([domain, image, placement.unwrap_or(skipped), machines]);
     }
 
     let (check, addresses) = check_network(document, maas, &context.policy);
@@ -166,6 +169,27 @@ pub(crate) async fn run_preflight_checks(
     }
 
     Preflight::from_checks(checks, addresses).with_line_numbers(positions)
+}
+
+/// Checks a new cluster through its cloud account, if that exists. The plan of an existing cluster checks what changes.
+async fn check_placement_without_maas(
+    context: &Context,
+    document: &ClusterDocument,
+    palette: &Result<PaletteInventory, Error>,
+) -> Option<Check> {
+    let palette = palette.as_ref().ok()?;
+    let account = palette.find_cloud_account(&document.cloud_account.as_ref()?.name)?;
+    if !context.maas.is_unknown() || !matches!(palette.cluster, Ok(None)) {
+        return None;
+    }
+
+    let problems = check_placements_of_new_cluster(context, document, &account.metadata.uid).await;
+    let summary = if problems.is_empty() {
+        resources::ALL_PLACEMENTS_EXIST
+    } else {
+        "checked through the cloud account"
+    };
+    Some(Check::new(CheckName::Placement, summary, problems))
 }
 
 fn check_cluster_document(document: &ClusterDocument) -> Check {

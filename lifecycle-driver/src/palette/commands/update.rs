@@ -15,6 +15,7 @@ use crate::deletion::cluster_deleting_error;
 use crate::gate::verdict::judge;
 use crate::gate::{Consent, Permit};
 use crate::palette::context::Context;
+use crate::palette::execute::pool_removal::finish_pool_removal;
 use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::{
     Approval, UpdateOptions, clear_approval, report_and_save_approval,
@@ -212,6 +213,7 @@ async fn run_update(
         && reconciler.is_complete(&diff.status)
         && diff.status.unready_packs.is_empty();
     if is_up_to_date {
+        finish_pool_removal(&reconciler.watch, &diff, report).await;
         if was_approved {
             clear_approval(context, uid, report).await;
         }
@@ -232,6 +234,7 @@ async fn run_update(
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
     report.set_eta(preview.plan.duration_p50_s);
     reconciler.run(report).await?;
+    finish_pool_removal(&reconciler.watch, &diff, report).await;
 
     if was_approved || needs_annotation {
         clear_approval(context, uid, report).await;

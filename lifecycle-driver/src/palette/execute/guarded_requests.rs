@@ -4,15 +4,18 @@
     reason = "the only module that may send these requests"
 )]
 
+use http::Method;
 use palette_client::{
-    CloudAccountHandle, CloudConfigHandle, ClusterHandle, ClusterOptions, Clusters,
-    GatewayConfigOptions, GatewayHandle, MaasConfigOptions, NamespaceLimits, NamespaceOptions,
-    NamespacesOptions, NodePoolHandle, NodePoolOptions, OsPatchPolicy, ProfileValuesOptions,
-    ProfilesOptions, RbacsOptions,
+    COMPUTED_ANNOTATIONS, Client, CloudAccountHandle, CloudConfigHandle, ClusterHandle,
+    ClusterOptions, Clusters, Gateway, GatewayConfigOptions, GatewayHandle, MaasConfigOptions,
+    NamespaceLimits, NamespaceOptions, NamespacesOptions, NodePoolHandle, NodePoolOptions,
+    OsPatchPolicy, ProfileValuesOptions, ProfilesOptions, RbacsOptions,
 };
 use sdk_transport::Error;
+use serde_json::json;
 
 use crate::gate::Permit;
+use crate::releases::{RELEASING_ANNOTATION, ReleaseRecord};
 
 macro_rules! requests {
     ($($name:ident = $handle:ident.$call:ident($($options:ident: $kind:ty)?) -> $response:ty;)*) => {
@@ -67,5 +70,43 @@ impl Permit {
         }
         let options = NamespacesOptions::default().namespaces(namespaces);
         cluster.replace_namespace_limits(&options).await
+    }
+
+    /// Sets or removes the record on a cloud account. Unlike an update, the patch does not need the account's API key.
+    pub(crate) async fn record_on_account(
+        self,
+        palette: &Client,
+        uid: &str,
+        record: Option<&ReleaseRecord>,
+    ) -> Result<(), Error> {
+        let key = RELEASING_ANNOTATION.replace('/', "~1");
+        let pointer = format!("/metadata/annotations/{key}");
+        let operation = match record {
+            Some(record) => json!({"op": "add", "path": pointer, "value": record.to_json()}),
+            None => json!({"op": "remove", "path": pointer}),
+        };
+        let path = format!("/v1/cloudaccounts/maas/{uid}");
+        let sent = palette.call(Method::PATCH, &path, &[], Some(json!([operation])));
+        sent.await.map(drop)
+    }
+
+    /// Sets the record on a gateway. The request repeats the other metadata, because Palette replaces all of it.
+    pub(crate) async fn record_on_gateway(
+        self,
+        tenant: &Client,
+        gateway: &Gateway,
+        record: &ReleaseRecord,
+    ) -> Result<(), Error> {
+        let metadata = &gateway.metadata;
+        let mut annotations = metadata.annotations.clone();
+        annotations.retain(|name, _| !COMPUTED_ANNOTATIONS.contains(&name.as_str()));
+        annotations.insert(RELEASING_ANNOTATION.to_owned(), record.to_json());
+
+        let body = json!({
+            "metadata": {"name": metadata.name, "labels": metadata.labels, "annotations": annotations},
+        });
+        let path = format!("/v1/overlords/{}/metadata", metadata.uid);
+        let sent = tenant.call(Method::PUT, &path, &[], Some(body));
+        sent.await.map(drop)
     }
 }

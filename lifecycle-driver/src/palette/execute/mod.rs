@@ -4,6 +4,7 @@ mod failed_checks;
 pub(crate) mod gateway_pool;
 pub(crate) mod guarded_requests;
 pub(crate) mod node_pools;
+pub(crate) mod pool_removal;
 pub(crate) mod profiles;
 pub(crate) mod reconciler;
 pub(crate) mod repave;

@@ -1,20 +1,16 @@
-//! The requests that add, change and remove node pools.
+//! The requests that add and change node pools.
 
 use palette_client::NodePoolOptions;
 use sdk_transport::{Error, ErrorKind};
 
 use super::gateway_pool::update_gateway_pool;
 use super::sender::UpdateSender;
-use crate::gate::Permit;
-use crate::palette::context::Context;
-use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::sections::node_pools::{clamp_pool_size, select_nodes_to_remove};
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
 use crate::palette::store::node_pool_spec::{
     NodePoolSpec, desired_autoscaling_bounds, keep_order_if_same_items,
 };
 use crate::problem::none_if_not_found;
-use crate::reconcile::Reporter;
 
 pub(crate) async fn upsert_pool(
     sender: &UpdateSender<'_>,
@@ -69,21 +65,4 @@ pub(crate) async fn upsert_pool(
         .await;
     }
     sender.permit.update_pool(&handle, &options).await
-}
-
-pub(crate) async fn delete_removed_pools(
-    context: &Context,
-    diff: &ClusterDiff,
-    permit: Permit,
-    report: &Reporter,
-) -> Result<(), Error> {
-    let config_uid = &diff.stored.config_uid;
-    for pool in &diff.changes.removed_pools() {
-        report
-            .announce_prepared_step(format!("{pool} (pool): deleting"))
-            .await?;
-        let pool = context.palette.node_pool(config_uid, pool);
-        permit.delete_pool(&pool).await?;
-    }
-    Ok(())
 }

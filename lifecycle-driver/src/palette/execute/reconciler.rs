@@ -9,7 +9,7 @@ use sdk_transport::{Error, ErrorKind};
 use tokio::sync::Mutex;
 
 use super::failed_checks::FailedChecks;
-use super::node_pools::delete_removed_pools;
+use super::pool_removal::delete_removed_pools;
 use super::repave::{
     Approval, approve_pending_repave_if_allowed, recheck_approval_for_new_targets,
     save_palette_ui_approval,
@@ -732,6 +732,9 @@ impl Reconciler for UpdateReconciler<'_> {
                 // Palette cannot update a cluster during creation, and each stage must finish before the next.
                 let may_begin = !final_diff.is_being_created() && (stage == 0 || is_reached);
                 if !may_begin {
+                    if final_diff.is_being_created() {
+                        validate_changes(final_diff, self.source)?;
+                    }
                     // The awaited stage may never end if its pools have been changed.
                     self.binding.check(final_diff)?;
                     self.rechecks.record(Finding::Unsent, status.at_ms);
@@ -842,7 +845,7 @@ impl Reconciler for UpdateReconciler<'_> {
                 return Ok(Requeue::Now);
             }
             UpdateStep::RemovePools(diff) => {
-                delete_removed_pools(self.context, &diff, self.permit, report).await?;
+                delete_removed_pools(&mut self.watch, &diff, self.permit, report).await?;
                 self.goal.removed_pools.extend(diff.changes.removed_pools());
             }
         }

@@ -8,19 +8,21 @@ use palette_client::{ClusterSummary, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use tokio::sync::Mutex;
 
-use crate::deletion::{DeletedCluster, with_erasure_if_planned};
+use crate::deletion::{DeletedCluster, list_unrecorded_machines, with_erasure_if_planned};
 use crate::gate::{Consent, Effect, Proposal};
-use crate::palette::commands::delete::delete_and_wait;
+use crate::palette::commands::delete::record::{list_former_machines, record_machines};
+use crate::palette::commands::delete::wait_for_deletion;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::inventory::list_cloud_accounts;
-use crate::palette::observe::watch::{ClusterWatch, poll_status_once};
+use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::effects::deletion_effect;
 use crate::palette::plan::maintenance::read_protections;
-use crate::palette::store::cluster::{ClusterState, is_deletion_started};
+use crate::palette::store::cluster::{ClusterState, StoredCluster, is_deletion_started};
 use crate::palette::store::profiles::in_scope_of;
-use crate::problem::{none_if_not_found, plan_rejection_to_error};
+use crate::problem::{ignore_error_kinds, none_if_not_found, plan_rejection_to_error};
 use crate::reconcile::{Reporter, Supervisor, Wait, poll_until};
+use crate::releases::{ReleaseRecord, record_not_saved_warning};
 use crate::status::count;
 use crate::{DeletionPreview, Operation, Problem, Resource, ResourceKind, SavedPlan};
 
@@ -47,25 +49,64 @@ pub(crate) async fn preview_gateway_deletion(
     Ok(DeletionPreview::with_erasure(proposal, context.maas.client()).await)
 }
 
+/// Returns the record of an interrupted deletion, unless the gateway was installed again since.
+fn read_record(gateway: &Gateway) -> Option<ReleaseRecord> {
+    let record = ReleaseRecord::from_annotations(&gateway.metadata.annotations)?;
+    let current = &gateway.spec.spectro_cluster_uid;
+    (current.is_empty() || record.deleted_cluster.as_ref() == Some(current)).then_some(record)
+}
+
+/// Returns the UID of the cluster whose machines the deletion releases. After a reset, only the record has it.
+fn find_cluster_uid(gateway: &Gateway) -> Option<String> {
+    match &*gateway.spec.spectro_cluster_uid {
+        _ if gateway.spec.is_self_hosted => None,
+        "" => read_record(gateway)?.deleted_cluster,
+        uid => Some(uid.to_owned()),
+    }
+}
+
+/// Returns the gateway's cluster unless Palette has deleted it, and a watch that also follows the recorded machines.
+async fn watch_gateway_cluster<'a>(
+    context: &'a Context,
+    gateway: &Gateway,
+    cluster_uid: &str,
+) -> Result<(Option<StoredCluster>, ClusterWatch<'a>), Error> {
+    let stored = fetch_cluster(context, cluster_uid).await;
+    let stored = if gateway.spec.spectro_cluster_uid.is_empty() {
+        ignore_error_kinds(&[ErrorKind::NotFound, ErrorKind::StateConflict], stored)?
+    } else {
+        Some(stored?)
+    };
+
+    let pools = stored.as_ref().map(StoredCluster::pool_names);
+    let name = &gateway.metadata.name;
+    let mut watch = ClusterWatch::new(context, name, cluster_uid, pools.unwrap_or_default());
+    watch.releases.adopt(read_record(gateway));
+    Ok((stored, watch))
+}
+
 async fn propose_gateway_deletion(context: &Context, gateway: &Gateway) -> Result<Proposal, Error> {
     let name = &gateway.metadata.name;
     let uid = &gateway.metadata.uid;
     let base = SavedPlan::for_delete(ResourceKind::Gateway, name, uid, context.endpoints());
     let mut clusters = context.palette.gateway(uid).clusters().await?.clone();
-    clusters.retain(|cluster| !context.forecast.is_cluster_deleted(&cluster.metadata.uid));
+    let cluster_uid = find_cluster_uid(gateway);
+    clusters.retain(|cluster| {
+        let uid = &cluster.metadata.uid;
+        !context.forecast.is_cluster_deleted(uid) && cluster_uid.as_ref() != Some(uid)
+    });
     if let Err(error) = check_gateway_unused(name, &clusters) {
         let mut proposal = Proposal::for_deletion(Effect::new(base));
         proposal.reject(error);
         return Ok(proposal);
     }
 
-    let cluster_uid = &gateway.spec.spectro_cluster_uid;
-    if cluster_uid.is_empty() || gateway.spec.is_self_hosted {
+    let Some(cluster_uid) = cluster_uid else {
         return Ok(Proposal::for_deletion(Effect::new(base)));
-    }
+    };
 
-    let stored = fetch_cluster(context, cluster_uid).await?;
-    let status = poll_status_once(context, name, &stored).await?;
+    let (_, mut watch) = watch_gateway_cluster(context, gateway, &cluster_uid).await?;
+    let status = watch.poll(None).await?;
     let mut proposal = Proposal::for_deletion(deletion_effect(base, &status));
     proposal.protections = read_protections(context, &proposal.effect, &status).await?;
     Ok(proposal)
@@ -104,18 +145,16 @@ async fn run_gateway_deletion(
     let proposal = with_erasure_if_planned(proposal, context.maas.client(), &context.limits).await;
     let permit = context.admit(proposal, Consent::NONE, report)?;
 
-    let uid = gateway.metadata.uid;
+    let uid = gateway.metadata.uid.clone();
     let handle = context.palette.gateway(&uid);
     let resource = Resource::gateway(name, Some(uid.clone()));
     let mut machines = Vec::new();
     let mut leftovers = Vec::new();
     let mut hosts = Vec::new();
-    let cluster_uid = gateway.spec.spectro_cluster_uid;
+    let spec = &gateway.spec;
 
-    if !cluster_uid.is_empty() && !gateway.spec.is_self_hosted {
-        let stored = fetch_cluster(context, &cluster_uid).await?;
-        let mut watch = ClusterWatch::for_cluster(context, name, &stored);
-        hosts = stored.api_hosts;
+    if let Some(cluster_uid) = find_cluster_uid(&gateway) {
+        let (stored, mut watch) = watch_gateway_cluster(context, &gateway, &cluster_uid).await?;
         watch.poll_initial_status().await?;
         report.update_created_resources(|created| created.put(resource.clone()));
         watch.record_held_machines(report);
@@ -126,25 +165,39 @@ async fn run_gateway_deletion(
         report.set_resume_hint(format!(
             "Palette is still releasing the machines of gateway \"{name}\"; repeat {Retry} to finish the deletion"
         ));
+        if record_machines(&mut watch, stored.as_ref()).await {
+            let record = watch.releases.record();
+            let saved = permit.record_on_gateway(&context.palette, &gateway, record);
+            if let Err(error) = Box::pin(saved).await {
+                report.warn(record_not_saved_warning(&error));
+            }
+        }
+
         // Reset first: Palette does not release the machines of a gateway that is already deleted.
-        permit
-            .reset_gateway(&handle)
-            .await
-            .map_err(|error| explain_refused_reset(error, &uid))?;
+        if !spec.spectro_cluster_uid.is_empty() {
+            permit
+                .reset_gateway(&handle)
+                .await
+                .map_err(|error| explain_refused_reset(error, &uid))?;
+        }
         if Box::pin(wait_until_deletion_begins(&mut watch, name, report)).await? {
-            delete_and_wait(&mut watch, &resource, None, false, report).await?;
+            wait_for_deletion(&mut watch, &resource, report).await?;
         } else {
             report.warn(machines_kept_warning(name));
         }
         leftovers = watch.unreleased_machines(&watch.last.nodes);
-        machines = watch.last.machines;
+        machines = list_former_machines(&watch, name, report);
+        hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
+    } else if !spec.is_self_hosted && !spec.cloud_account_uid.is_empty() {
+        // A gateway that was reset looks like one whose installation ended before it had machines.
+        machines = list_unrecorded_machines(name, report);
     }
 
     report
         .announce_step(format!("{name} (gateway): deleting"))
         .await;
     if let Some(current) = none_if_not_found(handle.get().await)? {
-        check_not_installed_again(&current, &cluster_uid)?;
+        check_not_installed_again(&current, &spec.spectro_cluster_uid)?;
     }
     none_if_not_found(permit.delete_gateway(&handle).await)?;
     report.mark_resource_removed(&resource);

@@ -21,10 +21,12 @@ use super::preview::propose_installation;
 use super::registration::Registration;
 use super::{
     MIN_DISK_GIB, gateway_context_or_error, gateway_maas_credentials,
-    installed_gateway_to_cluster_document,
+    installed_gateway_to_cluster_document, to_cluster_document,
 };
 use crate::gate::{Effect, Permit, Progress};
-use crate::palette::commands::create::{awaited_gateway, wait_for_creation, wait_until_readable};
+use crate::palette::commands::create::{
+    awaited_gateway, fail_or_warn, wait_for_creation, wait_until_readable,
+};
 use crate::palette::commands::update::update_when_created;
 use crate::palette::context::Context;
 use crate::palette::execute::profiles::published_copy;
@@ -32,6 +34,7 @@ use crate::palette::execute::repave::UpdateOptions;
 use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
 use crate::palette::observe::inventory::list_gateways;
 use crate::palette::optional_routes::none_if_unavailable;
+use crate::palette::plan::placement::check_placements_of_new_cluster;
 use crate::palette::store::node_pool_spec::gb_to_gib;
 use crate::palette::store::packs::published_packs;
 use crate::palette::store::schedules::to_os_patch_policy;
@@ -248,6 +251,13 @@ async fn run_gateway_install(
 
     let creates_cluster = gateway.spec.spectro_cluster_uid.is_empty();
     if creates_cluster {
+        if context.maas.is_unknown() {
+            let cluster = to_cluster_document(document);
+            let account = &gateway.spec.cloud_account_uid;
+            let problems = check_placements_of_new_cluster(context, &cluster, account).await;
+            fail_or_warn(problems, (&cluster, positions).into(), report)?;
+        }
+
         let profile = handle.cluster_profile().await?;
         let problems = check_profile_supports(document, published_packs(&profile));
         if problems.iter().any(Problem::is_error) {

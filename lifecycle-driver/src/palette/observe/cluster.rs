@@ -15,6 +15,7 @@ use crate::palette::store::cluster::{
     format_cluster_state, string_or_empty,
 };
 use crate::palette::store::profile_annotation::{AppliedProfiles, SECRET_LABEL_PREFIX};
+use crate::palette::store::release_record::{RELEASING_LABEL, read_cluster_record};
 use crate::palette::store::rollout_record::RolloutRecord;
 use crate::palette::store::stored_forms::STORED_FORM_LABEL_PREFIX;
 
@@ -120,7 +121,9 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
     let lifecycle = cluster.spec.cluster_config.lifecycle.as_ref();
     let description = metadata.annotations.get("description");
     let (record_labels, labels) = metadata.labels.clone().into_iter().partition(|(key, _)| {
-        key.starts_with(SECRET_LABEL_PREFIX) || key.starts_with(STORED_FORM_LABEL_PREFIX)
+        key.starts_with(SECRET_LABEL_PREFIX)
+            || key.starts_with(STORED_FORM_LABEL_PREFIX)
+            || key == RELEASING_LABEL
     });
 
     Ok(StoredCluster {
@@ -140,6 +143,7 @@ pub(crate) async fn fetch_cluster(context: &Context, uid: &str) -> Result<Stored
             .get(APPROVAL_ANNOTATION)
             .filter(|approval| !approval.is_empty())
             .cloned(),
+        releasing: read_cluster_record(&metadata.annotations, &metadata.labels),
         applied_profiles: AppliedProfiles::from_annotations(&metadata.annotations),
         added_bindings: AddedBindings::from_annotations(&metadata.annotations),
         stored_forms: context.stored_forms.get_or_read(&metadata.annotations),

@@ -5,9 +5,9 @@ use palette_client::{Client, ClusterFilter, ClusterState, ClusterSummary};
 use sdk_transport::Error;
 
 use super::inventory::list_gateways;
+use super::nodes::list_pool_nodes;
 use super::project::project_uid_and_name;
 use super::region::check_region;
-use super::watch::list_pool_nodes;
 use crate::ObservedNode;
 use crate::holders::{ClaimSource, Claims, DeletedClusterRecord, HolderKind, ListedCluster};
 use crate::palette::context::Context;

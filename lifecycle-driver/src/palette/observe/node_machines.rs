@@ -7,6 +7,7 @@ use sdk_transport::Error;
 
 use super::quiet_machines::QuietMachines;
 use crate::inventory::{MachineSummary, list_machines_by_filter};
+use crate::releases::ReleaseRecord;
 use crate::status::ObservedNode;
 use crate::status::node_machines::{MachineIdentity, match_nodes};
 
@@ -25,6 +26,18 @@ pub(crate) struct NodeMachines {
 }
 
 impl NodeMachines {
+    /// Adds the machines that an earlier process has recorded.
+    pub(super) fn add_recorded(&mut self, record: &ReleaseRecord) {
+        for machine in &record.machines {
+            if let Some(system_id) = &machine.system_id
+                && !self.pools.contains_key(system_id)
+            {
+                self.pools.insert(system_id.clone(), machine.pool.clone());
+                self.hostnames.insert(machine.hostname.clone());
+            }
+        }
+    }
+
     /// Sets the system IDs of the nodes, and returns the machines of these and all earlier nodes.
     pub(super) async fn fetch(
         &mut self,

@@ -225,7 +225,7 @@ async fn list_clusters_by_name(palette: &Client, name: &str) -> Result<Vec<Clust
     Ok(existing)
 }
 
-async fn has_deleted_cluster(palette: &Client, name: &str) -> Result<bool, Error> {
+pub(crate) async fn has_deleted_cluster(palette: &Client, name: &str) -> Result<bool, Error> {
     // Palette may report the state Deleted before it marks the record as deleted.
     for is_marked in [false, true] {
         let filter = ClusterFilter::new()

@@ -2,18 +2,16 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use futures_util::future::try_join_all;
 use lifecycle_core::{MachineStatus, Millis};
-use palette_client::{
-    Cluster, ClusterHandle, ClusterOverview, Machine, MachineState, NodePoolHandle, RepaveState,
-};
+use palette_client::{Cluster, ClusterHandle, ClusterOverview, RepaveState};
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::account_key::check_account_key;
 use super::cluster::{fetch_cluster, fetch_repave_time};
 use super::event_feed::EventFeed;
 use super::node_machines::NodeMachines;
-use super::readiness::{Omission, ReadinessEvidence, reported_readiness};
+use super::nodes::{ListedNodes, list_nodes};
+use super::readiness::{Omission, ReadinessEvidence};
 use super::region::check_region;
 use super::rollout::RolloutTracker;
 use super::timeline::Timeline;
@@ -25,8 +23,10 @@ use crate::palette::store::cluster::{
     ClusterState, StoredCluster, cluster_to_status, describe_unmet_conditions,
     is_palette_not_found_error,
 };
+use crate::palette::store::release_record::{RELEASING_LABEL, read_cluster_record};
 use crate::reconcile::stall::STALL_AFTER_MS;
 use crate::reconcile::{Awaited, Reporter};
+use crate::releases::ReleaseTracker;
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedMachine, ObservedNode, Status, cluster_timeout_error};
@@ -34,15 +34,6 @@ use crate::{Holder, Problem, Resource};
 
 /// While an operation makes no progress, the cloud account's key is tested at this interval.
 const KEY_CHECK_INTERVAL_MS: Millis = 5 * 60_000;
-
-#[derive(Default)]
-struct ListedNodes {
-    nodes: Vec<ObservedNode>,
-    /// The UIDs of the nodes without a reported readiness.
-    unreported: BTreeSet<String>,
-    /// When the state of each node last changed, by UID.
-    state_changes: BTreeMap<String, Millis>,
-}
 
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
 pub(crate) struct ClusterWatch<'a> {
@@ -52,6 +43,8 @@ pub(crate) struct ClusterWatch<'a> {
     config_uid: Option<String>,
     pools: Vec<String>,
     node_machines: NodeMachines,
+    pub(crate) releases: ReleaseTracker,
+    pub(crate) has_releasing_label: bool,
     /// Keyed by system ID.
     ownership: BTreeMap<String, MachineOwnership>,
     /// The workload annotation keys that have been observed to name this cluster.
@@ -85,6 +78,8 @@ impl<'a> ClusterWatch<'a> {
             config_uid: None,
             pools,
             node_machines: NodeMachines::default(),
+            releases: ReleaseTracker::default(),
+            has_releasing_label: false,
             ownership: BTreeMap::new(),
             cluster_annotations: BTreeSet::new(),
             foreign: BTreeSet::new(),
@@ -133,6 +128,11 @@ impl<'a> ClusterWatch<'a> {
                 if let Some(uid) = cluster.cloud_config_uid().filter(|uid| !uid.is_empty()) {
                     self.config_uid = Some(uid.to_owned());
                 }
+                let (annotations, labels) =
+                    (&cluster.metadata.annotations, &cluster.metadata.labels);
+                self.releases
+                    .adopt(read_cluster_record(annotations, labels));
+                self.has_releasing_label = labels.contains_key(RELEASING_LABEL);
                 cluster_to_status(cluster, at_ms)
             }
             None => Status {
@@ -185,6 +185,9 @@ impl<'a> ClusterWatch<'a> {
             .await?;
         }
         self.add_machines(&mut status).await?;
+        let maas = &self.context.maas;
+        maas.read(|maas| self.releases.judge(maas, &mut status))
+            .await?;
 
         let is_deleting = deleted || state == ClusterState::Deleting;
         if !is_deleting {
@@ -338,26 +341,7 @@ impl<'a> ClusterWatch<'a> {
         let Some(config_uid) = self.config_uid.as_deref().filter(|_| !deleted) else {
             return Ok(ListedNodes::default());
         };
-        let config = self.context.palette.cloud_config(config_uid);
-        let pools = self.pools.iter();
-        let lists = pools.map(|pool| list_pool_machines(config.node_pool(pool)));
-
-        let mut listed = ListedNodes::default();
-        for (pool, machines) in self.pools.iter().zip(try_join_all(lists).await?) {
-            for machine in &machines {
-                let uid = &machine.metadata.uid;
-                listed.nodes.push(to_observed_node(pool, machine));
-                if reported_readiness(machine).is_none() {
-                    listed.unreported.insert(uid.clone());
-                }
-                if let Some(changed) = machine.status.instance_state_last_update {
-                    listed
-                        .state_changes
-                        .insert(uid.clone(), changed.as_millisecond());
-                }
-            }
-        }
-        Ok(listed)
+        list_nodes(&self.context.palette.cloud_config(config_uid), &self.pools).await
     }
 
     /// Counts a released machine as in use if the cluster has allocated the machine again.
@@ -380,6 +364,7 @@ impl<'a> ClusterWatch<'a> {
 
     /// Adds the MAAS machines and their repair states to a status that has its nodes.
     async fn add_machines(&mut self, status: &mut Status) -> Result<(), Error> {
+        self.node_machines.add_recorded(self.releases.record());
         let read = self
             .context
             .maas
@@ -390,6 +375,7 @@ impl<'a> ClusterWatch<'a> {
         add_cluster_repairs(status, &found);
 
         let ids = [self.uid.as_str(), self.name.as_str()];
+        self.releases.observe_holders(&found, &ids);
         let annotations = found
             .iter()
             .flat_map(|machine| machine.workload_annotations.iter().flatten());
@@ -504,57 +490,6 @@ pub(crate) fn failed_packs_error(cluster: &str, status: &Status) -> Option<Error
     Some(error.with_hint("correct the pack's values or variables, then apply the document again"))
 }
 
-/// Whether a node counts towards its pool's size. A node stays ready while Palette drains it for its removal.
-pub(crate) fn is_ready_and_staying(node: &ObservedNode) -> bool {
-    node.ready && !node.is_deleting()
-}
-
-pub(crate) async fn list_pool_nodes(
-    pool: NodePoolHandle,
-    name: &str,
-) -> Result<Vec<ObservedNode>, Error> {
-    let machines = list_pool_machines(pool).await?;
-    let nodes = machines.iter().map(|node| to_observed_node(name, node));
-    Ok(nodes.collect())
-}
-
-async fn list_pool_machines(pool: NodePoolHandle) -> Result<Vec<Machine>, Error> {
-    let all = palette_client::MachineFilter::default();
-    let mut machines = match pool.machines(&all).collect_all().await {
-        // The pool may have been deleted since the last request.
-        Err(error) if is_palette_not_found_error(&error) => return Ok(Vec::new()),
-        machines => machines?.complete()?,
-    };
-    machines.retain(|machine| machine.status.instance_state != Some(MachineState::Deleted));
-    Ok(machines)
-}
-
-pub(crate) fn to_observed_node(pool: &str, machine: &Machine) -> ObservedNode {
-    let host = if machine.spec.hostname.is_empty() {
-        &machine.metadata.name
-    } else {
-        &machine.spec.hostname
-    };
-
-    let status = &machine.status;
-    let created = machine.metadata.creation_timestamp;
-    let maintenance = status.maintenance_status.as_ref();
-    let state = status.instance_state.as_ref();
-    let addresses = status.addresses.iter();
-    ObservedNode {
-        name: host.split('.').next().unwrap_or_default().to_owned(),
-        uid: machine.metadata.uid.clone(),
-        system_id: machine.system_id().map(str::to_owned),
-        pool: pool.to_owned(),
-        zone: Some(machine.spec.az.clone()).filter(|zone| !zone.is_empty()),
-        state: state.map_or("Unknown", MachineState::as_str).to_owned(),
-        ready: reported_readiness(machine) == Some(true),
-        cordoned: maintenance.is_some_and(|m| m.action == "cordon" && m.state != "Failed"),
-        created_ms: created.map(jiff::Timestamp::as_millisecond),
-        addresses: addresses.map(|address| address.address.clone()).collect(),
-    }
-}
-
 #[derive(Default)]
 struct MachineOwnership {
     holder: Holder,
@@ -589,24 +524,6 @@ pub(crate) async fn poll_status_once(
 mod tests {
     use super::*;
     use MachineStatus::{Allocated, Deployed, Deploying, FailedReleasing, Ready, Releasing};
-
-    #[test]
-    fn node_has_the_system_id_that_palette_reports() {
-        for (spec, expected) in [
-            (r#"{"systemID": "p77gwg"}"#, Some("p77gwg")),
-            (
-                r#"{"systemID": "", "providerID": "maas:///zone-a/p77gwg"}"#,
-                Some("p77gwg"),
-            ),
-            (r#"{"hostname": "node01"}"#, None),
-        ] {
-            let machine = serde_json::from_str(&format!(r#"{{"spec": {spec}}}"#)).unwrap();
-            assert_eq!(
-                to_observed_node("workers", &machine).system_id.as_deref(),
-                expected
-            );
-        }
-    }
 
     #[test]
     fn machine_counts_as_released_if_reallocated_but_not_if_its_release_failed() {

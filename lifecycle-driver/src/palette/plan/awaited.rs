@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use sdk_transport::{Suggestion, message};
 
 use crate::deletion::awaited_release;
-use crate::palette::observe::watch::is_ready_and_staying;
+use crate::palette::observe::nodes::is_ready_and_staying;
 use crate::palette::store::cluster::describe_unmet_conditions;
 use crate::reconcile::Awaited;
 use crate::remaining::{QUIET_MARGIN_MS, RemainingWork, WorkKind};

@@ -7,8 +7,8 @@ use lifecycle_core::{ClusterSpec, Millis, Timings};
 
 use super::awaited::Expectation;
 use super::diff::ClusterDiff;
+use crate::palette::observe::nodes::is_ready_and_staying;
 use crate::palette::observe::pack_updates::PACK_INSTALLATION_MS;
-use crate::palette::observe::watch::is_ready_and_staying;
 use crate::palette::store::cluster::StoredCluster;
 use crate::reconcile::Awaited;
 use crate::remaining::{RemainingWork, WorkKind, of_kind};

@@ -13,6 +13,7 @@ pub(crate) mod gateway_pool;
 pub(crate) mod goal;
 pub(crate) mod maintenance;
 pub(crate) mod observation;
+pub(crate) mod placement;
 pub(crate) mod pool_edit;
 pub(crate) mod profiles;
 pub(crate) mod proposal;

@@ -9,6 +9,7 @@ use sdk_transport::Error;
 
 use super::diff::{ChangeSet, DiffSources};
 use super::maintenance::read_maintenance;
+use super::placement::changes_placement;
 use super::profiles::compare::ProfileComparison;
 use super::profiles::requests::check_repave;
 use super::sections::compute_changes;
@@ -18,6 +19,7 @@ use crate::inventory::vm_hosts::Guests;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_repave_reasons;
 use crate::palette::observe::inventory::{fetch_maas_inventory, fetch_maas_inventory_with};
+use crate::palette::observe::placement::KnownPlacements;
 use crate::palette::observe::settings::{ObservedSettings, observe_settings};
 use crate::palette::observe::watch::poll_status_once;
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
@@ -32,6 +34,8 @@ pub(super) struct ObservedCluster {
     pub(super) digest_key: Option<DigestKey>,
     pub(super) settings: ObservedSettings,
     pub(super) region: ObservedRegion,
+    /// Present only if the document changes the zones or the resource pool of a pool.
+    pub(super) placements: Option<KnownPlacements>,
     pub(super) status: Status,
     pub(super) repave_reasons: Vec<RepaveReason>,
     pub(super) in_maintenance: BTreeSet<String>,
@@ -151,6 +155,19 @@ pub(super) async fn observe_cluster(
         maas = Box::pin(fetch_maas_inventory(context, document)).await?;
     }
 
+    let stored = &settings.stored;
+    let placements = match &maas {
+        _ if !changes_placement(document, stored, &status) => None,
+        Some(inventory) => Some(KnownPlacements::from_inventory(inventory)),
+        None => Some(
+            Box::pin(KnownPlacements::read_through_account(
+                context,
+                &stored.account.uid,
+            ))
+            .await,
+        ),
+    };
+
     let region = match context.maas.client().zip(maas) {
         Some((client, inventory)) => observe_region(client, inventory, document, &status).await?,
         None => ObservedRegion::default(),
@@ -167,6 +184,7 @@ pub(super) async fn observe_cluster(
         digest_key,
         settings,
         region,
+        placements,
         status,
         repave_reasons,
         in_maintenance,

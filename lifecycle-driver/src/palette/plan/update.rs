@@ -15,6 +15,7 @@ use super::effects::Update;
 use super::gateway_pool::single_route_warning;
 use super::maintenance::warn_if_maintenance_machines_allocatable;
 use super::observation::{ObservedCluster, compare_settings, observe_cluster};
+use super::placement::{Creation, check_new_placements};
 use super::profiles::compare::all_value_changes;
 use super::profiles::settings::resolved_versions;
 use super::sections::cluster_settings::reject_other_back_end;
@@ -336,6 +337,9 @@ fn diff_cluster(
         changes.problems.extend(single_route_warning(&stored, tags));
     }
     warn_of_replacements_in_removed_pools(&mut changes);
+    let record = stored.releasing.as_ref();
+    let unverified = record.and_then(|record| record.unverified_warning(&stored.name, &status));
+    changes.problems.extend(unverified);
     record_delayed_pools(document, &mut changes);
     if !is_recorded_repave {
         record_pending_repave(&profiles, &mut changes);
@@ -380,6 +384,23 @@ fn diff_cluster(
         &region.machines,
         is_new_worker,
     ));
+
+    if let Some(known) = &observed.placements {
+        // With MAAS, the engine finds that no machine matches.
+        if context.maas.is_unknown() {
+            let problems = check_new_placements(context, document, &stored.pools, known);
+            changes.problems.extend(problems);
+        }
+        let creation = Creation {
+            document,
+            stored: &stored,
+            status: &status,
+            gateways: &gateways,
+        };
+        changes
+            .problems
+            .extend(creation.check_can_end(context, known));
+    }
 
     let spec = current_cluster_spec(&changes, &stored, &target);
     // The cluster uses addresses only from its own subnet.

@@ -14,9 +14,11 @@ use super::added_bindings::AddedBindings;
 use super::node_pool_spec::pool_from_palette;
 use super::packs::kubernetes_version;
 use super::profile_annotation::AppliedProfiles;
+use super::release_record::RELEASING_LABEL;
 use super::rollout_record::RolloutRecord;
 use super::stored_forms::StoredForms;
 use crate::palette::optional_routes::not_reported;
+use crate::releases::ReleaseRecord;
 use crate::{ObservedCondition, Problem, Status, UnreadyPack};
 
 /// The cluster annotation that records an approved node replacement.
@@ -68,9 +70,11 @@ pub(crate) struct StoredCluster {
     pub(crate) description: String,
     /// The value of [`APPROVAL_ANNOTATION`]. It is present until the approved operation finishes.
     pub(crate) approved: Option<String>,
+    /// The machines of removed pools, or of the cluster's deletion, until their release is verified.
+    pub(crate) releasing: Option<ReleaseRecord>,
     /// The user's tags.
     pub(crate) labels: BTreeMap<String, String>,
-    /// The labels in which the driver records secrets and stored forms.
+    /// The labels in which the driver records secrets, stored forms and removed pools.
     pub(crate) record_labels: BTreeMap<String, String>,
     /// OS patching, health check and lifecycle settings.
     pub(crate) settings: ClusterConfig,
@@ -120,6 +124,10 @@ impl StoredCluster {
             .with_path(format!("/cloud_account/{field}"))
         });
         warnings.collect()
+    }
+
+    pub(crate) fn has_releasing_label(&self) -> bool {
+        self.record_labels.contains_key(RELEASING_LABEL)
     }
 
     pub(crate) fn kubernetes_version(&self) -> Option<Version> {

@@ -9,6 +9,7 @@ pub(crate) mod packs;
 pub(crate) mod profile_annotation;
 pub(crate) mod profile_values;
 pub(crate) mod profiles;
+pub(crate) mod release_record;
 pub(crate) mod role_bindings;
 pub(crate) mod rollout_record;
 pub(crate) mod schedules;

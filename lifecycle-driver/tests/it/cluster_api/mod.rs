@@ -10,6 +10,7 @@ mod manifests;
 mod name_collisions;
 mod provider_version;
 mod real_controllers;
+mod releases;
 mod repair;
 mod repave_approval;
 mod rollouts;

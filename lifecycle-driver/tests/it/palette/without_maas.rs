@@ -196,13 +196,15 @@ async fn check_does_not_pass_what_needs_maas() {
     lab.fields["network"] = json!({"machine_subnet": "172.30.0.0/24"});
     let checked = lab.driver.check(&lab.document()).await;
     assert!(checked.ok, "{checked}");
-    for name in [MaasKey, Domain, Image, Placement, Machines, Network] {
+    for name in [MaasKey, Domain, Image, Machines, Network] {
         assert_eq!(
             checked.check(name).unwrap().outcome,
             CheckOutcome::Skipped,
             "{checked}"
         );
     }
+    let through_account = checked.check(Placement).unwrap();
+    assert_eq!(through_account.outcome, CheckOutcome::Passed, "{checked}");
     assert_eq!(checked.to_string().matches(MAAS_UNCHECKED).count(), 1);
 }
 

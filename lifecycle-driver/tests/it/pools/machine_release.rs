@@ -248,6 +248,25 @@ async fn persistent_release_failure_is_reported_promptly() {
     assert!(allocated_hostnames(&client).await.is_empty());
 }
 
+/// The annotations of a member stay in MAAS until its release has succeeded, so the pools need no other record.
+#[tokio::test(start_paused = true)]
+async fn repeated_delete_names_the_machine_whose_release_has_failed() {
+    let (testbed, driver, client) = start_region().await;
+    create_pools(&testbed, &driver, &storage_pool(1, "a: 1")).await;
+    let stuck = allocated_hostnames(&client)
+        .await
+        .into_iter()
+        .next()
+        .unwrap();
+    testbed.region().fail_power_actions(&stuck, true);
+
+    let driver = driver.watch(simulated_time::watch_options().timeout(Duration::from_secs(1800)));
+    for _ in 0..2 {
+        let error = driver.delete("lab").await.unwrap_err().to_string();
+        assert!(error.contains(&stuck), "{error}");
+    }
+}
+
 repeat_with_adopted_members!(
     release_is_blocked_while_maas_would_erase_preserved_disks,
     unexpected_disk_erasure_is_aborted,

@@ -1,6 +1,6 @@
 //! Removes the cloud accounts that the driver has created for a cluster.
 
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use crate::Resource;
 use crate::deletion::Leftover;
@@ -8,11 +8,21 @@ use crate::gate::{Permit, Progress, Proposal};
 use crate::palette::commands::create::CREATED_FOR_LABEL;
 use crate::palette::context::Context;
 use crate::palette::observe::inventory::list_cloud_accounts;
-use crate::palette::observe::project::try_scope_to_cluster_project;
+use crate::palette::observe::project::{has_deleted_cluster, try_scope_to_cluster_project};
 use crate::palette::plan::effects::cleanup_effect;
 use crate::palette::store::cluster::is_palette_not_found_error;
 use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
+use crate::releases::ReleaseRecord;
+
+/// The cloud accounts that are deleted after a cluster.
+#[derive(Default)]
+pub(super) struct OwnAccounts {
+    pub(super) resources: Vec<Resource>,
+    /// The UID of the account for the deletion's record. A repeated deletion finds this account by the cluster's name.
+    pub(super) record_holder: Option<String>,
+    pub(super) record: Option<ReleaseRecord>,
+}
 
 pub(super) fn propose_cleanup(context: &Context, name: &str, accounts: &[Resource]) -> Proposal {
     let mut proposal = Proposal::new(cleanup_effect(context, name, accounts));
@@ -25,13 +35,22 @@ pub(super) async fn find_leftover_cloud_accounts(
     context: &Context,
     name: &str,
     not_found: Error,
-) -> Result<(Context, Vec<Resource>), Error> {
+) -> Result<(Context, OwnAccounts), Error> {
     let scoped = try_scope_to_cluster_project(context, name).await;
     let accounts = find_driver_created_cloud_accounts(&scoped, name, None).await?;
-    if accounts.is_empty() {
+    if !accounts.resources.is_empty() {
+        return Ok((scoped, accounts));
+    }
+
+    let was_deleted = has_deleted_cluster(&scoped.palette, name).await;
+    if !was_deleted.unwrap_or(false) {
         return Err(not_found);
     }
-    Ok((scoped, accounts))
+    let evidence = message![
+        "the release of its machines was not verified by this command; see ",
+        Suggestion::command(["status", "--machines"])
+    ];
+    Err(not_found.with_evidence("deleted earlier", evidence))
 }
 
 /// Finds the driver-created cloud account with `uid`, and those that were created for `cluster`. A creation that has
@@ -40,30 +59,51 @@ pub(super) async fn find_driver_created_cloud_accounts(
     context: &Context,
     cluster: &str,
     uid: Option<&str>,
-) -> Result<Vec<Resource>, Error> {
+) -> Result<OwnAccounts, Error> {
     // A role that cannot list accounts cannot delete them either.
     let denied = [ErrorKind::Forbidden, ErrorKind::Scope];
     let accounts = ignore_error_kinds(&denied, list_cloud_accounts(&context.palette).await)?;
-    let accounts = accounts.unwrap_or_default();
-    let ours = accounts
-        .into_iter()
-        .map(|account| account.metadata)
-        .filter(|account| {
-            let created_for = account.labels.get(CREATED_FOR_LABEL);
-            created_for.is_some_and(|name| name == cluster || Some(&*account.uid) == uid)
-        });
-    Ok(ours
-        .map(|account| Resource::cloud_account(&account.name, Some(account.uid)))
-        .collect())
+
+    let mut own = OwnAccounts::default();
+    for account in accounts.into_iter().flatten().map(|it| it.metadata) {
+        let Some(created_for) = account.labels.get(CREATED_FOR_LABEL) else {
+            continue;
+        };
+        if created_for == cluster && own.record.is_none() {
+            own.record = ReleaseRecord::from_annotations(&account.annotations);
+            own.record_holder = Some(account.uid.clone());
+        }
+        if created_for == cluster || Some(&*account.uid) == uid {
+            let resource = Resource::cloud_account(&account.name, Some(account.uid));
+            own.resources.push(resource);
+        }
+    }
+    Ok(own)
 }
 
-/// Deletes a cloud account unless another cluster uses it. Returns a leftover if the deletion fails.
-pub(super) async fn delete_unused_cloud_account(
+/// Deletes the cloud accounts that no other cluster uses. Returns those whose deletion has failed.
+pub(super) async fn delete_unused_cloud_accounts(
     context: &Context,
-    account: &Resource,
+    accounts: &OwnAccounts,
     permit: Permit,
     report: &Reporter,
-) -> Result<Option<Leftover>, Error> {
+) -> Vec<Leftover> {
+    let mut leftovers = Vec::new();
+    for account in &accounts.resources {
+        let has_record = account.uid == accounts.record_holder;
+        let deleted = delete_unused_cloud_account(context, account, has_record, permit, report);
+        leftovers.extend(deleted.await);
+    }
+    leftovers
+}
+
+async fn delete_unused_cloud_account(
+    context: &Context,
+    account: &Resource,
+    has_record: bool,
+    permit: Permit,
+    report: &Reporter,
+) -> Option<Leftover> {
     report.update_created_resources(|created| created.put(account.clone()));
     report
         .announce_step(format!("{} (cloud account): deleting", account.name))
@@ -83,15 +123,19 @@ pub(super) async fn delete_unused_cloud_account(
                 "{} (cloud account): kept until the last cluster that uses it is deleted",
                 account.name
             ));
+            // A record that stays is harmless, because it names the deleted cluster's UID.
+            if has_record {
+                drop(Box::pin(permit.record_on_account(&context.palette, uid, None)).await);
+            }
         }
         Err(error) => {
             report.report_poll_failure(&error);
-            return Ok(Some(Leftover {
+            return Some(Leftover {
                 resource: account.clone(),
                 detail: error.message().to_owned(),
-            }));
+            });
         }
     }
 
-    Ok(None)
+    None
 }

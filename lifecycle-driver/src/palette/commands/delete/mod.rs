@@ -2,25 +2,31 @@
 
 mod accounts;
 mod read_back;
+pub(crate) mod record;
 mod stall;
+mod start_time;
 
 use lifecycle_core::{Code, Request, Role, State, admit};
 use sdk_transport::{Error, ErrorKind, Suggestion};
 
 use self::accounts::{
-    delete_unused_cloud_account, find_driver_created_cloud_accounts, find_leftover_cloud_accounts,
-    propose_cleanup,
+    OwnAccounts, delete_unused_cloud_accounts, find_driver_created_cloud_accounts,
+    find_leftover_cloud_accounts, propose_cleanup,
 };
 pub(crate) use self::read_back::drop_already_deleted_resources;
+use self::record::{
+    RecordWriter, confirm_unreleased_machines, list_former_machines, record_machines,
+};
 use self::stall::{
     StuckCheck, can_force_delete, deletion_timeout_error, describe_unreleased_machines,
     pending_repave_warning,
 };
+use self::start_time::DeletionStart;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    leftover_dns_names, with_erasure_if_planned,
+    leftover_dns_names, list_unrecorded_machines, with_erasure_if_planned,
 };
-use crate::gate::{Consent, Permit, Proposal};
+use crate::gate::{Consent, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
 use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::palette::context::Context;
@@ -35,7 +41,7 @@ use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not
 use crate::problem::{ignore_error_kinds, plan_rejection_to_error};
 use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::status::planning_input::EngineInput;
-use crate::status::{Status, count};
+use crate::status::{ObservedMachine, Status, count};
 use crate::{Operation, Resource, ResourceKind, SavedPlan};
 
 #[derive(Clone, Debug)]
@@ -58,7 +64,9 @@ pub(crate) async fn preview_deletion(
         Err(error) if error.kind() == ErrorKind::NotFound => {
             let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
             return Ok(DeletionPreview::of(&propose_cleanup(
-                &scoped, name, &accounts,
+                &scoped,
+                name,
+                &accounts.resources,
             )));
         }
         found => found?,
@@ -66,6 +74,11 @@ pub(crate) async fn preview_deletion(
     let planned = plan_deletion(&scoped, name, &found.uid, mode).await?;
     if planned.watch.last.repave_pending {
         sdk_transport::warning::warn(&pending_repave_warning(name).to_string());
+    }
+    if matches!(planned.mode, DeletionMode::Force { .. })
+        && let Some(warning) = planned.start.wait_warning(name, &planned.watch.last)
+    {
+        sdk_transport::warning::warn(&warning.to_string());
     }
 
     // A blocked preview has no saved plan, which would name the scope.
@@ -83,8 +96,10 @@ struct PlannedDeletion<'a> {
     watch: ClusterWatch<'a>,
     /// The mode in which the engine admits the deletion.
     mode: DeletionMode,
-    /// The cloud accounts that are deleted after the cluster.
-    accounts: Vec<Resource>,
+    /// The role by which the engine has admitted it.
+    role: Role,
+    start: DeletionStart,
+    accounts: OwnAccounts,
     proposal: Proposal,
 }
 
@@ -94,8 +109,20 @@ async fn plan_deletion<'a>(
     uid: &str,
     mut mode: DeletionMode,
 ) -> Result<PlannedDeletion<'a>, Error> {
-    let (stored, watch) = observe_before_deletion(context, name, uid).await?;
-    let status = &watch.last;
+    let (stored, mut watch) = observe_before_deletion(context, name, uid).await?;
+    let account_uid = stored.as_ref().map(|stored| &*stored.account.uid);
+    let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
+
+    // The account can also have the record of an earlier cluster with this name.
+    let record = accounts.record.clone();
+    let record = record.filter(|record| record.deleted_cluster.as_deref() == Some(uid));
+    if watch.releases.adopt(record) {
+        watch.poll_initial_status().await?;
+    }
+    let mut start = DeletionStart::default();
+    start.complete(&mut watch).await;
+
+    let status = &start.status_after_wait(&watch.last);
     let role = match mode {
         DeletionMode::Force { .. } => fetch_user_role(context).await?,
         _ => Role::Other,
@@ -121,15 +148,15 @@ async fn plan_deletion<'a>(
         }
     }
 
-    let account_uid = stored.as_ref().map(|stored| &*stored.account.uid);
-    let accounts = find_driver_created_cloud_accounts(context, name, account_uid).await?;
     let deleted = &mut proposal.effect.base.lost;
-    deleted.extend(accounts.iter().map(to_affected_resource));
+    deleted.extend(accounts.resources.iter().map(to_affected_resource));
 
     Ok(PlannedDeletion {
         stored,
         watch,
         mode,
+        role,
+        start,
         accounts,
         proposal,
     })
@@ -179,22 +206,56 @@ async fn run_deletion(
     };
 
     let (scoped, accounts) = find_leftover_cloud_accounts(context, name, error).await?;
-    let permit = propose_cleanup(&scoped, name, &accounts).admit(&scoped.limits, Consent::NONE)?;
+    let proposal = propose_cleanup(&scoped, name, &accounts.resources);
+    let permit = proposal.admit(&scoped.limits, Consent::NONE)?;
 
-    let mut leftovers = Vec::new();
-    for account in &accounts {
-        leftovers.extend(delete_unused_cloud_account(&scoped, account, permit, report).await?);
-    }
+    let (machines, mut leftovers) =
+        Box::pin(verify_earlier_deletion(&scoped, name, &accounts, report)).await?;
+    leftovers.extend(delete_unused_cloud_accounts(&scoped, &accounts, permit, report).await);
 
     Ok(DeletedCluster {
         name: name.to_owned(),
         uid: None,
         duration_s: report.duration_s(),
-        machines: Vec::new(),
+        machines,
         leftovers,
         dns_names: leftover_dns_names(context.maas.client(), name, &[], &[], report).await,
         objects: Vec::new(),
     })
+}
+
+/// Waits for the recorded machines of a cluster that is already deleted. Returns them, and those that are left over.
+async fn verify_earlier_deletion(
+    context: &Context,
+    name: &str,
+    accounts: &OwnAccounts,
+    report: &Reporter,
+) -> Result<(Vec<ObservedMachine>, Vec<Leftover>), Error> {
+    let record = accounts.record.as_ref();
+    let Some(uid) = record.and_then(|record| record.deleted_cluster.as_ref()) else {
+        return Ok((list_unrecorded_machines(name, report), Vec::new()));
+    };
+
+    let mut watch = ClusterWatch::new(context, name, uid, Vec::new());
+    watch.releases.adopt(record.cloned());
+    // The cluster may have been renamed instead.
+    if !watch.poll(None).await?.is("Deleted") {
+        return Ok((list_unrecorded_machines(name, report), Vec::new()));
+    }
+
+    if watch.last.unreleased_machines().next().is_some() {
+        report.report_step(format!(
+            "{name} (cluster): waiting for the release of its machines"
+        ));
+        wait_for_deletion(
+            &mut watch,
+            &Resource::cluster(name, Some(uid.clone())),
+            report,
+        )
+        .await?;
+    }
+    let machines = list_former_machines(&watch, name, report);
+    Ok((machines, watch.unreleased_machines(&[])))
 }
 
 /// Deletes a cluster that exists. `context` must be scoped to its project.
@@ -209,20 +270,22 @@ async fn delete_existing_cluster(
         stored,
         mut watch,
         mode,
+        role,
+        mut start,
         accounts,
         proposal,
     } = plan_deletion(context, name, &found.uid, mode).await?;
     let proposal = with_erasure_if_planned(proposal, context.maas.client(), &context.limits).await;
     let permit = context.admit(proposal, Consent::NONE, report)?;
     let before = watch.last.clone();
-    let is_forced = matches!(mode, DeletionMode::Force { .. });
+    let mut is_forced = matches!(mode, DeletionMode::Force { .. });
 
     // Record the affected resources first, so that they are reported even if the request fails.
     report.update_created_resources(|created| {
         created.put(Resource::cluster(name, Some(found.uid.clone())));
     });
     watch.record_held_machines(report);
-    for account in &accounts {
+    for account in &accounts.resources {
         report.update_created_resources(|created| created.put(account.clone()));
     }
 
@@ -230,14 +293,39 @@ async fn delete_existing_cluster(
         report.warn(pending_repave_warning(name));
     }
 
+    let writer = RecordWriter {
+        account: accounts.record_holder.as_deref(),
+        permit,
+    };
+    let mut is_unsaved = record_machines(&mut watch, stored.as_ref()).await;
+    if is_forced && let Some(warning) = start.wait_warning(name, &watch.last) {
+        report.warn(warning);
+        if std::mem::take(&mut is_unsaved) {
+            writer.save(&watch, report).await;
+        }
+        start.save(&mut watch, writer, report).await;
+        Box::pin(start.wait_until_forcible(&mut watch, name, report)).await?;
+
+        is_forced = !watch.last.is("Deleted");
+        if is_forced {
+            check_deletion_allowed(context, name, &mode, role, stored.as_ref(), &watch.last)?;
+        }
+    }
+
     let message = match &mode {
         DeletionMode::Delete | DeletionMode::DeleteOrAbort => format!("{name} (cluster): deleting"),
         DeletionMode::Abort => format!("{name} (cluster): aborting provisioning"),
+        DeletionMode::Force { .. } if !is_forced => {
+            format!("{name} (cluster): deleted without a force delete")
+        }
         DeletionMode::Force { reason } => {
             format!("{name} (cluster): force-deleting (reason: {reason})")
         }
     };
     report.announce_step(message).await;
+    if is_unsaved {
+        writer.save(&watch, report).await;
+    }
     let call = match mode {
         DeletionMode::Delete | DeletionMode::DeleteOrAbort => Suggestion::Delete,
         DeletionMode::Abort => Suggestion::Method("abort"),
@@ -249,13 +337,15 @@ async fn delete_existing_cluster(
     ));
 
     let cluster = Resource::cluster(name, Some(found.uid.clone()));
-    let status = delete_and_wait(&mut watch, &cluster, Some(permit), is_forced, report).await?;
+    let request = (!watch.last.is("Deleted")).then_some(DeletionRequest {
+        is_forced,
+        writer,
+        start,
+    });
+    delete_and_wait(&mut watch, &cluster, request, report).await?;
     report.mark_resource_removed(&cluster);
 
-    let mut leftovers = Vec::new();
-    for account in &accounts {
-        leftovers.extend(delete_unused_cloud_account(context, account, permit, report).await?);
-    }
+    let mut leftovers = delete_unused_cloud_accounts(context, &accounts, permit, report).await;
     report.report_step(format!("{name} (cluster): checking for leftover resources"));
     leftovers.extend(find_undeleted_cluster(context, name, &found.uid).await?);
     leftovers.extend(watch.unreleased_machines(if is_forced { &before.nodes } else { &[] }));
@@ -265,7 +355,7 @@ async fn delete_existing_cluster(
         name: name.to_owned(),
         uid: Some(found.uid),
         duration_s: report.duration_s(),
-        machines: status.machines,
+        machines: list_former_machines(&watch, name, report),
         leftovers,
         dns_names: leftover_dns_names(context.maas.client(), name, &hosts, &before.nodes, report)
             .await,
@@ -346,15 +436,29 @@ fn check_deletion_allowed(
     Ok(())
 }
 
-/// Requests the deletion, and waits until MAAS has released the machines. Without a permit, it only waits.
-pub(crate) async fn delete_and_wait(
+/// Waits until a deletion that was already requested has ended, and MAAS has released the machines.
+pub(crate) async fn wait_for_deletion(
     watch: &mut ClusterWatch<'_>,
     resource: &Resource,
-    permit: Option<Permit>,
-    is_forced: bool,
     report: &Reporter,
-) -> Result<Status, Error> {
+) -> Result<(), Error> {
+    delete_and_wait(watch, resource, None, report).await
+}
+
+struct DeletionRequest<'a> {
+    is_forced: bool,
+    writer: RecordWriter<'a>,
+    start: DeletionStart,
+}
+
+async fn delete_and_wait(
+    watch: &mut ClusterWatch<'_>,
+    resource: &Resource,
+    request: Option<DeletionRequest<'_>>,
+    report: &Reporter,
+) -> Result<(), Error> {
     let context = watch.context;
+    let is_forced = request.as_ref().is_some_and(|request| request.is_forced);
     // A forced deletion ends as soon as Palette has removed its record.
     if !is_forced && let Some(seconds) = estimate_deletion_s(context, &watch.last).await {
         report.set_eta(seconds);
@@ -364,12 +468,16 @@ pub(crate) async fn delete_and_wait(
         watch,
         resource,
         is_forced,
-        permit,
+        request,
         stuck_check,
         has_reported_stuck: false,
     };
     let deletion = DeletionReconciler::new(cluster, is_forced);
-    deletion.run(&context.clock, &context.watch, report).await
+    deletion.run(&context.clock, &context.watch, report).await?;
+    if !is_forced {
+        confirm_unreleased_machines(watch, report).await;
+    }
+    Ok(())
 }
 
 /// Estimates the seconds until all machines are released. Returns `None` if MAAS erases disks, or might.
@@ -409,7 +517,7 @@ struct ClusterDeletion<'w, 'a> {
     resource: &'w Resource,
     is_forced: bool,
     /// `None` if the caller only waits for a deletion that was already requested.
-    permit: Option<Permit>,
+    request: Option<DeletionRequest<'w>>,
     /// `None` after the warning, or if force delete does not apply.
     stuck_check: Option<StuckCheck>,
     has_reported_stuck: bool,
@@ -429,7 +537,13 @@ impl ClusterDeletion<'_, '_> {
 
 impl DeletionBackend for ClusterDeletion<'_, '_> {
     async fn observe(&mut self, report: &Reporter) -> Result<Status, Error> {
-        let status = self.watch.poll(Some(report)).await?;
+        self.watch.poll(Some(report)).await?;
+        if let Some(DeletionRequest { start, writer, .. }) = &mut self.request {
+            start.complete(self.watch).await;
+            start.save(self.watch, *writer, report).await;
+        }
+
+        let status = self.watch.last.clone();
         if let Some(check) = self.stuck_check.take_if(|check| check.is_stuck(&status)) {
             let warning = check.warning(&self.resource.name);
             report.warn(self.describe_wait().add_to_warning(warning));
@@ -439,7 +553,7 @@ impl DeletionBackend for ClusterDeletion<'_, '_> {
     }
 
     async fn delete(&mut self) -> Result<(), Error> {
-        let Some(permit) = self.permit else {
+        let Some(permit) = self.request.as_ref().map(|request| request.writer.permit) else {
             return Ok(());
         };
         let cluster = self.watch.cluster_handle();

@@ -99,6 +99,13 @@ pub(super) fn deletion_timeout_error(resource: &Resource, last: &Status, is_forc
     }
 
     let keep_waiting = message!["repeat ", Suggestion::Retry, " to keep waiting"];
+    if let (ResourceKind::Gateway, Some(uid)) = (kind, &resource.uid) {
+        return error.with_hint(message![
+            keep_waiting,
+            "; to delete the gateway and leave its machines allocated, use ",
+            Suggestion::delete_request("/v1/overlords", uid)
+        ]);
+    }
     if !can_force_delete(resource, is_forced) {
         return error.with_hint(keep_waiting);
     }

@@ -29,6 +29,8 @@ impl Run {
         let scaled = &self.document["workers"][0]["name"];
         match (self.command, change.segments().as_slice()) {
             (_, ["annotations", key]) => key.starts_with("palette-maas/"),
+            // It marks the removal of a pool if Palette drops annotations.
+            (_, ["labels", "palette-maas-releasing"]) => self.applies_document(),
             (Command::AcceptUpdates(_) | Command::UpgradeGateway, ["profiles", _, "packs", ..]) => {
                 true
             }
@@ -190,8 +192,21 @@ impl Checker {
         let verdicts = changes.iter().map(|change| {
             let [kind, uid] = [&change.path[0], &change.path[1]];
             let (old, new) = (&before.resources[kind][uid], &after.resources[kind][uid]);
+            let run = &self.runs[&write.process];
+            // A deletion records its machines on the account, which outlives the cluster.
+            let is_record = run.is_deletion()
+                && matches!(
+                    change.segments()[..],
+                    [
+                        "accounts",
+                        _,
+                        "metadata",
+                        "annotations",
+                        "palette-maas/releasing"
+                    ]
+                );
             let is_named = !self.neighbours.contains(uid)
-                && self.names_resource(&self.runs[&write.process], kind, old, new);
+                && (is_record || self.names_resource(run, kind, old, new));
             Check::NamedChanges.requires(is_named, || format!("{}: {change}", self.describe(write)))
         });
         verdicts.collect()

@@ -258,14 +258,15 @@ pub(crate) fn patch(state: &mut State, region: &Region, call: &Call) -> HandlerR
     for (at, change) in array_items(&call.body).iter().enumerate() {
         let path = string_field(change, "path");
         let (parent, field) = path.rsplit_once('/').unwrap_or_default();
+        let field = field.replace("~1", "/").replace("~0", "~");
         let Some(parent) = whole.pointer_mut(parent).and_then(Value::as_object_mut) else {
             return Err(ApiError::invalid(format!(
                 "[{at}].path: '{path}' does not exist"
             )));
         };
         match string_field(change, "op") {
-            "remove" => drop(parent.remove(field)),
-            "add" | "replace" => drop(parent.insert(field.to_owned(), change["value"].clone())),
+            "remove" => drop(parent.remove(&field)),
+            "add" | "replace" => drop(parent.insert(field, change["value"].clone())),
             other => {
                 let message =
                     format!("[{at}].op: '{other}' is not simulated, only add, replace and remove");
