@@ -476,3 +476,22 @@ fn machine_with_pending_release_counts_until_release_starts() {
     });
     assert_eq!(first_action_ids(&w), [""; 0], "four are there still");
 }
+
+#[test]
+fn estimate_includes_the_pause_after_each_new_node_that_an_old_one_follows() {
+    for (strategy, pauses) in [(Strategy::ExpandFirst, 3), (Strategy::ContractFirst, 2)] {
+        let [without, with] = [0, 1800].map(|interval_s| {
+            let mut w = world_with_spares(3);
+            let mut pool = PoolSpec::worker("w", 3).strategy(strategy);
+            pool.node_repave_interval_s = interval_s;
+            add_running_cluster(&mut w, ClusterSpec::new("c").worker(pool));
+            common::pool_mut(&mut w, "c", "w").revision = "r2".into();
+            let options = PreviewOptions {
+                planner: Some(Planner::ClusterApi),
+                ..PreviewOptions::default()
+            };
+            preview(&w, None, &options).duration_p50_s
+        });
+        assert_eq!(with - without, pauses * 1800, "{strategy:?}");
+    }
+}

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::{
     ClusterObs, ClusterSpec, DrainBy, DrainState, Machine, Millis, Node, Owner, PcgObs, Policy,
-    PoolSpec, Subnet, Tri, World,
+    PoolSpec, Subnet, Timings, Tri, World, ms_of,
 };
 use palette_client::Gateway;
 
@@ -109,7 +109,7 @@ impl EngineInput<'_> {
                 }
             }
             observed.nodes = named
-                .map(|node| to_planner_node(spec, status, node))
+                .map(|node| to_planner_node(spec, status, node, &policy.timings))
                 .collect();
         }
 
@@ -153,7 +153,12 @@ fn to_planner_cluster(status: &Status) -> ClusterObs {
     }
 }
 
-fn to_planner_node(spec: &ClusterSpec, status: &Status, observed: &ObservedNode) -> Node {
+fn to_planner_node(
+    spec: &ClusterSpec,
+    status: &Status,
+    observed: &ObservedNode,
+    timings: &Timings,
+) -> Node {
     let mut node = Node::new(&spec.id, &observed.pool, &observed.name);
     let pool = spec.pool(&observed.pool);
     // Palette does not report a node's revision. In a stable cluster, it is the revision of the pool.
@@ -172,7 +177,11 @@ fn to_planner_node(spec: &ClusterSpec, status: &Status, observed: &ObservedNode)
     node.cordoned = observed.cordoned;
 
     if observed.ready {
-        node.joined_ms = Some(node.created_ms);
+        // Only the time of creation is reported. The pause after a node starts when its deployment has ended.
+        let pauses = pool.is_some_and(|pool| pool.node_repave_interval_s > 0);
+        let usual_ms = ms_of(timings.deploy.p50_s.saturating_add(timings.join.p50_s));
+        let ended_ms = (node.created_ms + usual_ms).min(status.at_ms);
+        node.joined_ms = Some(if pauses { ended_ms } else { node.created_ms });
         node.ready_since_ms = Some(node.created_ms);
     }
 

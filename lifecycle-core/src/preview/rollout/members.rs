@@ -6,6 +6,8 @@ use crate::{Machine, Millis};
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Phase {
     Creating(Millis),
+    /// The node is Ready, but its pool's repave interval has not passed. Cluster API does not count it as available.
+    Resting(Millis),
     Ready,
     /// The node is not Ready, and the model never recovers it.
     Unwell,
@@ -16,7 +18,9 @@ pub(super) enum Phase {
 impl Phase {
     pub(super) const fn until_ms(self) -> Option<Millis> {
         match self {
-            Self::Creating(at) | Self::Draining(at) | Self::Releasing(at) => Some(at),
+            Self::Creating(at) | Self::Resting(at) | Self::Draining(at) | Self::Releasing(at) => {
+                Some(at)
+            }
             Self::Ready | Self::Unwell => None,
         }
     }
@@ -34,6 +38,12 @@ pub(super) struct Member {
     pub(super) phase: Phase,
     /// The node's machine. For a new node, this is one of the machines that MAAS could allocate.
     pub(super) machine: Machine,
+}
+
+impl Member {
+    pub(super) const fn awaits_replacement(&self) -> bool {
+        self.is_old && !self.phase.is_leaving()
+    }
 }
 
 /// A pool's nodes, each with a number that gives their order of creation.

@@ -17,13 +17,16 @@ use crate::prelude::*;
 use crate::{
     Action, ClusterObs, ClusterSpec, Code, Decision, DeployMode, Erase, Finding, Id, Machine,
     MachineStatus, Maintenance, ManagedBy, Millis, Node, Plan, Planner, PoolSpec, PoolStatus,
-    State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key,
+    State, Status, Step, StepTime, Strategy, Timings, Verb, World, cluster_pool_key, ms_of,
 };
 
 use self::deployments::Deployment;
 use self::members::{Member, Members, Phase};
 use super::figures::{PreviewStatistics, would_wait_warning};
 use super::{IsCancelled, Pace, too_many_steps_finding, unapproved_change_warning};
+
+/// A node that is overdue still takes this long.
+const MIN_CREATION_LEFT_MS: Millis = 60_000;
 
 /// The control plane, or one MachineDeployment. The zones of a pool share its name.
 struct Pool {
@@ -126,15 +129,19 @@ impl Pool {
         let spec = deployment.spec;
         let revision = approved_target(cluster, &spec).map(|target| target.revision.to_owned());
 
+        let observed = deployment.nodes.iter();
+        let members =
+            observed.map(|node| member_from_node(world, &spec, revision.as_ref(), node, times));
+        let members: Vec<Member> = members.collect();
+        let has_old = members.iter().any(Member::awaits_replacement);
+
         let mut nodes = Members::default();
-        for node in deployment.nodes {
-            nodes.push(member_from_node(
-                world,
-                &spec,
-                revision.as_ref(),
-                node,
-                times,
-            ));
+        for (mut member, node) in members.into_iter().zip(&deployment.nodes) {
+            if has_old && !member.is_old && member.phase == Phase::Ready {
+                let joined_ms = node.joined_ms.unwrap_or(node.created_ms);
+                member.phase = phase_after_joining(&spec, joined_ms, world.now_ms);
+            }
+            nodes.push(member);
         }
         let control_plane = cluster.control_plane.as_ref();
         Self {
@@ -283,10 +290,32 @@ fn member_from_node(
         } else if node.joined_ms.is_some() {
             Phase::Unwell
         } else {
-            Phase::Creating(world.now_ms.saturating_add(times.create_ms))
+            Phase::Creating(creation_end_ms(node.created_ms, world.now_ms, times))
         },
         machine: (machine.cloned())
             .unwrap_or_else(|| Machine::minimal_match(pool, node.zone.as_deref())),
+    }
+}
+
+/// Returns when a node that is being created will be Ready. One that has taken twice the usual time starts anew.
+fn creation_end_ms(created_ms: Millis, now_ms: Millis, times: NodeStepDurations) -> Millis {
+    let elapsed_ms = now_ms.saturating_sub(created_ms);
+    let is_on_its_way = (0..times.create_ms.saturating_mul(2)).contains(&elapsed_ms);
+    let left_ms = if is_on_its_way {
+        (times.create_ms - elapsed_ms).max(times.create_ms.min(MIN_CREATION_LEFT_MS))
+    } else {
+        times.create_ms
+    };
+    now_ms.saturating_add(left_ms)
+}
+
+/// Returns the phase of a new node that has joined a pool with outdated nodes.
+fn phase_after_joining(pool: &PoolSpec, joined_ms: Millis, now_ms: Millis) -> Phase {
+    let rested_ms = joined_ms.saturating_add(ms_of(pool.node_repave_interval_s));
+    if pool.node_repave_interval_s > 0 && rested_ms > now_ms {
+        Phase::Resting(rested_ms)
+    } else {
+        Phase::Ready
     }
 }
 
@@ -530,7 +559,15 @@ impl Cluster {
                     continue;
                 };
                 match node.phase {
-                    Phase::Creating(_) => (node.phase, self.has_api) = (Phase::Ready, true),
+                    Phase::Creating(_)
+                        if !node.is_old && pool.count_members(Member::awaits_replacement) > 0 =>
+                    {
+                        node.phase = phase_after_joining(&pool.spec, now_ms, now_ms);
+                        self.has_api = true;
+                    }
+                    Phase::Creating(_) | Phase::Resting(_) => {
+                        (node.phase, self.has_api) = (Phase::Ready, true);
+                    }
                     Phase::Draining(_) => {
                         let released_ms = now_ms.saturating_add(times.release_ms);
                         node.phase = Phase::Releasing(released_ms);
@@ -562,7 +599,8 @@ impl Cluster {
             let status = pools.entry(pool.spec.id.clone()).or_default();
             status.size = status.size.saturating_add(pool.spec.size);
             status.live += pool.count_members(|node| !node.phase.is_leaving());
-            status.available += pool.count_members(|node| node.phase == Phase::Ready);
+            status.available +=
+                pool.count_members(|node| matches!(node.phase, Phase::Ready | Phase::Resting(_)));
             status.up_to_date += pool.count_members(|node| !node.is_old);
             status.held += pool.count_members(|_| true);
         }
