@@ -485,7 +485,7 @@ async fn apply_document(
         ..ApplyReconciler::new(ctx, source, staged, watch, permit)
     };
     Box::pin(reconcile(&mut rollout, &ctx.clock, &ctx.watch, report)).await?;
-    finish_pool_removal(&rollout.watch, permit, report).await;
+    warnings.extend(finish_pool_removal(&rollout.watch, permit, report).await);
     warnings.extend(rollout.concurrent_change);
     warnings.extend(
         rollout

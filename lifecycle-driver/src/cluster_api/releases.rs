@@ -88,18 +88,20 @@ pub(super) async fn finish_pool_removal(
     watch: &ClusterWatcher<'_>,
     permit: Permit,
     report: &Reporter,
-) {
+) -> Option<Problem> {
     if !watch.releases.is_used() {
-        return;
+        return None;
     }
     let record = watch.releases.unreleased();
-    if let Some(warning) = record.unverified_warning(watch.name, &watch.last) {
-        report.warn(warning);
+    let warning = record.unverified_warning(watch.name, &watch.last);
+    if let Some(warning) = &warning {
+        report.warn(warning.clone());
     }
     let removed = Box::pin(store_on_cluster(watch.ctx, watch.name, None, permit));
     if let Err(error) = deadline::clean_up(removed).await {
         report.warn(record_not_removed_warning(&error));
     }
+    warning
 }
 
 fn config_map_name(cluster: &str) -> String {

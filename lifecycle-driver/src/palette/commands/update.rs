@@ -20,10 +20,11 @@ use crate::palette::execute::reconciler::UpdateReconciler;
 use crate::palette::execute::repave::{
     Approval, UpdateOptions, clear_approval, report_and_save_approval,
 };
-use crate::palette::execute::rollout_record::{kept_nodes_warning, settle_record};
+use crate::palette::execute::rollout_record::finish_rollout;
 use crate::palette::observe::cluster::{ClusterMatch, find_cluster};
 use crate::palette::observe::profiles::resolve_profiles;
 use crate::palette::observe::project::{find_cluster_and_project, find_cluster_or_fail};
+use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::binding::UpdateBinding;
 use crate::palette::plan::diff::ClusterDiff;
 use crate::palette::plan::estimate::{Rollout, add_remaining_work};
@@ -206,43 +207,27 @@ async fn run_update(
     };
 
     let nothing_differs = preview.changes.is_empty();
-    let was_approved = diff.stored.approved.is_some();
-    let needs_annotation = approval.is_stored_in_annotation();
+    let has_approval = diff.stored.approved.is_some() || approval.is_stored_in_annotation();
     let mut reconciler = UpdateReconciler::new(context, source, &diff, approval, permit);
     let is_up_to_date = nothing_differs
         && reconciler.is_complete(&diff.status)
         && diff.status.unready_packs.is_empty();
     if is_up_to_date {
-        finish_pool_removal(&reconciler.watch, &diff, report).await;
-        if was_approved {
-            clear_approval(context, uid, report).await;
-        }
         if diff.stored.rollout.is_unfinished() {
-            let status = reconciler.watch.poll(None).await?;
-            settle_record(&reconciler.watch, &status, report).await;
+            reconciler.watch.poll(None).await?;
         }
-        let concurrent_change = concurrent_change_warning(name, &diff.changes.left);
-        let kept = kept_nodes_warning(&reconciler.watch);
-        kept.iter().for_each(|warning| report.warn(warning.clone()));
-        return Ok(done(
-            diff.status,
-            Comparison::default(),
-            concurrent_change.into_iter().chain(kept).collect(),
-        ));
+        let mut warnings = end_records(&reconciler.watch, &diff, has_approval, report).await;
+        warnings.extend(concurrent_change_warning(name, &diff.changes.left));
+        return Ok(done(diff.status, Comparison::default(), warnings));
     }
 
     report_and_save_approval(context, &diff, &reconciler.approval, report).await;
     report.set_eta(preview.plan.duration_p50_s);
     reconciler.run(report).await?;
-    finish_pool_removal(&reconciler.watch, &diff, report).await;
 
-    if was_approved || needs_annotation {
-        clear_approval(context, uid, report).await;
-    }
-    settle_record(&reconciler.watch, &reconciler.watch.last, report).await;
+    let mut warnings = end_records(&reconciler.watch, &diff, has_approval, report).await;
+    warnings.extend(reconciler.concurrent_change);
     reconciler.watch.fail_if_packs_failed()?;
-    let kept = kept_nodes_warning(&reconciler.watch);
-    kept.iter().for_each(|warning| report.warn(warning.clone()));
 
     let mut comparison = reconciler.recorder.compare_with_plan(&preview.plan);
     if nothing_differs {
@@ -262,15 +247,22 @@ async fn run_update(
         });
     }
 
-    Ok(done(
-        reconciler.watch.last,
-        comparison,
-        reconciler
-            .concurrent_change
-            .into_iter()
-            .chain(kept)
-            .collect(),
-    ))
+    Ok(done(reconciler.watch.last, comparison, warnings))
+}
+
+/// Removes what a finished update has recorded on the cluster. Returns the warnings about what it could not verify.
+async fn end_records(
+    watch: &ClusterWatch<'_>,
+    diff: &ClusterDiff,
+    has_approval: bool,
+    report: &Reporter,
+) -> Vec<Problem> {
+    let unreleased = finish_pool_removal(watch, diff, report).await;
+    if has_approval {
+        clear_approval(watch.context, &watch.uid, report).await;
+    }
+    let kept = finish_rollout(watch, report).await;
+    unreleased.into_iter().chain(kept).collect()
 }
 
 /// A saved plan that lists nodes approves their replacement.

@@ -2,6 +2,7 @@
 
 use sdk_transport::{Error, deadline};
 
+use crate::Problem;
 use crate::gate::Permit;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::plan::diff::ClusterDiff;
@@ -52,12 +53,12 @@ async fn record_removed_pools(watch: &mut ClusterWatch<'_>, diff: &ClusterDiff, 
 
 /// Ends the removal of pools, by this run or an earlier one. `diff` is the run's first plan.
 ///
-/// Sends no request unless the cluster has a record.
+/// Returns a warning about unverified machines that the plan has not named. Sends no request unless the cluster has a record.
 pub(crate) async fn finish_pool_removal(
     watch: &ClusterWatch<'_>,
     diff: &ClusterDiff,
     report: &Reporter,
-) {
+) -> Option<Problem> {
     let stored = &diff.stored;
     let planned = stored.releasing.as_ref();
     // A run that finds the cluster up to date never polls.
@@ -69,23 +70,25 @@ pub(crate) async fn finish_pool_removal(
             watch.has_releasing_label,
         ),
         Some(record) if !has_polled => (record.clone(), &diff.status, stored.has_releasing_label()),
-        _ => return,
+        _ => return None,
     };
 
     let reported = planned.and_then(|record| record.unverified_warning(&stored.name, &diff.status));
     let warning = record.unverified_warning(&stored.name, status);
-    if let Some(warning) = warning.filter(|warning| reported.as_ref() != Some(warning)) {
-        report.warn(warning);
+    let warning = warning.filter(|warning| reported.as_ref() != Some(warning));
+    if let Some(warning) = &warning {
+        report.warn(warning.clone());
     }
 
     let is_left_for_maas = watch.context.maas.is_unknown() && record.has_maas_evidence();
     let mut unreleased = of_kind(&status.remaining, WorkKind::ReleaseMachine);
     if is_left_for_maas || record.deleted_cluster.is_some() || unreleased.next().is_some() {
-        return;
+        return warning;
     }
     let cluster = watch.cluster_handle();
     let removed = deadline::clean_up(Box::pin(remove_from_cluster(&cluster, has_label)));
     if let Err(error) = removed.await {
         report.warn(record_not_removed_warning(&error));
     }
+    warning
 }

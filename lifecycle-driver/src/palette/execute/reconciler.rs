@@ -242,10 +242,10 @@ impl<'a> UpdateReconciler<'a> {
         let context = self.context;
         // Do not report the initial state as changes.
         if !self.is_created {
-            let status = self.watch.poll_initial_status().await?;
+            self.watch.poll_initial_status().await?;
             // Otherwise, the nodes that this run adds could make an earlier upgrade look unfinished.
             if self.binding.has_requests() {
-                settle_record(&self.watch, &status, report).await;
+                settle_record(&self.watch, report).await;
             }
         }
         Box::pin(reconcile(self, &context.clock, &context.watch, report)).await

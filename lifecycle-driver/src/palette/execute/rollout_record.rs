@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use palette_client::ClusterHandle;
 use sdk_transport::{Error, deadline};
 
+use crate::Problem;
 use crate::palette::observe::watch::ClusterWatch;
 use crate::palette::store::rollout_record::{PoolRecord, ROLLOUT_ANNOTATION, RolloutRecord};
 use crate::plan::approval::approval_not_saved_warning;
@@ -12,7 +13,6 @@ use crate::plan::text::format_names;
 use crate::reconcile::Reporter;
 use crate::remaining::WorkKind;
 use crate::warning_codes::NOT_VERIFIED;
-use crate::{Problem, Status};
 
 const NOT_RECORDED: &str =
     "cannot record the change on the cluster, so a later run can judge its nodes only by their age";
@@ -32,8 +32,9 @@ pub(crate) async fn store_record(
     }
 }
 
-/// Records that the changes up to `status` have ended, if they have. Sends no request if the record says so already.
-pub(crate) async fn settle_record(watch: &ClusterWatch<'_>, status: &Status, report: &Reporter) {
+/// Records that the changes up to the last poll have ended, if they have. Sends no request if the record says so already.
+pub(crate) async fn settle_record(watch: &ClusterWatch<'_>, report: &Reporter) {
+    let status = &watch.last;
     let judged = &watch.rollout.stored;
     let settled = watch.rollout.settled_record(status);
     let has_work = status.remaining.iter().any(|item| match item.kind {
@@ -61,8 +62,16 @@ pub(crate) async fn settle_record(watch: &ClusterWatch<'_>, status: &Status, rep
     }
 }
 
+/// Ends the record after a successful wait. Reports and returns the warning about nodes that are not verified.
+pub(crate) async fn finish_rollout(watch: &ClusterWatch<'_>, report: &Reporter) -> Option<Problem> {
+    settle_record(watch, report).await;
+    let warning = kept_nodes_warning(watch)?;
+    report.warn(warning.clone());
+    Some(warning)
+}
+
 /// Names the nodes that a change may have had to replace, but that Palette has kept until their pool was quiet.
-pub(crate) fn kept_nodes_warning(watch: &ClusterWatch<'_>) -> Option<Problem> {
+fn kept_nodes_warning(watch: &ClusterWatch<'_>) -> Option<Problem> {
     let status = &watch.last;
     let pools: BTreeSet<&str> = status.nodes.iter().map(|node| &*node.pool).collect();
     let records = pools.iter().flat_map(|pool| watch.rollout.records_of(pool));

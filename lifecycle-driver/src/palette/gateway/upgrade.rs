@@ -10,7 +10,7 @@ use super::upgrade_plan::GatewayUpgrade;
 use crate::gate::{Assessment, Consent, Permit};
 use crate::palette::commands::update::build_apply_result;
 use crate::palette::context::Context;
-use crate::palette::execute::rollout_record::{kept_nodes_warning, settle_record, store_record};
+use crate::palette::execute::rollout_record::{finish_rollout, store_record};
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::nodes::is_ready_and_staying;
 use crate::palette::observe::watch::ClusterWatch;
@@ -83,9 +83,7 @@ async fn run_upgrade(
 
         if let Some(watch) = &mut watch {
             status = Box::pin(wait_for_nodes(upgrade, watch, report)).await?;
-            settle_record(watch, &status, report).await;
-            let kept = kept_nodes_warning(watch);
-            kept.iter().for_each(|warning| report.warn(warning.clone()));
+            let kept = finish_rollout(watch, report).await;
             preview
                 .warnings
                 .retain(|warning| warning.code != UNFINISHED_UPGRADE);

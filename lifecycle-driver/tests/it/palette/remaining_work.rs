@@ -184,14 +184,16 @@ async fn upgrade_that_ended_hours_ago_ends_at_once() {
 
 #[tokio::test]
 async fn resumed_upgrade_is_estimated_within_a_quarter() {
-    for has_maas in [true, false] {
+    for (has_maas, pause_s) in [(true, PAUSE_S), (false, 0)] {
         let mut lab = start_with_default_timings().await;
+        lab.fields["workers"][0]["node_repave_interval_s"] = json!(pause_s);
         upgrade(&mut lab);
         let mut run = lab.driver.apply(&lab.document(), &approved());
         while !matches!(run.next().await.unwrap().kind, EventKind::Node { state, .. } if state == "Gone")
         {
         }
         drop(run);
+        wait(&lab, 12).await;
 
         if !has_maas {
             lab.driver = Driver::from_palette(lab.palette.clone()).watch(watch_options());
@@ -221,6 +223,7 @@ async fn start_with_default_timings() -> ProfilesFixture {
     lab.driver = lab.driver.clone().watch(watch_options());
     lab.fields["workers"][0]["size"] = json!(3);
     lab.apply().await.unwrap();
+    wait(&lab, 24 * 60).await;
     lab
 }
 
@@ -392,7 +395,7 @@ async fn packs_are_unknown_after_a_profile_change_without_a_record() {
     lab.apply().await.unwrap();
 
     let pack = json!({"name": "nginx", "tag": "1.12.3", "values": "replicas: 5\n"});
-    lab.attach(json!({"uid": uid, "packs": [pack]})).await;
+    lab.attach(json!({"uid": uid, "packValues": [pack]})).await;
     let remaining = lab.driver.status("shop").await.unwrap().remaining;
     assert!(
         remaining

@@ -155,6 +155,10 @@ impl Checker {
         self.trace
             .record_all(self.check_maintenance(transition, is_surprised));
 
+        if let Some(plan) = &self.runs[&write.process].saved_plan {
+            let pools = self.replaced_under_plan.entry(plan.id.clone()).or_default();
+            pools.extend(losses.replaced_pools.iter().cloned());
+        }
         if !is_surprised {
             self.runs.get_mut(&write.process).unwrap().losses = losses;
         }

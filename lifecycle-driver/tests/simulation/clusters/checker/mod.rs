@@ -58,6 +58,8 @@ pub(super) struct Checker {
     remaining_work: RemainingWork,
     /// The machines whose BMC is unreachable, by system ID.
     pub(super) lost_bmcs: BTreeSet<String>,
+    /// The pools whose nodes a run has had replaced under each saved plan, by the plan's ID.
+    replaced_under_plan: BTreeMap<String, BTreeSet<String>>,
     /// Until when Palette or MAAS has an injected failure.
     troubled_until_ms: i64,
     /// Whether a machine may be left from a forced deletion, as the manual says.
@@ -98,6 +100,7 @@ impl Checker {
         Self {
             remaining_work: RemainingWork::new(region.clone()),
             lost_bmcs: BTreeSet::new(),
+            replaced_under_plan: BTreeMap::new(),
             trace,
             region,
             palette,
@@ -284,6 +287,10 @@ impl Checker {
         run.first_nodes = nodes.filter(|it| it.has_joined).cloned().collect();
         run.peak_nodes = cluster.as_ref().map_or(0, |it| it.node_count as u64);
         run.is_creation = cluster.is_none();
+        // A resumed run continues the replacements that its saved plan has begun.
+        let plan = run.saved_plan.as_ref();
+        let begun = plan.and_then(|plan| self.replaced_under_plan.get(&plan.id));
+        run.losses.replaced_pools = begun.cloned().unwrap_or_default();
         run.duties = self
             .remaining_work
             .duties(&self.ours(&self.palette.clusters()));
