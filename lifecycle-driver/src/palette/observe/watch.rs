@@ -32,8 +32,8 @@ use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedMachine, ObservedNode, Status, cluster_timeout_error};
 use crate::{Holder, Problem, Resource};
 
-/// While an operation makes no progress, the cloud account's key is tested at this interval.
-const KEY_CHECK_INTERVAL_MS: Millis = 5 * 60_000;
+/// While an operation makes no progress, the settings and the cloud account's key are checked at this interval.
+const STALL_CHECK_INTERVAL_MS: Millis = 5 * 60_000;
 
 /// Polls a cluster and remembers the last status, so that each poll reports only changes.
 pub(crate) struct ClusterWatch<'a> {
@@ -60,7 +60,7 @@ pub(crate) struct ClusterWatch<'a> {
     has_reported_omission: bool,
     /// Set if MAAS rejected the key of the cluster's cloud account in the last test.
     pub(crate) rejected_key: Option<Problem>,
-    key_checked_ms: Millis,
+    rechecked_ms: Millis,
     /// False for a watch without a goal, whose cluster may be idle.
     pub(crate) explains_stalls: bool,
     pub(crate) last: Status,
@@ -89,7 +89,7 @@ impl<'a> ClusterWatch<'a> {
             omission: None,
             has_reported_omission: false,
             rejected_key: None,
-            key_checked_ms: context.now_ms(),
+            rechecked_ms: context.now_ms(),
             explains_stalls: true,
             last: Status::default(),
             allocations: AllocationTracker::default(),
@@ -211,7 +211,7 @@ impl<'a> ClusterWatch<'a> {
             self.allocations
                 .track_allocations(&status, resource_of, report);
             if !deleted {
-                self.check_key_if_stalled(report).await;
+                self.recheck_if_stalled(report).await;
             }
         }
         self.last = status.clone();
@@ -280,19 +280,22 @@ impl<'a> ClusterWatch<'a> {
         }
     }
 
+    /// Reads the settings again, because an outdated pool size would make a quiet pool look busy, and tests the key.
+    ///
     /// With a revoked key, Palette can neither allocate nor release machines, but reports the cluster as healthy.
-    async fn check_key_if_stalled(&mut self, report: &Reporter) {
+    async fn recheck_if_stalled(&mut self, report: &Reporter) {
         let now_ms = report.now_ms();
-        let is_due = report.quiet_ms() >= KEY_CHECK_INTERVAL_MS
-            && now_ms - self.key_checked_ms >= KEY_CHECK_INTERVAL_MS;
+        let is_due = report.quiet_ms() >= STALL_CHECK_INTERVAL_MS
+            && now_ms - self.rechecked_ms >= STALL_CHECK_INTERVAL_MS;
         if !is_due || !self.explains_stalls {
             return;
         }
 
-        self.key_checked_ms = now_ms;
+        self.rechecked_ms = now_ms;
         if let Ok(stored) = Box::pin(fetch_cluster(self.context, &self.uid)).await {
             let problem = Box::pin(check_account_key(self.context, &stored.account)).await;
             self.rejected_key = problem.filter(Problem::is_error);
+            self.rollout.update_settings(&stored);
         }
     }
 
