@@ -2,7 +2,7 @@
 
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::{Pct, Version};
-use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, Change};
+use lifecycle_driver::{APPROVAL_NEEDED, ApplyOptions, Change, WorkKind, WorkState};
 
 use crate::support::event_collection::pause_at_event;
 use crate::support::fake_management_cluster::FakeManagementCluster;
@@ -68,6 +68,37 @@ async fn interrupted_upgrade_resumes_under_its_saved_plan() {
         .verify_resumed_plan()
         .await
         .unwrap();
+}
+
+#[tokio::test]
+async fn plan_of_an_interrupted_upgrade_names_the_remaining_nodes() {
+    let mut document = edge_cluster();
+    let management = start(&document).await;
+    let driver = &management.driver;
+    let before = driver.status("edge").await.unwrap();
+    assert_eq!(before.remaining, []);
+
+    document.kubernetes_version = Some(Version::new(1, 33, 5));
+    let mut upgrade = driver.apply(&document, &approved());
+    pause_at_event(&mut upgrade, "updating workers").await;
+    // The next event follows the request.
+    upgrade.next().await;
+    drop(upgrade);
+
+    let plan = driver.preview(&document).await.unwrap();
+    assert!(plan.has_changes() && !plan.needs_approval, "{plan}");
+    let replaced: Vec<_> = (plan.remaining.iter())
+        .filter(|item| item.kind == WorkKind::ReplaceNode)
+        .map(|item| (&item.id, item.state))
+        .collect();
+    let workers: Vec<_> = (before.pool("workers"))
+        .map(|node| (&node.uid, WorkState::Open))
+        .collect();
+    assert_eq!(replaced, workers, "{plan}");
+
+    let applied = driver.apply(&document, &ApplyOptions::new()).await.unwrap();
+    assert_eq!(applied.look.remaining, []);
+    assert!(!driver.preview(&document).await.unwrap().has_changes());
 }
 
 #[tokio::test]
