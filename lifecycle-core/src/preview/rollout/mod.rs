@@ -297,7 +297,7 @@ fn member_from_node(
     }
 }
 
-/// Returns when a node that is being created will be Ready. One that has taken twice the usual time starts anew.
+/// Returns when a node that is being created will be Ready. One that has taken twice the usual time starts again.
 fn creation_end_ms(created_ms: Millis, now_ms: Millis, times: NodeStepDurations) -> Millis {
     let elapsed_ms = now_ms.saturating_sub(created_ms);
     let is_on_its_way = (0..times.create_ms.saturating_mul(2)).contains(&elapsed_ms);

@@ -12,6 +12,7 @@ use super::pack_updates::PackUpdates;
 use super::timeline::{Timeline, node_condition_name};
 use crate::palette::store::cluster::StoredCluster;
 use crate::palette::store::node_pool_spec::{autoscaling_bounds, pool_from_palette};
+use crate::palette::store::node_settings::read_node_setting;
 use crate::palette::store::rollout_record::{OutdatedNodes, PoolRecord, RolloutRecord};
 use crate::remaining::{Facts, PoolActivity, RemainingWork, WorkState, derive_remaining_work};
 use crate::status::{ObservedNode, Status, count};
@@ -192,7 +193,7 @@ impl RolloutTracker {
         let has_changed = |nodes: &&OutdatedNodes| {
             nodes.deployed_with.iter().any(|(setting, earlier)| {
                 let is_skipped = setting.is_in_profile() && pool.skips_updates();
-                !is_skipped && setting.read(stored, pool.stored) != *earlier
+                !is_skipped && read_node_setting(*setting, stored, pool.stored) != *earlier
             })
         };
         let records = self.records_of(&pool.stored.name);

@@ -9,6 +9,7 @@ use super::profiles::compare::ProfileComparison;
 use crate::palette::observe::rollout::RolloutTracker;
 use crate::palette::store::cluster::StoredCluster;
 use crate::palette::store::node_pool_spec::pool_from_palette;
+use crate::palette::store::node_settings::read_node_setting;
 use crate::palette::store::profiles::CLUSTER_PROFILE;
 use crate::palette::store::rollout_record::{
     NodeSetting, OutdatedNodes, PoolRecord, RolloutRecord,
@@ -239,7 +240,7 @@ impl Replacement {
         }
 
         let earlier = certain.iter();
-        let earlier = earlier.map(|setting| (*setting, setting.read(stored, pool)));
+        let earlier = earlier.map(|setting| (*setting, read_node_setting(*setting, stored, pool)));
         self.certain.extend(earlier);
     }
 }

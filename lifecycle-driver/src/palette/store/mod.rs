@@ -5,6 +5,7 @@ pub(crate) mod cluster;
 pub(crate) mod gateway_cluster;
 pub(crate) mod grant;
 pub(crate) mod node_pool_spec;
+pub(crate) mod node_settings;
 pub(crate) mod packs;
 pub(crate) mod profile_annotation;
 pub(crate) mod profile_values;
