@@ -17,7 +17,9 @@ fn identifiers(code: &str) -> BTreeSet<String> {
 /// Returns the names that a module documents. It exports all others as hidden items.
 fn documented_names(module: &str) -> BTreeSet<String> {
     let source = read_to_string(format!("../palette-maas/src/{module}.rs")).unwrap();
-    identifiers(source.split_once("#[doc(inline)]").unwrap().1)
+    let lists = source.split("#[doc(inline)]").skip(1);
+    let lists = lists.map(|rest| rest.split(';').next().unwrap());
+    lists.flat_map(identifiers).collect()
 }
 
 #[test]

@@ -189,7 +189,7 @@ async fn create_upgrade_and_delete_leave_no_resources() {
         "{sent:?}"
     );
     // The deletion first records its machines, on the cloud account.
-    assert!(sent[5].contains("/cloudaccounts/"), "{sent:?}");
+    assert!(sent[6].contains("/cloudaccounts/"), "{sent:?}");
     assert!(sent.iter().all(|call| call.contains(" /v1/")), "{sent:?}");
 }
 

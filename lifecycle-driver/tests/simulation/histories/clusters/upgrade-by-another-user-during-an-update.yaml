@@ -3,5 +3,5 @@ seed: 413002
 start: {document: [{field: max_lost, to: 1}]}
 steps:
   - {do: {edit: {field: features/machine_management/patch_on_boot, to: true}}}
-  - {do: {update: {field: cluster_profile/packs/1/patch, to: {kubeadmconfig: {scheduler: {v: high}}}}}, then: {writes: 2}}
+  - {do: {update: {field: cluster_profile/packs/1/patch, to: {kubeadmconfig: {scheduler: {v: high}}}}}, then: {writes: 3}}
   - {do: upgrade_profile}
