@@ -89,8 +89,8 @@ async fn pool_with_skip_update_flag_is_not_upgraded_until_the_flag_is_cleared() 
     let updated = fixture.driver.update(&next, &approved).await.unwrap();
     assert_eq!(
         written_endpoints(&fixture, before),
-        ["workers", "profiles", "approve"],
-        "the pool first"
+        ["metadata", "workers", "profiles", "approve", "metadata"],
+        "the pool first, between the start and the end of the rollout's record"
     );
     let new_nodes = &updated.comparison.observed.new_nodes;
     assert_eq!(new_nodes.get("edge-lab/workers"), None, "{new_nodes:?}");
@@ -139,13 +139,17 @@ async fn several_changes_in_one_update_replace_each_node_only_once() {
         }
     }
     let updated = update.finish().await.unwrap();
+    // One write of the metadata sets the tags. The others record the two groups of requests, and their end.
     let expected = [
+        "metadata",
         "metadata",
         "backup",
         "profiles",
         "approve",
+        "metadata",
         "clusterConfig",
         "workers",
+        "metadata",
     ];
     assert_eq!(written_endpoints(&fixture, before), expected);
     let new_nodes = &updated.comparison.observed.new_nodes;

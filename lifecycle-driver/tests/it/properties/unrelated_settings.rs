@@ -109,7 +109,7 @@ async fn build_cluster(profiles: &[RandomProfile]) -> ProfilesFixture {
     lab
 }
 
-/// Everything that Palette stores about the cluster, except for the driver's own annotation.
+/// Everything that Palette stores about the cluster, except for the driver's own annotations.
 async fn stored_state(lab: &ProfilesFixture) -> Value {
     let cluster = lab.call("GET", "", Value::Null).await;
     let config = cluster["spec"]["cloudConfigRef"]["uid"].as_str().unwrap();
@@ -121,7 +121,11 @@ async fn stored_state(lab: &ProfilesFixture) -> Value {
     )
     .await;
     let mut annotations = cluster["metadata"]["annotations"].clone();
-    for own in ["palette-maas/profiles", "palette-maas/baselines"] {
+    for own in [
+        "palette-maas/profiles",
+        "palette-maas/baselines",
+        "palette-maas/rollout",
+    ] {
         annotations.as_object_mut().unwrap().remove(own);
     }
     json!({

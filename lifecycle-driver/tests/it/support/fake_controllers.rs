@@ -214,8 +214,15 @@ impl Objects {
             .all
             .remove(&("MaasMachine".to_owned(), name.to_owned()))
         {
-            self.released
-                .push(string_at(&removed, "/spec/systemID").to_owned());
+            let system_id = string_at(&removed, "/spec/systemID");
+            self.released.push(system_id.to_owned());
+
+            if let Some(region) = &self.region {
+                let mut machines = region.machines().into_iter();
+                if machines.any(|it| it.system_id == system_id && it.status == "Deployed") {
+                    region.release(system_id, false).unwrap();
+                }
+            }
         }
     }
 

@@ -52,6 +52,8 @@ pub(crate) struct Objects {
     pub(super) joining: BTreeSet<String>,
     /// The system IDs of the machines that the controllers have removed, in order.
     pub(crate) released: Vec<String>,
+    /// If set, the controllers also release those machines in this region, as the provider does.
+    pub(super) region: Option<testbed::Region>,
     /// The largest number of Kubernetes minor versions that the control plane's Machines have had at one time.
     pub(crate) most_control_plane_minors: usize,
     /// If set, the controllers take one step whenever the time has advanced. Otherwise they finish at once.
@@ -378,6 +380,7 @@ impl FakeManagementCluster {
     }
 
     pub(crate) fn to_change(&self, document: ClusterDocument) -> ClusterChange<'_> {
+        self.objects.lock().unwrap().region = Some(self.testbed.region());
         ClusterChange {
             driver: AnyDriver::ClusterApi(Box::new(self.driver.clone())),
             testbed: &self.testbed,
