@@ -222,10 +222,17 @@ impl Status {
 
     /// Whether Palette reports that a pool still lacks a node.
     pub(crate) fn is_adding_nodes(&self) -> bool {
+        self.has_false_condition("NodeAdditionDone")
+    }
+
+    /// Whether Palette reports that it is deleting a node, which it no longer lists if the pool was removed.
+    pub(crate) fn is_deleting_nodes(&self) -> bool {
+        self.has_false_condition("NodeDeletionDone")
+    }
+
+    fn has_false_condition(&self, suffix: &str) -> bool {
         let mut conditions = self.conditions.iter();
-        conditions.any(|condition| {
-            condition.name.ends_with("NodeAdditionDone") && condition.status == "False"
-        })
+        conditions.any(|condition| condition.name.ends_with(suffix) && condition.status == "False")
     }
 
     /// Returns the changes since `before` as events.

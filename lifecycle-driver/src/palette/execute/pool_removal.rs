@@ -80,9 +80,11 @@ pub(crate) async fn finish_pool_removal(
         report.warn(warning.clone());
     }
 
-    let is_left_for_maas = watch.context.maas.is_unknown() && record.has_maas_evidence();
+    // Without MAAS, the record stays for a run that can verify it, and while Palette is still deleting the nodes.
+    let is_still_needed = watch.context.maas.is_unknown()
+        && (record.has_maas_evidence() || status.is_deleting_nodes());
     let mut unreleased = of_kind(&status.remaining, WorkKind::ReleaseMachine);
-    if is_left_for_maas || record.deleted_cluster.is_some() || unreleased.next().is_some() {
+    if is_still_needed || record.deleted_cluster.is_some() || unreleased.next().is_some() {
         return warning;
     }
     let cluster = watch.cluster_handle();
