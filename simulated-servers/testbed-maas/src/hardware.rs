@@ -132,6 +132,7 @@ impl State {
     pub(crate) fn wipe_disks(&mut self, at: usize) {
         let node = &self.nodes[at];
         match node.status() {
+            Status::Deploying if self.has_incomplete_image(node) => {}
             Status::Deploying if !node.bool_field("ephemeral_deploy") => {
                 let by = format!(
                     "deployment of {}/{}",

@@ -2,7 +2,8 @@
 
 use serde_json::Value;
 
-use super::object::kinds::BOOT_RESOURCE;
+use super::node::Node;
+use super::object::kinds::{BOOT_RESOURCE, has_complete_version};
 use super::reply::Reply;
 use super::state::State;
 use super::storage::layout::invalid_choice_message;
@@ -65,6 +66,14 @@ impl State {
             full_name(resource) == name
                 && string_field(resource, "architecture").split('/').next() == Some(architecture)
         })
+    }
+
+    /// Whether the machine's image is listed without a complete version, so that its installer never starts.
+    pub(crate) fn has_incomplete_image(&self, node: &Node) -> bool {
+        let name = ["osystem", "distro_series"].map(|field| node.text_field(field));
+        let architecture = node.text_field("architecture").split('/').next();
+        let resource = self.find_boot_resource(&name.join("/"), architecture.unwrap_or_default());
+        resource.is_some_and(|resource| !has_complete_version(resource))
     }
 
     /// Resolves a series, full name, version or OS name to an image name.

@@ -340,7 +340,12 @@ impl State {
             .deploy_overrides
             .get_mut(&hostname)
             .and_then(|order| order.fail.take());
-        let reason = ordered.or_else(|| {
+        // MAAS answers the machine's request for its installer with an error, and waits until the deployment times out.
+        let timeout = self.has_incomplete_image(&self.nodes[at]).then(|| {
+            let minutes = self.setting("node_timeout");
+            format!("Node operation 'Deploying' timed out after {minutes} minutes.")
+        });
+        let reason = ordered.or(timeout).or_else(|| {
             (self.nodes[at].hardware_fault == HardwareFault::Fails).then(|| {
                 "Installation failed (refer to the installation log for more information)."
                     .to_owned()

@@ -245,9 +245,7 @@ fn create(state: &mut State, call: &Call) -> HandlerResult {
     state.reserve_ids_through(FILE_ID_SEQUENCE, highest.unwrap_or_default());
     let mut file = submitted["_new"].clone();
     file["_id"] = state.allocate_id(FILE_ID_SEQUENCE).into();
-    let today = timestamp_from_micros(state.now)
-        .strftime("%Y%m%d")
-        .to_string();
+    let today = today(state);
 
     // Django reads every other value of a checkbox as true, including `0`.
     let keeps_old = call
@@ -281,6 +279,13 @@ fn add_version(resource: &mut Value, today: &str, file: Value, keeps_old: bool) 
     sets.insert(version, set);
 }
 
+/// The date with which a version's name begins.
+fn today(state: &State) -> String {
+    timestamp_from_micros(state.now)
+        .strftime("%Y%m%d")
+        .to_string()
+}
+
 fn files_of(resource: &Value) -> impl Iterator<Item = &Value> {
     let sets = resource["sets"]
         .as_object()
@@ -294,6 +299,17 @@ fn files_of(resource: &Value) -> impl Iterator<Item = &Value> {
     })
 }
 
+/// Whether MAAS has all files of some version. The images of a region snapshot list no versions.
+pub(crate) fn has_complete_version(resource: &Value) -> bool {
+    let is_received = |file: &Value| file.get("_received").is_none_or(|it| *it == file["size"]);
+    let is_complete = |set: &Value| {
+        let files = set["files"].as_object();
+        files.is_some_and(|files| !files.is_empty() && files.values().all(is_received))
+    };
+    let sets = resource["sets"].as_object();
+    sets.is_none_or(|sets| sets.values().any(is_complete))
+}
+
 /// Sets the `size`, `complete` and `progress` fields.
 fn add_progress(json: &mut Value, received: u64, size: u64) {
     json["size"] = size.into();
@@ -305,7 +321,11 @@ fn add_progress(json: &mut Value, received: u64, size: u64) {
     }
 }
 
-fn render(_state: &State, resource: &mut Value, render_context: RenderContext) {
+fn render(state: &State, resource: &mut Value, render_context: RenderContext) {
+    if resource.get("sets").is_none() {
+        let file = json!({ "filename": "root-tgz", "filetype": "root-tgz", "size": 1 });
+        add_version(resource, &today(state), file, true);
+    }
     if let Some(fields) = resource.as_object_mut() {
         let is_shown = |name: &str, value: &Value| match name {
             "sets" => render_context != RenderContext::InList,

@@ -1,7 +1,7 @@
 //! The table of all generic object types. Types that others refer to come first.
 
 pub(crate) use super::address::ADDRESS;
-pub(crate) use super::boot_resource::{BOOT_RESOURCE, SYNC_PROGRESS, UPLOAD};
+pub(crate) use super::boot_resource::{BOOT_RESOURCE, SYNC_PROGRESS, UPLOAD, has_complete_version};
 pub(crate) use super::boot_source::{BOOT_SOURCE, SELECTION};
 pub(crate) use super::commissioning_script::COMMISSIONING_SCRIPT;
 pub(crate) use super::credential::{SSH_KEY, SSL_KEY, TOKEN};

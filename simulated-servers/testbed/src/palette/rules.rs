@@ -105,6 +105,8 @@ pub struct Rules {
     ///
     /// Palette stores the change, and replaces no node until the approval. Gateways need no approval.
     pub every_repave_needs_approval: bool,
+    /// Report no status for a cluster's packs.
+    pub omits_pack_status: bool,
 }
 
 /// Selects the scope in which a request may read gateways. The user also needs the permission in that scope.
@@ -232,6 +234,7 @@ impl Default for Rules {
             omits_repave_status: false,
             keeps_gateway_name: false,
             every_repave_needs_approval: false,
+            omits_pack_status: false,
         }
     }
 }

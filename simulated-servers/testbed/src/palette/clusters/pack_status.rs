@@ -35,6 +35,9 @@ impl Cluster {
     }
 
     pub(crate) fn packs_json(&self, state: &State) -> Vec<Value> {
+        if state.rules.omits_pack_status {
+            return Vec::new();
+        }
         let statuses = self.profiles.iter().flat_map(|profile| {
             profile.packs.iter().map(|pack| {
                 let mut status = self.pack_status_json(pack, state.now_ms);
