@@ -97,6 +97,7 @@ mod feed;
 mod form;
 mod former_names;
 mod ignored_options;
+mod image_versions;
 mod missing_nodes;
 mod option_names;
 #[doc(hidden)]

@@ -1,5 +1,6 @@
 //! Resumable, chunked upload of custom images.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::{
     fmt::Write as _,
     fs::File,
@@ -19,6 +20,9 @@ use crate::{
     BootResource, BootResourceFile, BootResourceFilter, BootResources, CreateBootResource,
     MachineFilter, UserData,
 };
+
+/// The time within which MAAS begins an import that was requested.
+const IMPORT_START: jiff::SignedDuration = jiff::SignedDuration::from_secs(10);
 
 /// The chunk size in bytes. MAAS accepts at most 10 MiB per request.
 const CHUNK_BYTES: usize = 4 * 1024 * 1024;
@@ -205,23 +209,43 @@ impl BootResources {
         self.upload_from(name, architecture, file, options).await
     }
 
-    /// Waits until the image import has finished.
+    /// Waits until the image import has finished. MAAS begins an import only after it has responded to the request, so the
+    /// wait lasts up to ten seconds even if no import runs.
     ///
     /// # Errors
     /// [`Timeout`](ErrorKind::Timeout) if the wait times out. [`Cancelled`](ErrorKind::Cancelled) if it is cancelled.
     pub async fn wait_imported(&self, options: &WaitOptions) -> Result<(), Error> {
+        let clock = self.client.clock();
+        let started = clock.now();
+        let has_begun = AtomicBool::new(false);
+        let is_idle = AtomicBool::new(false);
         let poll = || async {
-            Ok(if self.is_importing().await? {
-                Observation::Pending {
-                    state: "importing".to_owned(),
-                }
+            let pending = |state: &str| Observation::Pending {
+                state: state.to_owned(),
+            };
+            let is_importing = self.is_importing().await?;
+            is_idle.store(!is_importing, Ordering::Relaxed);
+            if is_importing {
+                has_begun.store(true, Ordering::Relaxed);
+                return Ok(pending("importing"));
+            }
+            let may_begin = !has_begun.load(Ordering::Relaxed)
+                && clock.now().duration_since(started) < IMPORT_START;
+            Ok(if may_begin {
+                pending("not begun")
             } else {
                 Observation::Reached(())
             })
         };
         let waiter = self.client.waiter(options, "images imported".to_owned());
         let waiter = waiter.waiting_for("the image import");
-        let ended = waiter.wait(poll).await;
+        let ended = match waiter.wait(poll).await {
+            // The timeout is shorter than the time for which an import is awaited.
+            Err(error) if error.kind() == ErrorKind::Timeout && is_idle.load(Ordering::Relaxed) => {
+                Ok(())
+            }
+            ended => ended,
+        };
         ended.map_err(|error| error.with_operation("boot_resource.wait"))
     }
 }

@@ -236,7 +236,8 @@ export class BootResources extends Calls {
   }
 
   /**
-   * Waits until the image import has finished.
+   * Waits until the image import has finished. MAAS begins an import only after it has responded to the request, so
+   * the wait lasts up to ten seconds even if no import runs.
    *
    * @throws `TIMEOUT` if the wait times out. `CANCELLED` if it is cancelled.
    */

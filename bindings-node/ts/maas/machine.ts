@@ -1742,7 +1742,7 @@ export class MachineHandle extends Calls {
    * status. The default timeout is 2 days, because MAAS enforces a time limit on each script.
    *
    * @throws The same errors as `MachineHandle.waitDeployed`. The message names the failed tests and includes their
-   * last lines of output.
+   * last lines of output. The wait also fails if the commissioning or the tests were aborted.
    */
   async waitTested(wait?: WaitOptions): Promise<Machine> {
     return this._wait('MachineHandle.wait_tested', {}, {}, wait);

@@ -163,10 +163,12 @@ impl<'a> Batch<'a> {
         };
         let listed_at = client.clock().now();
         let candidates = machines.list(&ready).await?.into_items();
-        // The pre-deployment checks are optional: without them, MAAS reports the same problems later.
+        // The pre-deployment checks are optional: without them, the deployment reports the same problems later.
         let facts = match &candidates[..] {
             [] => None,
-            some => Facts::gather(client, some).await.ok(),
+            some => Box::pin(Facts::gather_for(client, some, &options.deployment))
+                .await
+                .ok(),
         };
 
         let mut batch = Self {

@@ -55,6 +55,8 @@ pub struct DeployFacts {
     lacks_admin_rights: bool,
     version: ServerVersion,
     images: Vec<BootResource>,
+    /// The images that [`Self::verify_images`] has found without a complete version.
+    incomplete_images: Vec<BootResource>,
     /// The release that is deployed if none is named.
     default_series: String,
     /// The number of free IP addresses in each subnet that has auto-assign links.
@@ -107,6 +109,13 @@ fn check_image(
         .iter()
         .filter(|i| arch(&i.architecture) == wanted)
         .collect();
+    let incomplete = BootResource::matching_images(&facts.incomplete_images, series);
+    if fitting.is_empty() && incomplete.iter().any(|it| arch(&it.architecture) == wanted) {
+        let message = format!(
+            "image \"{series}\" has no complete version for {wanted}; wait for its upload or import to finish, or repeat it"
+        );
+        return problems.add(Severity::Fatal, "image", message);
+    }
     if fitting.is_empty() {
         let known: BTreeSet<_> = facts
             .images
@@ -342,7 +351,7 @@ pub(super) fn check_deployable(
 
 impl DeployFacts {
     /// Fetches the data needed to check these machines. Sends one request for each subnet that assigns them IP
-    /// addresses.
+    /// addresses. Call [`Self::verify_images`] next.
     ///
     /// # Errors
     /// Any error from the underlying MAAS requests.
@@ -369,9 +378,35 @@ impl DeployFacts {
             user,
             version: client.server_version().await?,
             images: images.into_items(),
+            incomplete_images: Vec::new(),
             default_series: series.as_str().unwrap_or_default().to_owned(),
             free,
         })
+    }
+
+    /// Gathers the facts, and verifies the image of the deployment.
+    pub(super) async fn gather_for(
+        client: &Client,
+        machines: &[Machine],
+        options: &DeployOptions,
+    ) -> Result<Self, Error> {
+        let mut facts = Self::gather(client, machines).await?;
+        let series = options.distro_series.clone();
+        let series = series.unwrap_or_else(|| facts.default_series.clone());
+        Box::pin(facts.verify_images(client, &[&series])).await?;
+        Ok(facts)
+    }
+
+    /// Makes the checks reject these images unless they have a complete version. MAAS also lists and accepts an image
+    /// whose upload or import is unfinished, but cannot install it.
+    ///
+    /// # Errors
+    /// Any error from the underlying MAAS requests.
+    pub async fn verify_images(&mut self, client: &Client, names: &[&str]) -> Result<(), Error> {
+        let resources = client.boot_resources();
+        let incomplete = resources.take_incomplete(&mut self.images, names).await?;
+        self.incomplete_images.extend(incomplete);
+        Ok(())
     }
 
     /// Returns whether MAAS has an image with this name for any architecture.
@@ -397,7 +432,7 @@ impl Machines {
     /// The same errors as [`Machines::list`]. A machine that cannot be parsed gets a result that reports this.
     pub async fn check_deployment(&self, options: &DeployAny) -> Result<Vec<DeployCheck>, Error> {
         let machines = self.list(&options.machines).await?;
-        let facts = DeployFacts::gather(&self.client, machines.iter()).await?;
+        let facts = DeployFacts::gather_for(&self.client, &machines, &options.deployment).await?;
         let checks = machines
             .iter()
             .map(|machine| check_deployable(machine, &options.deployment, &facts));

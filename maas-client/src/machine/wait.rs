@@ -8,13 +8,14 @@ use std::{
 
 use jiff::Timestamp;
 use sdk_transport::{
-    Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message,
+    Error, ErrorKind, Observation, Suggestion, WaitOptions, definition::calls, message, warning,
 };
 use tokio::sync::Mutex;
 
 use super::{Diagnosis, Machine, MachineHandle, NodeStatus, PowerState};
 use crate::failure::is_gone;
 use crate::feed::FULL_POLL_INTERVAL;
+use crate::{ScriptResultParts, ScriptStatus};
 
 /// The timeout for the slowest operations: erasing a large disk, and burn-in tests.
 pub(crate) const SLOW_OPERATION_TIMEOUT: Duration = Duration::from_secs(2 * 24 * 3600);
@@ -58,12 +59,52 @@ impl MachineHandle {
     ///
     /// # Errors
     /// The same errors as [`MachineHandle::wait_deployed`]. The message names the failed tests and includes their last
-    /// lines of output.
+    /// lines of output. The wait also fails if the commissioning or the tests were aborted.
     pub async fn wait_tested(&self, options: &WaitOptions) -> Result<Machine, Error> {
         let mut options = options.clone();
         options.timeout = options.timeout.or(Some(SLOW_OPERATION_TIMEOUT));
-        self.wait_for_verdict("tested", &options, test_verdict)
-            .await
+        let machine = self
+            .wait_for_verdict("tested", &options, test_verdict)
+            .await?;
+        Box::pin(self.check_not_aborted(&machine)).await?;
+        Ok(machine)
+    }
+
+    /// An abort returns the machine to its previous status, as passed tests do, and `testing_status` omits aborted scripts.
+    async fn check_not_aborted(&self, machine: &Machine) -> Result<(), Error> {
+        let latest = machine
+            .current_testing_result_id
+            .max(machine.current_commissioning_result_id);
+        let Some(id) = latest else {
+            return Ok(());
+        };
+
+        let hostname = &machine.hostname;
+        let results = self.client.script_results(&machine.system_id);
+        match results.get(id, &ScriptResultParts::new()).await {
+            Ok(set) if set.status == ScriptStatus::Aborted => {
+                let aborted = set
+                    .results
+                    .iter()
+                    .filter(|it| it.status == ScriptStatus::Aborted);
+                let names: Vec<&str> = aborted.map(|result| &*result.name).collect();
+                let message =
+                    format!("the scripts of {hostname} were aborted before they had passed");
+                Err(Error::new(ErrorKind::FailedState, message)
+                    .with_evidence("aborted", names.join(", "))
+                    .with_hint("start the commissioning or the tests again")
+                    .with_operation("machine.wait"))
+            }
+            Ok(_) => Ok(()),
+            Err(error) if matches!(error.kind(), ErrorKind::Forbidden | ErrorKind::NotFound) => {
+                let cause = error.message();
+                warning::warn(&format!(
+                    "cannot check whether the tests of {hostname} were aborted: {cause}"
+                ));
+                Ok(())
+            }
+            Err(error) => Err(error),
+        }
     }
 
     /// Waits until the machine has been released. Returns `None` if the machine no longer exists, as happens to a VM

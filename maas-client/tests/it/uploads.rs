@@ -8,7 +8,10 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use jiff::Timestamp;
-use maas_client::{BootResource, BootResourceFilter, Client, Clock, Error, UploadOptions};
+use maas_client::{
+    BootResource, BootResourceFilter, Client, Clock, DeployAny, DeployOptions, Error, ErrorKind,
+    MachineFilter, UploadOptions, WaitOptions,
+};
 use serde_json::json;
 use testbed::{Fault, FaultKind};
 use wiremock::{Mock, MockServer, Request, ResponseTemplate, matchers::any};
@@ -116,4 +119,55 @@ async fn upload_succeeds_only_when_the_image_is_complete() {
             ),
         }
     }
+}
+
+/// MAAS 3.6.5 accepts the deployment of such an image, and then denies the machine its installer.
+#[tokio::test(start_paused = true)]
+async fn image_without_a_complete_version_fails_the_check_and_the_deployment() {
+    let (testbed, maas) = start_testbed().await;
+    let refusal = Fault::new("PUT", "*", FaultKind::Refuse);
+    testbed.faults().inject(refusal);
+    upload(&maas, "a", &UploadOptions::new()).await.unwrap_err();
+    testbed.faults().clear();
+
+    let deployment = DeployOptions::new().distro_series("custom/web");
+    let options = DeployAny::new()
+        .machines(MachineFilter::new().hostname(["node01"]))
+        .deployment(deployment.clone());
+    let check = async || maas.machines().check_deployment(&options).await.unwrap();
+    let checks = format!("{:?}", check().await);
+    assert!(checks.contains("no complete version"), "{checks}");
+
+    let machine = maas.machine("node01");
+    machine.deploy(&deployment).await.unwrap();
+    let error = machine
+        .wait_deployed(&WaitOptions::new())
+        .await
+        .unwrap_err();
+    assert_eq!(error.kind(), ErrorKind::FailedState, "{error}");
+
+    upload(&maas, "a", &UploadOptions::new()).await.unwrap();
+    assert!(!format!("{:?}", check().await).contains("no complete version"));
+}
+
+#[tokio::test]
+async fn import_that_has_not_begun_has_not_ended() {
+    let server = MockServer::start().await;
+    let polls = Arc::new(AtomicU32::new(0));
+    let count = polls.clone();
+    let respond = move |_: &Request| {
+        let is_importing = count.fetch_add(1, Ordering::Relaxed) == 1;
+        ResponseTemplate::new(200).set_body_json(is_importing)
+    };
+    Mock::given(any())
+        .respond_with(respond)
+        .mount(&server)
+        .await;
+
+    let builder = Client::builder(format!("{}/MAAS", server.uri()));
+    let maas = builder.api_key("a:b:c".parse().unwrap()).build().unwrap();
+    let mut options = WaitOptions::new();
+    options.min_delay = Duration::from_millis(10);
+    maas.boot_resources().wait_imported(&options).await.unwrap();
+    assert_eq!(polls.load(Ordering::Relaxed), 3);
 }

@@ -393,7 +393,8 @@ class BootResources(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the image import has finished.
+        """Waits until the image import has finished. MAAS begins an import only after it has responded to the request,
+        so the wait lasts up to ten seconds even if no import runs.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.
@@ -615,7 +616,8 @@ class AsyncBootResources(Calls):
         max_delay: float | timedelta | None = None,
         on_progress: Callable[[WaitProgress], object] | None = None,
     ) -> None:
-        """Waits until the image import has finished.
+        """Waits until the image import has finished. MAAS begins an import only after it has responded to the request,
+        so the wait lasts up to ten seconds even if no import runs.
 
         Args:
             timeout: Maximum time to wait, in seconds. With 0, the call polls once. Default: 1 hour.

@@ -2600,7 +2600,7 @@ class MachineHandle(Handle):
 
         Raises:
             The same errors as `MachineHandle.wait_deployed`. The message names the failed tests and includes their last
-                lines of output.
+                lines of output. The wait also fails if the commissioning or the tests were aborted.
         """
         return self._client.invoke("MachineHandle.wait_tested", {
             "system_id": self.system_id,
@@ -3984,7 +3984,7 @@ class AsyncMachineHandle(Handle):
 
         Raises:
             The same errors as `MachineHandle.wait_deployed`. The message names the failed tests and includes their last
-                lines of output.
+                lines of output. The wait also fails if the commissioning or the tests were aborted.
         """
         return await self._client.invoke("MachineHandle.wait_tested", {
             "system_id": self.system_id,
