@@ -1090,6 +1090,11 @@ export interface DriverStatus {
   repave_pending: boolean;
   /** The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists. */
   state?: string | null;
+  /**
+   * The names of the nodes whose machines are missing from `machines`, because the driver has no MAAS, or because MAAS
+   * hides them from its API key.
+   */
+  unknown_machines?: string[];
   /** The Palette packs that have failed, or that a running cluster is still installing. */
   unready_packs?: UnreadyPack[];
 }
@@ -2144,6 +2149,11 @@ export interface NodeFacts {
   is_empty?: boolean;
   /** Whether the machine must not be released, even if its cluster is being deleted. */
   release_held?: boolean;
+  /**
+   * Whether the node is a successor on which Kubernetes schedules no pods. It does not count as available, and even if
+   * it is cordoned, it does not lower the number of nodes that must stay available.
+   */
+  unusable?: boolean;
 }
 
 /** State that the engine remembers about a node. */

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::ffi::OsString;
 use std::net::SocketAddr;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use lifecycle_driver::{MAAS_UNCHECKED, Problem};
@@ -48,7 +47,7 @@ pub(crate) struct Invocation {
     metrics: OnceLock<Arc<Metrics>>,
     /// The messages of the warnings that a plan has printed and that its run has not reported yet.
     printed_warnings: Mutex<BTreeSet<String>>,
-    has_listed_skipped_checks: AtomicBool,
+    listed_skipped_checks: Mutex<BTreeSet<String>>,
 }
 
 impl Invocation {
@@ -73,7 +72,7 @@ impl Invocation {
             api_config: OnceLock::new(),
             metrics: OnceLock::new(),
             printed_warnings: Mutex::default(),
-            has_listed_skipped_checks: AtomicBool::new(false),
+            listed_skipped_checks: Mutex::default(),
         }
     }
 
@@ -107,13 +106,17 @@ impl Invocation {
             .printed_warnings
             .lock()
             .unwrap_or_else(PoisonError::into_inner);
-        printed.extend(warnings.iter().map(|warning| warning.message.clone()));
+        let others = warnings.iter().filter(|it| it.code != MAAS_UNCHECKED);
+        printed.extend(others.map(|warning| warning.message.clone()));
     }
 
-    /// Whether this warning lists the checks that need MAAS once more. The list is the same for all documents.
+    /// Whether this warning lists the same skipped checks as an earlier one, which may be that of another document.
     pub(crate) fn repeats_skipped_checks(&self, warning: &Problem) -> bool {
-        warning.code == MAAS_UNCHECKED
-            && self.has_listed_skipped_checks.swap(true, Ordering::Relaxed)
+        let mut listed = self
+            .listed_skipped_checks
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        warning.code == MAAS_UNCHECKED && !listed.insert(format!("{:?}", warning.evidence))
     }
 
     /// Whether a plan has printed this warning. A later occurrence counts as new.

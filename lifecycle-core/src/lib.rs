@@ -102,7 +102,7 @@ pub use scenario::eligibility::{
     can_resize_gateway, check_pool,
 };
 pub use scenario::source::WorldSource;
-pub use scenario::world::{WorldBuilder, assume_machines, running_world};
+pub use scenario::world::{WorldBuilder, assume_machines, assume_machines_of_nodes, running_world};
 pub use scenario::{RolloutOptions, Scenario, plan_change, plan_resize, plan_rollout};
 pub use validate::validate;
 

@@ -10,6 +10,11 @@ use palette_client::Kubeconfig;
 use sdk_transport::Error;
 
 use crate::gate::Permit;
+use crate::inventory::visibility::USE_ADMINISTRATORS_KEY;
+use crate::plan::text::format_names;
+use crate::warning_codes::{MAAS_UNCHECKED, NODE_NOT_READY};
+use crate::{ObservedNode, Problem};
+use lifecycle_core::arg;
 
 /// A system that manages the machines of clusters, and replaces machines that are unavailable for too long.
 #[async_trait]
@@ -50,11 +55,17 @@ pub(crate) struct ManagedWorkers {
     pub(crate) workers: Vec<ManagedWorker>,
     /// The hostnames of the control plane's machines.
     pub(crate) control_plane: Vec<String>,
+    /// The nodes of the control plane that have joined and are not ready.
+    pub(crate) unhealthy_control_plane: Vec<ObservedNode>,
+    /// The names of the workers whose machines MAAS does not list. They are not in `workers`.
+    pub(crate) unknown_workers: Vec<String>,
     pub(crate) busy_reason: Option<String>,
     /// Describes how the cluster remediates an unavailable machine, if remediation cannot be suspended.
     pub(crate) remediation_warning: Option<String>,
     /// Seconds after which the cluster replaces an unreachable machine, if known.
     pub(crate) remediation_timeout_s: Option<u32>,
+    /// The warning for a user who may not read that time.
+    pub(crate) unknown_remediation: Option<Problem>,
     pub(crate) can_suspend_remediation: bool,
     /// The reason why a worker can be neither tested nor replaced.
     pub(crate) tests_unsupported_reason: Option<String>,
@@ -73,6 +84,30 @@ impl ManagedWorkers {
         self.pools.iter().map(to_spec).collect()
     }
 
+    /// Returns the warnings about the nodes that a repair does not examine.
+    pub(crate) fn unmanaged_node_warnings(&self) -> impl Iterator<Item = Problem> {
+        let unhealthy = self.unhealthy_control_plane.iter().map(|node| {
+            let message = format!(
+                "control-plane node {} is {}, but only workers are repaired",
+                node.name, node.state
+            );
+            let hint = "check the node's machine in MAAS, and power it on if it is off";
+            Problem::warning(NODE_NOT_READY, message)
+                .hint(hint)
+                .with_arg(arg::MACHINE, &*node.name)
+        });
+        unhealthy.chain(self.unknown_workers_warning())
+    }
+
+    pub(crate) fn unknown_workers_warning(&self) -> Option<Problem> {
+        let message = "skipping the workers whose machines MAAS does not list for this API key";
+        (!self.unknown_workers.is_empty()).then(|| {
+            Problem::warning(MAAS_UNCHECKED, message)
+                .with_evidence("workers", format_names(&self.unknown_workers))
+                .hint(USE_ADMINISTRATORS_KEY)
+        })
+    }
+
     /// Returns the worker on a machine, unless it is stranded.
     pub(crate) fn find_worker(&self, system_id: &str) -> Option<&ManagedWorker> {
         let mut workers = self.workers.iter();
@@ -82,6 +117,8 @@ impl ManagedWorkers {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ManagedWorker {
+    /// The name of its node.
+    pub(crate) name: String,
     pub(crate) system_id: String,
     pub(crate) pool: String,
     /// Whether an earlier run suspended its remediation and the cluster is now releasing it.
@@ -95,4 +132,9 @@ pub(crate) struct ManagedWorker {
     pub(crate) skip_reason: Option<String>,
     /// The rules for draining its node, sorted by name.
     pub(crate) drain_rules: Vec<DrainRule>,
+}
+
+/// Whether a node has been in service, is not being removed, and is not ready.
+pub(crate) fn is_unhealthy(node: &ObservedNode) -> bool {
+    node.has_joined() && !node.is_deleting() && !node.ready
 }

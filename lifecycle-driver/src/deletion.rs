@@ -12,21 +12,25 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion, message, write_escaped}
 use crate::gate::{Effect, Progress, Proposal};
 use crate::inventory::is_being_released;
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
+use crate::maas_access::MaasAccess;
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::plan::safety_limits::OperationLimits;
-use crate::plan::settings::REGION_ERASES;
+use crate::plan::settings::{REGION_ERASES, UNCHECKED};
 use crate::plan::text::format_names;
 use crate::problem::problems_to_error;
 use crate::reconcile::{Awaited, Next, Reconciler, Reporter, Requeue, reconcile};
 use crate::releases::{NOT_VERIFIED, ReleaseRecord};
-use crate::status::{ObservedMachine, Status, count};
+use crate::status::{ObservedMachine, ObservedNode, Status, count};
 use crate::{EventKind, Problem, Resource, ResourceKind, SavedPlan, WatchOptions};
 
 /// Maximum wait for machines after the cluster is deleted. It does not apply while MAAS is releasing a machine, because
 /// erasing disks can take a day.
 const RELEASE_TIMEOUT_MS: Millis = 30 * 60_000;
+
+/// The detail of a leftover that the driver cannot see in MAAS, and therefore cannot release either.
+const UNKNOWN_MACHINE: &str = "Palette still listed its node; its MAAS status is unknown";
 
 /// The effects of deleting a cluster, a gateway or machine pools.
 #[data(exhaustive)]
@@ -44,6 +48,10 @@ pub struct DeletionPreview {
 impl DeletionPreview {
     /// Returns the effect of a deletion, with the gate's verdict. A deletion's preview shows no limits.
     pub(crate) fn of(proposal: &Proposal) -> Self {
+        // Programs build a `DeletionPreview` with a struct literal, so it cannot gain a field for warnings.
+        for warning in &proposal.skipped_checks {
+            sdk_transport::warning::warn(&warning.to_string());
+        }
         let verdict = proposal.review(&OperationLimits::default());
         Self::new(proposal.effect.to_saved_plan(), verdict.blockers)
     }
@@ -54,6 +62,9 @@ impl DeletionPreview {
         maas: Option<&maas_client::Client>,
     ) -> Self {
         add_region_erasure(&mut proposal, maas).await;
+        if let Some(checks) = proposal.protections.list_unchecked(&proposal.effect) {
+            proposal.effect.settings.set(UNCHECKED, checks);
+        }
         Self::of(&proposal)
     }
 
@@ -259,7 +270,10 @@ impl schemars::JsonSchema for Leftover {
 /// One line. The alternate form, `{:#}`, puts the hint on a second line.
 impl fmt::Display for Leftover {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        let removal = self.resource.leftover_removal_hint();
+        let removal = match &*self.detail {
+            UNKNOWN_MACHINE => "if it is unused, have a MAAS administrator release it".to_owned(),
+            _ => self.resource.leftover_removal_hint(),
+        };
         write_escaped!(f, "{}: {}", self.resource, self.detail)?;
         f.write_str(if f.alternate() { "\n    hint: " } else { "; " })?;
         write_escaped!(f, "{removal}")
@@ -273,7 +287,7 @@ pub(crate) async fn leftover_dns_names(
     maas: Option<&maas_client::Client>,
     cluster: &str,
     hosts: &[String],
-    nodes: &[crate::ObservedNode],
+    nodes: &[ObservedNode],
     report: &Reporter,
 ) -> Vec<Leftover> {
     let Some(maas) = maas else {
@@ -340,14 +354,33 @@ pub(crate) fn find_unreleased_machines(
     leftovers.collect()
 }
 
+/// Returns the unknown machines of `abandoned`, whose nodes Palette will not delete. Those nodes are the only evidence.
+pub(crate) fn find_abandoned_machines(abandoned: &Status, last: &Status) -> Vec<Leftover> {
+    let is_still_unknown = |node: &&ObservedNode| {
+        let mut listed = last.machines.iter();
+        abandoned.unknown_machines.contains(&node.name)
+            && !listed.any(|machine| node.runs_on(&machine.system_id, &machine.hostname))
+    };
+    let nodes = abandoned.nodes.iter().filter(is_still_unknown);
+    let leftovers = nodes.map(|node| Leftover {
+        resource: Resource::machine(&node.name, node.system_id.clone()),
+        detail: UNKNOWN_MACHINE.to_owned(),
+    });
+    leftovers.collect()
+}
+
 /// Returns the machines for the result of a deletion that has found no record of them.
-pub(crate) fn list_unrecorded_machines(name: &str, report: &Reporter) -> Vec<ObservedMachine> {
+pub(crate) fn list_unrecorded_machines(
+    name: &str,
+    maas: &MaasAccess,
+    report: &Reporter,
+) -> Vec<ObservedMachine> {
     let record = ReleaseRecord::lost();
     let status = Status {
         at_ms: report.now_ms(),
         ..Status::default()
     };
-    if let Some(warning) = record.unverified_warning(name, &status) {
+    if let Some(warning) = record.unverified_warning(name, &status, !maas.is_unknown()) {
         report.warn(warning);
     }
     record.list_unverified(&status)

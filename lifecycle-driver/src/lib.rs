@@ -23,6 +23,7 @@ mod calendar;
 mod cluster_api;
 mod cluster_worker_access;
 mod deletion;
+mod denied_reads;
 #[doc(hidden)]
 pub mod doctor;
 pub mod document;
@@ -65,8 +66,8 @@ pub use document::{
 };
 pub use gate::protections::IN_MAINTENANCE;
 pub use holders::{HeldMachine, HolderKind, MachineHolders};
+pub use inventory::guests::VM_HOST_IN_USE;
 pub use inventory::reservations::RESERVED_MACHINE;
-pub use inventory::vm_hosts::VM_HOST_IN_USE;
 pub use maas_access::{MAAS_NEEDED, is_maas_configured};
 pub use palette::{
     AppliedProfile, ClusterOrGateway, CreatedCluster, DeletedProfile, Driver, ProfileAction,

@@ -3,6 +3,8 @@
 use maas_client::Client;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
+use crate::Status;
+
 /// The error code for an operation that needs MAAS, or the explicit choice to run without it.
 pub const MAAS_NEEDED: &str = "MAAS_NEEDED";
 
@@ -45,6 +47,11 @@ impl MaasAccess {
 
     pub(crate) fn is_unknown(&self) -> bool {
         self.client().is_none()
+    }
+
+    /// Returns whether the driver cannot follow this cluster's machines in MAAS.
+    pub(crate) fn lacks_machines_of(&self, status: &Status) -> bool {
+        self.is_unknown() || !status.unknown_machines.is_empty()
     }
 
     /// Returns the URL without its API path, even if MAAS is skipped: a gateway may still reach it.

@@ -11,6 +11,7 @@ use sdk_transport::{Error, ErrorKind};
 
 use crate::ObservedNode;
 use crate::deletion::cluster_of_api_server_dns_name;
+use crate::inventory::visibility::sees_all_machines;
 use crate::inventory::{MachineSummary, list_machines_by_filter};
 use crate::plan::endpoints::Endpoints;
 use crate::status::node_machines::{MachineIdentity, match_nodes};
@@ -131,7 +132,8 @@ async fn read_location(
     }
 
     // MAAS hides other users' machines, which leaves the DNS record as the only evidence.
-    if machines.is_empty() && maas.whoami().await?.is_no_administrator() {
+    let are_all_free = machines.iter().all(|machine| machine.owner.is_none());
+    if are_all_free && !sees_all_machines(maas).await? {
         return Ok(Location::Here);
     }
     if names.is_empty() {

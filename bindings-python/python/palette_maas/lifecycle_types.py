@@ -1279,6 +1279,10 @@ class DriverStatus(Data):
     """Whether replacing nodes is waiting for approval."""
     state: str | None = None
     """The state as Palette names it. Absent if it is not reported. `Deleted` also if the cluster no longer exists."""
+    unknown_machines: list[str] = default([])
+    """The names of the nodes whose machines are missing from `machines`, because the driver has no MAAS, or because MAAS
+    hides them from its API key.
+    """
     unready_packs: list[UnreadyPack] = default([])
     """The Palette packs that have failed, or that a running cluster is still installing."""
 
@@ -2498,6 +2502,10 @@ class NodeFacts(TypedDict):
     """Whether no pod runs on the node. Otherwise, a Ready node that has not joined is drained before its release."""
     release_held: NotRequired[bool]
     """Whether the machine must not be released, even if its cluster is being deleted."""
+    unusable: NotRequired[bool]
+    """Whether the node is a successor on which Kubernetes schedules no pods. It does not count as available, and even if
+    it is cordoned, it does not lower the number of nodes that must stay available.
+    """
 
 
 class NodeMemory(Data):

@@ -96,7 +96,10 @@ pub(crate) fn derive_phase_and_health(
         step_runs,
         is_ready && member_well,
     );
-    view.avail = view.phase == Phase::Active && is_ready && !view.is_taken_out_of_service();
+    view.avail = view.phase == Phase::Active
+        && is_ready
+        && !view.is_taken_out_of_service()
+        && !node.facts.unusable;
 }
 
 fn compute_node_phase(

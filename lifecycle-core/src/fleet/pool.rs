@@ -136,7 +136,9 @@ impl<'a> Pool<'a> {
         }
 
         self.held += self.live;
-        let absent = |view: &NodeView<'_>| view.is_taken_out_of_service() && view.phase.is_live();
+        let absent = |view: &NodeView<'_>| {
+            view.is_taken_out_of_service() && view.phase.is_live() && !view.facts().unusable
+        };
         self.absent = count_nodes(&self.nodes, absent);
         self.floor = self.floor.min(self.size.saturating_sub(self.absent));
         if self.spec.holds_returning() {
@@ -147,6 +149,12 @@ impl<'a> Pool<'a> {
     /// Returns whether the pool has more nodes than its size, excluding out-of-service nodes.
     pub(crate) const fn has_surplus(&self) -> bool {
         self.live - self.absent > self.size
+    }
+
+    /// Returns a node that should take over the pods of others, and cannot.
+    pub(crate) fn find_unusable_node(&self) -> Option<&NodeView<'a>> {
+        let mut nodes = self.nodes_in_phase(Phase::Active);
+        nodes.find(|node| node.facts().unusable)
     }
 
     /// Returns whether no node is being created, being removed or unhealthy.

@@ -38,6 +38,10 @@ pub struct NodeFacts {
     /// Whether an operator has cordoned the node, so that it stays cordoned if the engine cancels its own drain.
     #[or_default]
     pub cordoned_by_operator: bool,
+    /// Whether the node is a successor on which Kubernetes schedules no pods. It does not count as available, and even if
+    /// it is cordoned, it does not lower the number of nodes that must stay available.
+    #[or_default]
+    pub unusable: bool,
     /// Whether a power-on boots the installed system. If true, a node that loses power before it has joined is powered
     /// on. If false, the node cannot recover, so it opens no circuit breaker in a cluster that has been resumed.
     #[or_default]

@@ -3,6 +3,7 @@ use crate::model::RESERVED_MISMATCH_HINT;
 use crate::prelude::*;
 use crate::{Code, ConditionCode, UnblockKind};
 
+use crate::fleet::Pool;
 use crate::fleet::capacity::cached_supply_forecast;
 use crate::fleet::etcd::quorum_size;
 use crate::fleet::index::{active_exclusion_reason, unavailable_until};
@@ -82,6 +83,10 @@ impl RuleContext<'_, '_> {
         floor: u32,
         out: &mut DecisionDraft<'_>,
     ) {
+        if self.explain_unusable_node(core::slice::from_ref(self.pool), out) {
+            return;
+        }
+
         let is_maintenance_requested = self.rule == Rule::EmptyForMaintenance;
         let absent = |y: &&NodeView<'_>| {
             y.is_taken_out_of_service() && y.phase.is_live_and_not_draining() && y.id != node.id
@@ -117,6 +122,27 @@ impl RuleContext<'_, '_> {
             facts,
             left_alone.back,
         );
+    }
+
+    /// Explains that this pool keeps its working nodes, if one of `pools` has an unusable node. Returns whether one has.
+    pub(crate) fn explain_unusable_node(
+        &self,
+        pools: &[Pool<'_>],
+        out: &mut DecisionDraft<'_>,
+    ) -> bool {
+        let Some(node) = pools.iter().find_map(Pool::find_unusable_node) else {
+            return false;
+        };
+        let text = "cannot release a working node while its successor {node} cannot take pods";
+        let todo = "make the new node schedulable, or correct what the new nodes are deployed with";
+        out.waiting.insert(self.pool.number);
+        out.explain_needs_operator(
+            self.pool_subject_and_rule(),
+            text,
+            facts! {NODE: node.id},
+            todo,
+        );
+        true
     }
 
     /// Returns whether the delay after a cancelled drain is still running, and explains the wait.

@@ -5,7 +5,7 @@ use crate::fleet::gateway_as_cluster;
 use crate::prelude::*;
 use crate::{
     ClusterObs, ClusterSpec, Etcd, EtcdMember, EtcdView, Machine, MachineStatus, ManagedBy, Millis,
-    Node, Owner, PcgObs, PcgSpec, PoolRole, PoolSpec, Power, Refusal, Tri, World,
+    Node, Observed, Owner, PcgObs, PcgSpec, PoolRole, PoolSpec, Power, Refusal, Tri, World,
 };
 
 /// The time of every built world. The engine has no clock, and only differences between times matter.
@@ -157,27 +157,7 @@ pub fn assume_machines(world: &mut World, target: &ClusterSpec) {
     let hardware = MachineFactory(current.chain(target.pools()).collect());
     let observed = &mut world.observed;
     observed.unread.remove("machines");
-
-    for node in &mut observed.nodes {
-        let pool = hardware.0.iter().find(|pool| pool.id == node.pool);
-        let machine = pool
-            .map(|pool| hardware.build_machine(pool, 0))
-            .unwrap_or_default();
-        node.system_id = Some(node.id.clone());
-        observed.machines.push(Machine {
-            system_id: node.id.clone(),
-            hostname: node.id.clone(),
-            zone: node.zone.clone().unwrap_or(machine.zone),
-            status: MachineStatus::Deployed,
-            power: Power::On,
-            owner: Some(Owner {
-                cluster: target.id.clone(),
-                pool: Some(node.pool.clone()),
-                node: Some(node.id.clone()),
-            }),
-            ..machine
-        });
-    }
+    hardware.assume_machines_of_nodes(observed, |_| true);
 
     let spares = target.pools().flat_map(|pool| {
         let mut pool = pool.clone();
@@ -198,6 +178,18 @@ pub fn assume_machines(world: &mut World, target: &ClusterSpec) {
     observed.machines.extend(named);
 }
 
+/// Gives each of these nodes a machine with its name, if the others' machines and the free ones can be read.
+#[doc(hidden)]
+pub fn assume_machines_of_nodes(world: &mut World, target: &ClusterSpec, nodes: &[String]) {
+    let current = world.desired.clusters.iter().flat_map(ClusterSpec::pools);
+    let hardware = MachineFactory(current.chain(target.pools()).collect());
+    let nodes: BTreeSet<_> = nodes.iter().collect();
+    let observed = &mut world.observed;
+    // A machine that MAAS has listed a moment before its allocation is no longer free.
+    observed.machines.retain(|it| !nodes.contains(&it.hostname));
+    hardware.assume_machines_of_nodes(observed, |node| nodes.contains(&node.id));
+}
+
 /// Builds the world of a running gateway named `gateway`.
 pub(super) fn world_with_gateway(size: u32, spare_machines: u32) -> World {
     let gateway = PcgSpec::new("gateway", PoolSpec::control_plane("gateway", size));
@@ -212,6 +204,29 @@ pub(super) fn world_with_gateway(size: u32, spare_machines: u32) -> World {
 struct MachineFactory<'a>(Vec<&'a PoolSpec>);
 
 impl MachineFactory<'_> {
+    fn assume_machines_of_nodes(&self, observed: &mut Observed, selects: impl Fn(&Node) -> bool) {
+        for node in observed.nodes.iter_mut().filter(|node| selects(node)) {
+            let pool = self.0.iter().find(|pool| pool.id == node.pool);
+            let machine = pool
+                .map(|pool| self.build_machine(pool, 0))
+                .unwrap_or_default();
+            node.system_id = Some(node.id.clone());
+            observed.machines.push(Machine {
+                system_id: node.id.clone(),
+                hostname: node.id.clone(),
+                zone: node.zone.clone().unwrap_or(machine.zone),
+                status: MachineStatus::Deployed,
+                power: Power::On,
+                owner: Some(Owner {
+                    cluster: node.cluster.clone(),
+                    pool: Some(node.pool.clone()),
+                    node: Some(node.id.clone()),
+                }),
+                ..machine
+            });
+        }
+    }
+
     /// Returns a free machine in the pool's resource pool. Consecutive indexes give different zones.
     fn build_machine(&self, pool: &PoolSpec, index: usize) -> Machine {
         let zone = pool.azs.get(index % pool.azs.len().max(1));

@@ -17,10 +17,9 @@ use crate::deletion::{
     DeletionBackend, DeletionReconciler, find_unreleased_machines, leftover_dns_names,
     with_erasure_if_planned,
 };
+use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::gate::{Cause, Consent, Effect, Permit, Progress, Proposal, Target};
-use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::plan::saved_plan::SavedPlan;
-use crate::problem::ignore_error_kinds;
 use crate::reconcile::{Reporter, Supervisor};
 use crate::releases::ReleaseRecord;
 use crate::status::machine_tracking::AllocationTracker;
@@ -89,14 +88,19 @@ async fn propose_deletion(
 
     effect.add_machines(machines, Cause::Removal);
     let mut proposal = Proposal::for_deletion(effect);
-    if let Err(error) = check_cluster_deletable(ctx, name, cluster, observed).await {
-        proposal.reject(error);
+    match check_cluster_deletable(ctx, name, cluster, observed).await {
+        Err(denial) if is_denial(&denial) => {
+            let question = format!("whether cluster \"{name}\" is its own management cluster");
+            let warning = skipped_check_warning(&question, &denial);
+            proposal.skipped_checks.push(warning);
+        }
+        Err(error) => proposal.reject(error),
+        Ok(()) => {}
     }
 
     proposal.protections = read_protections(ctx, &proposal.effect, observed).await?;
-    let hosts = proposal.effect.system_ids_at_risk();
-    let consequence = format!("cluster \"{name}\" cannot be deleted");
-    if let Err(error) = check_no_guest_vms(&ctx.maas, &hosts, &consequence, &ctx.forecast).await {
+    let guests = &proposal.protections.guests;
+    if let Err(error) = guests.check_deletion(name, &ctx.forecast) {
         proposal.reject(error);
     }
     Ok(proposal)
@@ -117,7 +121,7 @@ async fn delete_cluster(
     };
     let proposal = propose_deletion(ctx, observed, cluster).await?;
     let proposal = with_erasure_if_planned(proposal, Some(&ctx.maas), &ctx.limits).await;
-    let permit = proposal.admit(&ctx.limits, Consent::NONE)?;
+    let permit = proposal.admit_and_warn(&ctx.limits, Consent::NONE, report)?;
 
     let mut config_map = None;
     if cluster.is_deleting() {
@@ -225,7 +229,7 @@ async fn build_result(
 ) -> Result<DeletedCluster, Error> {
     let (ctx, name, status) = (watch.ctx, watch.name, &watch.last);
     let record = watch.releases.unreleased();
-    if let Some(warning) = record.unverified_warning(name, status) {
+    if let Some(warning) = record.unverified_warning(name, status, true) {
         report.warn(warning);
     }
 
@@ -293,10 +297,10 @@ async fn check_cluster_deletable(
 }
 
 async fn hosts_management_cluster(ctx: &Context, observed: &Snapshot) -> Result<bool, Error> {
-    let nodes = ctx.api.list("kubernetes.nodes", "/api/v1/nodes", "").await;
-    // Skip the check if the user may not list nodes.
-    let nodes: Vec<Object> =
-        ignore_error_kinds(&[ErrorKind::Forbidden], nodes)?.unwrap_or_default();
+    let nodes: Vec<Object> = ctx
+        .api
+        .list("kubernetes.nodes", "/api/v1/nodes", "")
+        .await?;
     let id = |object: &Object| object.str_at("/spec/providerID").to_owned();
     let ours: BTreeSet<String> = observed.machines.iter().map(id).collect();
     let mut nodes = nodes.iter().map(id);

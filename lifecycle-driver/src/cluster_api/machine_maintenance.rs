@@ -19,12 +19,15 @@ use super::object::{DRAIN_RULE, MACHINE_HEALTH_CHECK, Object};
 use super::observe::{
     Snapshot, observe_cluster, observe_existing_cluster, pool_name, read_cluster_status,
 };
+use crate::Problem;
 use crate::Status;
-use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers, is_unhealthy};
+use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::gate::RecoveryPermit;
 use crate::gate::{Effect, Permit, Protections};
+use crate::inventory::guests::Guests;
 use crate::inventory::system_ids_in_maintenance;
-use crate::problem::ignore_error_kinds;
+use crate::problem::none_if_not_found;
 
 fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWorkers {
     let cluster_labels = observed.cluster.as_ref().map(Object::labels);
@@ -59,6 +62,7 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
         let rules = rules.iter();
         let rules = rules.filter(|rule| rule.applies_to_machine(&labels, &cluster_labels));
         workers.push(ManagedWorker {
+            name: observed.to_node(machine).name,
             system_id: system_id.to_owned(),
             pool: pool.to_owned(),
             is_stranded: is_leaving,
@@ -74,12 +78,12 @@ fn list_worker_machines(observed: &Snapshot, rules: &[DrainRule]) -> ManagedWork
     let control_plane = observed
         .machines
         .iter()
-        .filter(|machine| machine.label("cluster.x-k8s.io/control-plane").is_some());
+        .filter(|machine| machine.label("cluster.x-k8s.io/control-plane").is_some())
+        .map(|machine| observed.to_node(machine));
     ManagedWorkers {
         pools,
-        control_plane: control_plane
-            .map(|machine| observed.to_node(machine).name)
-            .collect(),
+        unhealthy_control_plane: control_plane.clone().filter(is_unhealthy).collect(),
+        control_plane: control_plane.map(|node| node.name).collect(),
         workers,
         busy_reason: describe_active_rollout(observed),
         ..ManagedWorkers::default()
@@ -143,20 +147,28 @@ async fn list_drain_rules(ctx: &Context) -> Result<(Vec<DrainRule>, Option<Strin
     Ok((rules, None))
 }
 
-async fn list_health_checks(ctx: &Context, cluster: &str) -> Result<Vec<Object>, Error> {
+/// The inner error is the warning for a user who may not list them.
+async fn list_health_checks(
+    ctx: &Context,
+    cluster: &str,
+) -> Result<Result<Vec<Object>, Problem>, Error> {
     let path = MACHINE_HEALTH_CHECK.api_path(&ctx.namespace);
     let found = ctx.api.list("kubernetes.health_checks", &path, "").await;
-    let checks = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::NotFound], found)?;
-    let checks: Vec<Value> = checks.unwrap_or_default();
+    let checks: Vec<Value> = match none_if_not_found(found) {
+        Err(denial) if is_denial(&denial) => {
+            let question = "how the cluster's MachineHealthChecks react to an unavailable node";
+            return Ok(Err(skipped_check_warning(question, &denial)));
+        }
+        checks => checks?.unwrap_or_default(),
+    };
     let ours = checks
         .into_iter()
         .filter(|check| check["spec"]["clusterName"] == *cluster);
-    Ok(ours.map(Object).collect())
+    Ok(Ok(ours.map(Object).collect()))
 }
 
 /// Returns the shortest time after which a health check replaces a node that is not ready.
-async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Option<u32>, Error> {
-    let checks = list_health_checks(ctx, cluster).await?;
+fn min_remediation_timeout_s(checks: &[Object]) -> Option<u32> {
     let conditions = checks.iter().filter_map(|health_check| {
         health_check.0["spec"]["checks"]["unhealthyNodeConditions"].as_array()
     });
@@ -165,7 +177,7 @@ async fn min_remediation_timeout_s(ctx: &Context, cluster: &str) -> Result<Optio
         .filter(|condition| condition["type"] == "Ready");
     let times = conditions
         .filter_map(|condition| u32::try_from(condition["timeoutSeconds"].as_u64()?).ok());
-    Ok(times.min())
+    times.min()
 }
 
 async fn end_hardware_tests(ctx: &Context, maas_machine: &Object) -> Result<(), Error> {
@@ -189,10 +201,12 @@ impl ClusterManager for Context {
     async fn workers(&self, cluster: &str) -> Result<ManagedWorkers, Error> {
         let (observed, _) = observe_existing_cluster(self, cluster).await?;
         let (rules, rules_error) = list_drain_rules(self).await?;
+        let checks = list_health_checks(self, cluster).await?;
         Ok(ManagedWorkers {
             drain_rules_error: rules_error,
             can_suspend_remediation: true,
-            remediation_timeout_s: min_remediation_timeout_s(self, cluster).await?,
+            remediation_timeout_s: checks.as_deref().ok().and_then(min_remediation_timeout_s),
+            unknown_remediation: checks.err(),
             ..list_worker_machines(&observed, &rules)
         })
     }
@@ -267,8 +281,10 @@ impl ClusterManager for Context {
                 }
             }
             if is_held {
-                let checks = list_health_checks(&ctx, cluster).await?;
-                warn_of_suspended_remediation(&checks, &observed.machines, &held);
+                match list_health_checks(&ctx, cluster).await? {
+                    Ok(checks) => warn_of_suspended_remediation(&checks, &observed.machines, &held),
+                    Err(warning) => sdk_transport::warning::warn(&warning.to_string()),
+                }
             }
         }
 
@@ -289,7 +305,10 @@ pub(super) async fn read_protections(
     }
     let in_maintenance = system_ids_in_maintenance(&ctx.maas, &ctx.policy).await?;
     let status = read_cluster_status(ctx, observed, &Status::default()).await?;
-    Ok(Protections::new(in_maintenance, &status.machines))
+    Ok(Protections {
+        guests: Guests::list_on_machines(&ctx.maas, &effect.system_ids_at_risk()).await?,
+        ..Protections::new(in_maintenance, &status)
+    })
 }
 
 #[cfg(test)]

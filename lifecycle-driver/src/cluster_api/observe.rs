@@ -20,6 +20,7 @@ use crate::problem::ignore_error_kinds;
 use crate::region::ReportedCluster;
 use crate::releases::{RELEASING_ANNOTATION, ReleaseRecord, ReleaseTracker};
 use crate::remaining::{Facts, WorkState, derive_remaining_work};
+use crate::status::hidden_machines::find_hidden_machines;
 use crate::status::repairs::add_cluster_repairs;
 use crate::status::{ObservedCondition, ObservedMachine, ObservedNode, Status};
 
@@ -688,6 +689,8 @@ pub(super) async fn read_tracked_status(
         ObservedMachine::from_summary(machine, pool, is_released, (before, at_ms))
     });
     status.machines = machines.collect();
+    let allocated = status.nodes.iter().filter(|node| node.system_id.is_some());
+    status.unknown_machines = find_hidden_machines(&ctx.maas, allocated, &status, before).await?;
     Box::pin(releases.judge(&ctx.maas, &mut status)).await?;
     status.remaining = derive_remaining_work(&status, &observed.facts());
     Ok(status)

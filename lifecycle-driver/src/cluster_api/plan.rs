@@ -6,7 +6,7 @@ use cluster_api::{Options, Refused, manifests};
 use futures_util::future::{join_all, try_join_all};
 use lifecycle_core::spec::ClusterDocument;
 use lifecycle_core::spec::tree::Positions;
-use lifecycle_core::{Code, Finding, ManagedBy, Severity};
+use lifecycle_core::{Code, Finding, ManagedBy, Severity, Version};
 use sdk_transport::{Error, ErrorKind};
 use serde_json::json;
 
@@ -23,7 +23,9 @@ use super::object::{
     KUBEADM_TEMPLATE, Kind, MAAS_CLUSTER, MACHINE_DEPLOYMENT, MACHINE_HEALTH_CHECK,
     MACHINE_TEMPLATE, Object, ObjectDiff, is_control_plane, is_worker_pool, template_refs,
 };
-use super::observe::{ClusterState, Snapshot, machine_version, observe_cluster, pool_name};
+use super::observe::{
+    ClusterState, Snapshot, machine_version, observe_cluster, pool_name, read_cluster_status,
+};
 use super::preflight;
 use super::provider_version::check_tags;
 use super::rollout_stages::{
@@ -40,13 +42,12 @@ use super::takeover::{
 };
 use crate::inventory::cluster_moves::predict_moves;
 use crate::inventory::reservations::check_reservations;
-use crate::inventory::vm_hosts::Guests;
-use crate::inventory::{MaasInventory, list_images};
+use crate::inventory::{MaasInventory, images::list_images};
 use crate::manifests::with_addons;
 use crate::problem::{locate_findings, problems_to_error};
 use crate::reconcile::Reporter;
 use crate::status::count;
-use crate::{Change, CheckName, DocumentRef, Endpoints, Preflight, Problem};
+use crate::{Change, CheckName, DocumentRef, Endpoints, Preflight, Problem, Status};
 
 /// Renders a document's objects with the cluster label. Values that are equivalent in `earlier` keep their form.
 fn render_objects(
@@ -110,15 +111,13 @@ pub(super) async fn plan_changes(
         render_objects(&document, &ctx.namespace, &[]).map_err(refused)?;
 
     ctx.check_cluster_api_crds().await?;
-    let (observed, (preflight, inventory), images) = tokio::join!(
+    let (observed, (preflight, inventory)) = tokio::join!(
         observe_cluster(ctx, name),
         preflight::check_inventory(&ctx.maas, &document, positions, &ctx.forecast),
-        list_images(&ctx.maas),
     );
     let mut observed = observed?;
-    let images = images?;
-    let images = images.into_iter().map(|image| image.name).collect();
-    let images = ctx.limits.versions.pin_images(images);
+    let version = observed.control_plane.as_ref().and_then(machine_version);
+    let images = list_upgrade_images(ctx, &document, version).await?;
     if observed.state() == ClusterState::Deleting {
         return Err(crate::deletion::cluster_deleting_error(name));
     }
@@ -156,7 +155,6 @@ pub(super) async fn plan_changes(
     blockers.extend(check_control_plane_name(&observed, &document));
     observed.rename_control_plane(&document.control_plane.name);
 
-    let version = observed.control_plane.as_ref().and_then(machine_version);
     let steps = minor_upgrade_steps(&document, version, &images).unwrap_or_else(|problem| {
         blockers.push(*problem);
         vec![document.clone()]
@@ -219,6 +217,31 @@ pub(super) async fn plan_changes(
     }
 
     Ok(staged)
+}
+
+/// Returns the names of the images in MAAS. Those that an upgrade from `version` passes through are complete.
+async fn list_upgrade_images(
+    ctx: &Context,
+    document: &ClusterDocument,
+    version: Option<Version>,
+) -> Result<Vec<String>, Error> {
+    let mut wanted: Vec<String> = Vec::new();
+    loop {
+        let checked = Vec::from_iter(wanted.iter().map(String::as_str));
+        let images = list_images(&ctx.maas, &checked).await?.available;
+        let names = images.into_iter().map(|image| image.name).collect();
+        let names = ctx.limits.versions.pin_images(names);
+
+        let mut steps = minor_upgrade_steps(document, version, &names).unwrap_or_default();
+        // The preflight check covers the document's own image.
+        steps.pop();
+        let selected = steps.into_iter().filter_map(|step| step.image);
+        let unchecked: Vec<_> = selected.filter(|name| !wanted.contains(name)).collect();
+        if unchecked.is_empty() {
+            return Ok(names);
+        }
+        wanted.extend(unchecked);
+    }
 }
 
 /// Fills in what applying the objects would change. `steps` has the document and the objects of each minor version.
@@ -305,7 +328,7 @@ async fn read_affected_machines(
     let effect = staged.to_effect(document, Endpoints::default());
     staged.protections = read_protections(ctx, &effect, &staged.observed).await?;
 
-    let guests = Guests::list_on_machines(&ctx.maas, &effect.system_ids_at_risk()).await?;
+    let guests = &staged.protections.guests;
     match guests.check_effect(&effect, document.vm_hosts) {
         Some(problem) if problem.is_error() => staged.blockers.push(problem),
         warning => staged.warnings.extend(warning),
@@ -326,6 +349,11 @@ async fn read_affected_machines(
         spec.managed_by = ManagedBy::ClusterApi;
         let reserved = check_reservations(&spec, &inventory.reserved);
         staged.protections.reservations = add_line_numbers(reserved, source.positions);
+        staged.protections.has_hidden_reservations = !inventory.sees_all_machines;
+    }
+    if staged.observed.cluster.is_some() && !inventory.sees_all_machines {
+        let status = read_cluster_status(ctx, &staged.observed, &Status::default()).await?;
+        staged.protections.unknown = status.unknown_machines.into_iter().collect();
     }
     Ok(())
 }

@@ -13,7 +13,7 @@ use sdk_transport::Error;
 use crate::deletion::cluster_of_api_server_dns_name;
 use crate::holders::list_held_machines;
 use crate::inventory::forecast::Forecast;
-use crate::inventory::reservations::check_reservations;
+use crate::inventory::reservations::check_reservations_for_creation;
 use crate::inventory::vm_hosts::is_vm_pool;
 use crate::inventory::{MaasInventory, check_in_memory_support};
 use crate::preflight::capacity::check_pool_capacity;
@@ -199,7 +199,7 @@ fn check_machines(document: &ClusterDocument, inventory: &MaasInventory, now_ms:
         .clone()
         .filter_map(|(group, found)| group.check_capacity(found, inventory))
         .collect();
-    problems.extend(check_reservations(&document.plan(), &inventory.reserved));
+    problems.extend(check_reservations_for_creation(&document.plan(), inventory));
     problems.extend(ignored_constraint_warnings(document, machines));
 
     let control_plane = &document.control_plane;

@@ -4,7 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use futures_util::future::BoxFuture;
 use lifecycle_core::spec::ClusterDocument;
-use lifecycle_core::{ClusterSpec, ManagedBy, Plan, PoolSpec, PreviewOptions, Request, preview};
+use lifecycle_core::{
+    ClusterSpec, ManagedBy, Plan, PoolSpec, PreviewOptions, Request, assume_machines_of_nodes,
+    preview,
+};
 use sdk_transport::{Error, ErrorKind};
 
 use super::addons::{AddonResult, has_unsent_addons};
@@ -71,7 +74,7 @@ pub(super) fn assess_apply<'a>(
 
         if let Some(record) = observed.release_record() {
             let status = read_cluster_status(ctx, observed, &Status::default()).await?;
-            let unverified = record.unverified_warning(source.name(), &status);
+            let unverified = record.unverified_warning(source.name(), &status, true);
             preview.warnings.extend(unverified);
             if let Some(machine) = find_awaited_machine(&record, &status) {
                 preview.unfinished.get_or_insert(Unfinished::Change);
@@ -151,6 +154,8 @@ pub(super) async fn simulate_rollout(
         ..EngineInput::default()
     };
     let mut world = parts.into_planner_state(ctx.now_ms(), &ctx.policy);
+    let hidden = Vec::from_iter(staged.protections.unknown.iter().cloned());
+    assume_machines_of_nodes(&mut world, &target, &hidden);
     if !staged.replaced_pools().is_empty() {
         world.policy.region_erase = expected_erasure(&ctx.maas).await;
     }
@@ -251,7 +256,7 @@ pub(super) fn preflight_document<'a>(
             preflight::check_inventory(&ctx.maas, source.document, source.positions, &ctx.forecast),
             assess_apply(ctx, source),
         );
-        match preview.map(|assessed| assessed.preview) {
+        match preview.map(Assessment::into_checked_preview) {
             Err(error) if maas_checks.ok && is_unreachable_error(&error) => {
                 add_skipped_plan_check(maas_checks, &error)
             }

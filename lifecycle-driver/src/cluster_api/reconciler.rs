@@ -455,7 +455,11 @@ async fn apply_document(
     let effect = proposal.effect.clone();
     let in_use = proposal.in_use;
     let is_resumed = matches!(proposal.progress, Progress::Resumed { .. });
+    let unchecked = proposal.unchecked_warning();
     let permit = proposal.admit(&ctx.limits, Consent::without_waiting(options))?;
+    if let Some(warning) = &unchecked {
+        report.warn(warning.clone());
+    }
 
     let has_annotation = record_approval(ctx, document, &staged, &effect, permit, report).await;
     if staged.observed.cluster.is_none() || !staged.changes.is_empty() {
@@ -474,6 +478,7 @@ async fn apply_document(
     let watch = ClusterWatcher::start(ctx, name, &staged.observed, None).await?;
     let changes = staged.changes.clone();
     let mut warnings = staged.warnings.clone();
+    warnings.extend(unchecked);
     let limit = ctx.limits.effective_max_lost(document.max_lost);
     let losses = ClusterLosses::new(limit, effect.count_lost(), in_use, staged.pool_sizes());
     let pools = staged.scaling.owners().filter(|_| !is_resumed);

@@ -93,7 +93,7 @@ pub(super) async fn finish_pool_removal(
         return None;
     }
     let record = watch.releases.unreleased();
-    let warning = record.unverified_warning(watch.name, &watch.last);
+    let warning = record.unverified_warning(watch.name, &watch.last, true);
     if let Some(warning) = &warning {
         report.warn(warning.clone());
     }

@@ -6,6 +6,7 @@ use super::proposal::Proposal;
 use crate::inventory::usage::Usage;
 use crate::plan::safety_limits::OperationLimits;
 use crate::remaining::{WorkKind, of_kind};
+use crate::warning_codes::MAAS_UNCHECKED;
 use crate::{ClusterPreview, Problem};
 
 /// A preview, and the proposal that it shows.
@@ -55,15 +56,22 @@ impl Assessment<ClusterPreview> {
         proposal.effect.hide_revisions(&mut preview.plan);
         preview.blockers = verdict.blockers;
         preview.warnings.extend(verdict.limit_warning);
-        preview
-            .warnings
-            .extend(proposal.effect.base.unchecked_warning());
+        preview.warnings.extend(proposal.unchecked_warning());
         preview.warnings.extend(
             verdict
                 .unknown_maas
                 .map(|error| Problem::from_error(&error).into_warning()),
         );
         Self::new(preview, proposal)
+    }
+
+    /// Returns the preview as `check` shows it.
+    pub(crate) fn into_checked_preview(mut self) -> ClusterPreview {
+        let warnings = &mut self.preview.warnings;
+        if warnings.iter().all(|it| it.code != MAAS_UNCHECKED) {
+            warnings.extend(self.proposal.protections.hidden_nodes_warning());
+        }
+        self.preview
     }
 
     /// Returns the assessment of a change that cannot even be planned.

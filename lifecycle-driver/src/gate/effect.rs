@@ -324,11 +324,13 @@ impl Effect {
         self.allocating_pools.contains(pool)
     }
 
+    pub(crate) fn allocates(&self) -> bool {
+        !self.allocating_pools.is_empty()
+    }
+
     /// Returns whether this operation allocates or releases machines. A cluster can get some until it is deleted.
     pub(crate) fn moves_machines(&self) -> bool {
-        self.base.deletes_cluster()
-            || !self.allocating_pools.is_empty()
-            || self.own_takedowns().next().is_some()
+        self.base.deletes_cluster() || self.allocates() || self.own_takedowns().next().is_some()
     }
 
     /// Returns the takedowns that happen only if this operation starts.

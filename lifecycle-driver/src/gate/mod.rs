@@ -16,6 +16,7 @@ pub(crate) mod repave;
 mod saved_plans;
 #[cfg(test)]
 mod tests;
+pub(crate) mod unchecked;
 mod unknown_maas;
 pub(crate) mod verdict;
 

@@ -8,9 +8,12 @@ use sdk_transport::Error;
 use super::effect::Effect;
 use super::protections::Protections;
 use super::repave::Repave;
+use super::verdict::Permit;
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::loss_limit::PoolSize;
+use crate::plan::safety_limits::OperationLimits;
 use crate::problem::problems_from_error;
+use crate::reconcile::Reporter;
 use crate::status::{Status, count};
 use crate::{ApplyOptions, Endpoints, Problem, Purpose, SavedPlan};
 
@@ -66,6 +69,8 @@ pub(crate) struct Proposal {
     /// Errors that `ignore_blockers` passes, because the back end can wait until they are resolved.
     pub(crate) waivable: Vec<Problem>,
     pub(crate) protections: Protections,
+    /// A warning for each check that a denied read has prevented.
+    pub(crate) skipped_checks: Vec<Problem>,
     /// The number of machines in use, to which a percentage in `max_lost` refers.
     pub(crate) in_use: u32,
     /// The document's limit.
@@ -84,6 +89,7 @@ impl Proposal {
             blockers: Vec::new(),
             waivable: Vec::new(),
             protections: Protections::default(),
+            skipped_checks: Vec::new(),
             in_use: 0,
             max_lost: None,
             repave: None,
@@ -136,6 +142,27 @@ impl Proposal {
                 self.blockers.push(problem);
             }
         }
+    }
+
+    /// Returns the warning about the checks for which MAAS has not provided the facts.
+    pub(crate) fn unchecked_warning(&self) -> Option<Problem> {
+        self.protections.unchecked_warning(&self.effect)
+    }
+
+    /// Asks the gate, and reports what it could not check.
+    pub(crate) fn admit_and_warn(
+        self,
+        limits: &OperationLimits,
+        consent: Consent,
+        report: &Reporter,
+    ) -> Result<Permit, Error> {
+        let mut warnings = self.skipped_checks.clone();
+        warnings.extend(self.unchecked_warning());
+        let permit = self.admit(limits, consent)?;
+        for warning in warnings {
+            report.warn(warning);
+        }
+        Ok(permit)
     }
 
     pub(crate) fn has_blockers(&self) -> bool {

@@ -7,8 +7,8 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::effect::Cause;
 use super::effect::{Effect, Target};
-use crate::inventory::vm_hosts::Guests;
-use crate::{ObservedMachine, Problem, Purpose, ResourceKind};
+use crate::inventory::guests::Guests;
+use crate::{Problem, Purpose, ResourceKind, Status};
 
 /// The error code for an operation that is rejected because machines are in maintenance.
 pub const IN_MAINTENANCE: &str = "E_IN_MAINTENANCE";
@@ -22,15 +22,21 @@ pub(crate) struct Protections {
     pub(crate) locked: BTreeSet<String>,
     /// An error for each node pool whose constraints match a reserved machine, with the argument [`arg::POOL`].
     pub(crate) reservations: Vec<Problem>,
+    /// Whether MAAS may hide further reserved machines from the API key.
+    pub(crate) has_hidden_reservations: bool,
+    pub(crate) guests: Guests,
+    /// The names of the nodes whose machines are unknown, so that any of them may be protected.
+    pub(crate) unknown: BTreeSet<String>,
 }
 
 impl Protections {
-    pub(crate) fn new(in_maintenance: BTreeSet<String>, machines: &[ObservedMachine]) -> Self {
-        let locked = machines.iter().filter(|machine| machine.locked);
+    pub(crate) fn new(in_maintenance: BTreeSet<String>, status: &Status) -> Self {
+        let locked = status.machines.iter().filter(|machine| machine.locked);
         Self {
             in_maintenance,
             locked: locked.map(|machine| machine.system_id.clone()).collect(),
-            reservations: Vec::new(),
+            unknown: status.unknown_machines.iter().cloned().collect(),
+            ..Self::default()
         }
     }
 

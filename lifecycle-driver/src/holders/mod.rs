@@ -15,6 +15,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, write_escaped};
 
 use self::provider_evidence::add_provider_claims;
 use crate::Problem;
+use crate::inventory::visibility::sees_all_machines;
 use crate::plan::format_count;
 use crate::plan::text::{append_lines, append_reports};
 
@@ -165,7 +166,7 @@ pub(crate) fn list_holders<'a>(
             .collect();
 
         let mut warnings = claims.failures;
-        if maas.whoami().await?.is_no_administrator() {
+        if !sees_all_machines(maas).await? {
             let warning = Problem::warning(
                 ErrorKind::Forbidden.code(),
                 "the list may omit the machines of other MAAS users",

@@ -5,9 +5,12 @@ pub(crate) mod cluster_moves;
 
 pub(crate) mod events;
 pub(crate) mod forecast;
+pub(crate) mod guests;
+pub(crate) mod images;
 pub(crate) mod region_erasure;
 pub(crate) mod reservations;
 pub(crate) mod usage;
+pub(crate) mod visibility;
 pub(crate) mod vm_hosts;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,14 +20,16 @@ use lifecycle_core::spec::{ClusterDocument, subnet_id};
 use lifecycle_core::{ClusterSpec, Machine, MachineStatus, Policy, PoolSpec, Power, Subnet};
 use maas_client::compatibility::{Feature, ServerVersion};
 use maas_client::{
-    BootResource, Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState,
-    VmHost, reserved_by, url_batches,
+    Client, DeployFacts, DeployOptions, MachineFilter, NodeStatus, PowerState, VmHost, reserved_by,
+    url_batches,
 };
 use sdk_transport::{Error, ErrorKind, Message, Suggestion, message};
 use serde::Deserialize;
 
 use self::cache::MachineListCache;
 use self::forecast::{Forecast, Listing};
+use self::images::{Images, list_images};
+use self::visibility::user_sees_all_machines;
 use self::vm_hosts::{
     check_boot_nic_can_be_bridged, host_meets_pool_constraints, is_replaced_by_vm, is_vm_pool,
     usable_vm_hosts, vms_that_fit_on_hosts,
@@ -36,37 +41,25 @@ pub(crate) use machine_conversion::{convert_machine_status, machine_from_maas};
 #[derive(Debug)]
 pub(crate) struct MaasInventory {
     pub(crate) user: maas_client::User,
+    /// Whether the lists include the machines of other users.
+    pub(crate) sees_all_machines: bool,
     pub(crate) version: String,
     pub(crate) zones: Result<Vec<String>, Error>,
     pub(crate) pools: Result<Vec<String>, Error>,
     pub(crate) domains: Result<Vec<String>, Error>,
-    pub(crate) images: Result<Vec<Image>, Error>,
+    pub(crate) images: Result<Images, Error>,
     pub(crate) subnets: Result<Vec<Subnet>, Error>,
     pub(crate) machines: Result<Vec<Machine>, Error>,
     /// The machines that have the tag of a machine pool, including those that cannot be deployed.
     pub(crate) reserved: Vec<Machine>,
     /// Hosts on which MAAS composes a VM if no machine is free.
     pub(crate) vm_hosts: Vec<VmHost>,
+    /// Whether `vm_hosts` is empty because the API key may not list them.
+    pub(crate) are_vm_hosts_denied: bool,
     /// The VM hosts that can compose VMs for the document's pools.
     pub(crate) usable_vm_host_ids: Vec<i64>,
     /// The hostnames of free machines that cannot be deployed, with the reason. They are omitted from `machines`.
     pub(crate) undeployable: Vec<(String, String)>,
-}
-
-/// A boot resource: an image that MAAS can deploy.
-#[derive(Clone, Debug)]
-pub(crate) struct Image {
-    /// The name used in documents, such as `ubuntu/jammy` or `custom/golden`.
-    pub(crate) name: String,
-    /// `amd64`, `arm64`.
-    pub(crate) arch: String,
-    resource: BootResource,
-}
-
-impl Image {
-    pub(crate) fn has_name(&self, name: &str) -> bool {
-        self.resource.is_called(name)
-    }
 }
 
 impl MaasInventory {
@@ -115,11 +108,13 @@ impl MaasInventory {
     ) -> Result<Self, Error> {
         let version = maas.version().await?.version;
         let user = maas.whoami().await?;
+        let sees_all_machines = user_sees_all_machines(maas, &user).await?;
+        let wanted = Vec::from_iter(document.image.as_deref());
         let (zones, pools, domains, images, subnets, vm_hosts) = tokio::join!(
             list_zones(maas),
             list_resource_pools(maas),
             list_domains(maas),
-            list_images(maas),
+            list_images(maas, &wanted),
             list_subnets(maas, document),
             vm_hosts::list_vm_hosts(maas),
         );
@@ -144,6 +139,9 @@ impl MaasInventory {
         });
 
         let needs_hosts = document.vm_hosts || plan.pools().any(is_vm_pool);
+        let are_vm_hosts_denied = vm_hosts
+            .as_ref()
+            .is_err_and(|error| error.kind() == ErrorKind::Forbidden);
         let vm_hosts = match vm_hosts {
             Ok(hosts) => hosts,
             // Not every user may list VM hosts, and MAAS 4 has removed them.
@@ -165,6 +163,7 @@ impl MaasInventory {
 
         Ok(Self {
             user,
+            sees_all_machines,
             version,
             zones,
             pools,
@@ -174,6 +173,7 @@ impl MaasInventory {
             machines,
             reserved,
             vm_hosts,
+            are_vm_hosts_denied,
             usable_vm_host_ids: hosts.iter().map(|host| host.id).collect(),
             undeployable,
         })
@@ -257,19 +257,6 @@ pub(crate) async fn list_resource_pools(maas: &maas_client::Client) -> Result<Ve
 async fn list_domains(maas: &maas_client::Client) -> Result<Vec<String>, Error> {
     let domains = maas.domains().list().await?.complete()?;
     Ok(domains.into_iter().map(|domain| domain.name).collect())
-}
-
-pub(crate) async fn list_images(maas: &maas_client::Client) -> Result<Vec<Image>, Error> {
-    let resources = maas.boot_resources().list(&Default::default()).await?;
-    let images = resources.complete()?.into_iter().map(|resource| {
-        let arch = resource.architecture.split('/').next();
-        Image {
-            name: resource.deployed_as(),
-            arch: arch.unwrap_or_default().to_owned(),
-            resource,
-        }
-    });
-    Ok(images.collect())
 }
 
 pub(crate) async fn list_subnet_cidrs(maas: &maas_client::Client) -> Result<Vec<IpNet>, Error> {

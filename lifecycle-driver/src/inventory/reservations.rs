@@ -5,8 +5,9 @@
 use lifecycle_core::{ClusterSpec, Machine, MachineStatus, ManagedBy, PoolSpec, arg};
 use maas_client::reserved_by;
 
-use super::is_being_released;
+use super::{MaasInventory, is_being_released};
 use crate::Problem;
+use crate::gate::unchecked::hidden_reservations_warning;
 use crate::plan::text::format_names;
 use crate::preflight::constraints::least_sent_constraints;
 use crate::preflight::resources::pools_with_paths;
@@ -35,6 +36,16 @@ pub(crate) fn check_reservations(spec: &ClusterSpec, machines: &[Machine]) -> Ve
         (!reserved.is_empty()).then(|| problem.with_arg(arg::POOL, pool.id.clone()))
     });
     problems.collect()
+}
+
+/// Like [`check_reservations`], for a new cluster or gateway. Warns if MAAS may hide reserved machines.
+pub(crate) fn check_reservations_for_creation(
+    spec: &ClusterSpec,
+    inventory: &MaasInventory,
+) -> Vec<Problem> {
+    let mut problems = check_reservations(spec, &inventory.reserved);
+    problems.extend((!inventory.sees_all_machines).then(hidden_reservations_warning));
+    problems
 }
 
 fn describe_reserved_machines(

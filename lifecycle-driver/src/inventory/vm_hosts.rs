@@ -1,4 +1,4 @@
-//! VM hosts: their capacity for new VMs, and the guests that would be lost with them.
+//! VM hosts, and their capacity for new VMs.
 //!
 //! Placement follows `SelectLXDHostWithMaasClient` in the vendor's provider.
 
@@ -7,9 +7,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use lifecycle_core::{ClusterSpec, Code, Machine, PoolSpec};
 use maas_client::{InterfaceType, List, MachineFilter, NodeStatus, PowerState, VmHost};
 use sdk_transport::{Error, ErrorKind};
-
-use super::forecast::Forecast;
-use crate::problem::{Problem, ignore_error_kinds};
 
 /// Tags that the provider sets on hosts whose VMs are being evacuated.
 const MAINTENANCE_TAGS: [&str; 2] = ["maas-lxd-host-maintenance", "maas-lxd-host-noschedule"];
@@ -90,17 +87,6 @@ pub(crate) async fn list_vm_hosts(maas: &maas_client::Client) -> Result<Vec<VmHo
         }
         hosts => hosts.map(List::into_items),
     }
-}
-
-/// Lists the VM hosts, or none if the API key may not see them or MAAS no longer has them.
-pub(crate) async fn list_visible_vm_hosts(
-    maas: &maas_client::Client,
-) -> Result<Vec<VmHost>, Error> {
-    let hosts = ignore_error_kinds(
-        &[ErrorKind::Refused, ErrorKind::Forbidden],
-        list_vm_hosts(maas).await,
-    )?;
-    Ok(hosts.unwrap_or_default())
 }
 
 pub(crate) async fn usable_vm_hosts(
@@ -199,109 +185,4 @@ pub(crate) fn check_boot_nic_can_be_bridged(machine: &maas_client::Machine) -> O
         ));
     }
     None
-}
-
-/// The error code for a rejected release of machines that host VMs of other clusters or users.
-pub const VM_HOST_IN_USE: &str = "E_VM_HOST_IN_USE";
-
-/// The hostnames of guest VMs and the names of their VM hosts, by the system ID of the host machine.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Guests(BTreeMap<String, Vec<(String, String)>>);
-
-impl Guests {
-    /// Lists the guests on the given machines. VMs that are among these machines themselves are not guests.
-    pub(crate) async fn list_on_machines(
-        maas: &maas_client::Client,
-        system_ids: &BTreeSet<&str>,
-    ) -> Result<Self, Error> {
-        if system_ids.is_empty() {
-            return Ok(Self::default());
-        }
-        Self::list_on_hosts(maas, &list_visible_vm_hosts(maas).await?, system_ids).await
-    }
-
-    pub(crate) async fn list_on_hosts(
-        maas: &maas_client::Client,
-        hosts: &[VmHost],
-        system_ids: &BTreeSet<&str>,
-    ) -> Result<Self, Error> {
-        let mut guests = Self::default();
-        for host in hosts {
-            let host_id = host
-                .host
-                .as_ref()
-                .and_then(|node| node.system_id.as_deref());
-            let Some(host_id) = host_id.filter(|id| system_ids.contains(id)) else {
-                continue;
-            };
-            let filter = MachineFilter::new().pod(&host.name);
-            let machines = maas.machines().list(&filter).await?.complete()?;
-            let others = machines.iter().filter(|machine| {
-                let is_in_use = [NodeStatus::Deployed, NodeStatus::Deploying];
-                is_in_use.contains(&machine.status) && !system_ids.contains(&*machine.system_id)
-            });
-            let names = others.map(|machine| (machine.hostname.clone(), host.name.clone()));
-            let on_host = guests.0.entry(host_id.to_owned()).or_default();
-            on_host.extend(names);
-        }
-        Ok(guests)
-    }
-
-    fn host_in_use_error<'s>(
-        &self,
-        system_ids: impl IntoIterator<Item = &'s str>,
-        message: &str,
-    ) -> Option<Error> {
-        let guests = system_ids
-            .into_iter()
-            .filter_map(|host_id| self.0.get(host_id));
-        let guests: Vec<_> = guests
-            .flatten()
-            .map(|(guest, host)| format!("{guest} on {host}"))
-            .collect();
-        let error =
-            Error::refused(VM_HOST_IN_USE, message).with_evidence("running VMs", guests.join(", "));
-        (!guests.is_empty()).then_some(error)
-    }
-
-    /// Returns a blocker if machines with guests may be removed without replacement, or a warning if they are replaced.
-    pub(crate) fn check_vm_host_removal<'s>(
-        &self,
-        leaving: impl IntoIterator<Item = &'s str>,
-        replaced: impl IntoIterator<Item = &'s str>,
-    ) -> Option<Problem> {
-        if let Some(error) = self.host_in_use_error(
-            leaving,
-            "this change may release machines that host running VMs",
-        ) {
-            let hint = "list machines without VMs in `remove_first`, or delete the clusters that use these VMs first";
-            return Some(Problem::from_error(&error.with_hint(hint)));
-        }
-        let error = self.host_in_use_error(
-            replaced,
-            "this change replaces VM hosts, and waits until their worker VMs are removed",
-        )?;
-        let hint = "scale the worker pools on these hosts to 0 first; the MAAS provider moves only control plane VMs";
-        Some(Problem::from_error(&error.with_hint(hint)).into_warning())
-    }
-}
-
-/// Fails with [`VM_HOST_IN_USE`] if any of the machines hosts guests. `consequence` says what cannot be done.
-pub(crate) async fn check_no_guest_vms(
-    maas: &maas_client::Client,
-    system_ids: &BTreeSet<&str>,
-    consequence: &str,
-    forecast: &Forecast,
-) -> Result<(), Error> {
-    let mut guests = Guests::list_on_machines(maas, system_ids).await?;
-    for on_host in guests.0.values_mut() {
-        on_host.retain(|(guest, _)| !forecast.is_node_deleted(guest));
-    }
-
-    let error = guests.host_in_use_error(
-        system_ids.iter().copied(),
-        &format!("{consequence}: its machines host running VMs"),
-    );
-    let hint = "delete the clusters that use these VMs first";
-    error.map_or(Ok(()), |error| Err(error.with_hint(hint)))
 }

@@ -27,6 +27,20 @@ const STARTUP_TAINTS: [&str; 9] = [
 /// The taints of the node readiness controller.
 const READINESS_PREFIX: &str = "readiness.k8s.io/";
 
+/// The other taints by which Kubernetes itself keeps pods off a Node. That of a cordon follows `spec.unschedulable`.
+const CONDITION_TAINTS: [&str; 5] = [
+    "node.kubernetes.io/disk-pressure",
+    "node.kubernetes.io/memory-pressure",
+    "node.kubernetes.io/pid-pressure",
+    "node.kubernetes.io/out-of-service",
+    "node.cloudprovider.kubernetes.io/shutdown",
+];
+/// The cluster autoscaler counts a Node with such a taint as not started (`taints.go`).
+const AUTOSCALER_STARTUP_PREFIXES: [&str; 2] = [
+    "startup-taint.cluster-autoscaler.kubernetes.io/",
+    "ignore-taint.cluster-autoscaler.kubernetes.io/",
+];
+
 /// Programs that write their own state to a Node. Tools that apply a user's settings, such as Argo CD, are not among them.
 const CONTROLLERS: [&str; 15] = [
     "calico-node",
@@ -73,6 +87,18 @@ pub(crate) fn startup_obstacle(node: &Node) -> Option<String> {
         "node {name} still has the start-up taint {}",
         taint.key
     ))
+}
+
+/// Returns which taint keeps pods off a Node, other than a cordon's and those that a user has set on purpose.
+pub(crate) fn find_blocking_taint(node: &Node) -> Option<&Taint> {
+    let is_no_users_choice = |taint: &Taint| {
+        let mut prefixes = AUTOSCALER_STARTUP_PREFIXES.iter();
+        is_startup_taint(taint)
+            || CONDITION_TAINTS.contains(&&*taint.key)
+            || prefixes.any(|prefix| taint.key.starts_with(prefix))
+    };
+    let mut taints = node.spec.taints.iter();
+    taints.find(|taint| is_no_users_choice(taint) && taint.effect != "PreferNoSchedule")
 }
 
 pub(crate) fn is_controller(field_manager: &str) -> bool {

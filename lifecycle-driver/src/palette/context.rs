@@ -1,6 +1,8 @@
 //! The read-only context of the Palette back end, and the project that it is scoped to.
 
-use lifecycle_core::{ClusterSpec, Millis, Policy, World, assume_machines};
+use lifecycle_core::{
+    ClusterSpec, Millis, Policy, World, assume_machines, assume_machines_of_nodes,
+};
 use palette_client::MaasCredentials;
 use sdk_transport::{Clock, Error, ErrorKind, Secret};
 
@@ -166,12 +168,7 @@ impl Context {
         consent: Consent,
         report: &Reporter,
     ) -> Result<Permit, Error> {
-        let unchecked = proposal.effect.base.unchecked_warning();
-        let permit = proposal.admit(&self.limits, consent)?;
-        if let Some(warning) = unchecked {
-            report.warn(warning);
-        }
-        Ok(permit)
+        proposal.admit_and_warn(&self.limits, consent, report)
     }
 
     /// Returns the credentials for a new cloud account. `url` takes the place of the driver's URL.
@@ -220,14 +217,18 @@ impl Context {
     }
 
     /// Returns the engine's input for a change to `target`. Without MAAS, it has as many machines as the change needs.
+    /// A node whose machine is hidden gets one that fits its pool.
     pub(crate) fn build_input_for_change(
         &self,
         parts: EngineInput<'_>,
         target: &ClusterSpec,
     ) -> World {
+        let status = parts.status;
         let mut world = self.build_planning_input(parts);
         if self.maas.is_unknown() {
             assume_machines(&mut world, target);
+        } else if let Some(status) = status {
+            assume_machines_of_nodes(&mut world, target, &status.unknown_machines);
         }
         world
     }

@@ -24,7 +24,6 @@ pub(crate) mod settings;
 mod shortened;
 pub(crate) mod steps;
 pub(crate) mod text;
-mod unchecked;
 
 use lifecycle_core::{ClusterSpec, IsCancelled, Plan, World, preview_update};
 use sdk_transport::clock::Hold;

@@ -32,6 +32,8 @@ const BOUNDS: &str = "bounds";
 const MAX_REPLACED: &str = "max_replaced";
 /// The path of the region's own erasure in the plan of a deletion: `true`, `false` or `unknown`.
 pub(crate) const REGION_ERASES: &str = "region_erases_disks";
+/// The path of the checks that hidden machines have prevented in the plan of a deletion. The entry is no limit.
+pub(crate) const UNCHECKED: &str = "unchecked";
 
 /// Precedes the pool name in the path of the system IDs that a plan allocates, in order and separated by spaces. The entry
 /// is no limit: a run takes another machine if one of these is no longer free.
@@ -313,7 +315,9 @@ fn to_text(value: &Value, if_absent: &str) -> String {
 }
 
 fn is_binding(path: &str) -> bool {
-    pool_of_preferred_machines(path).is_none() && pool_of_max_replaced(path).is_none()
+    path != UNCHECKED
+        && pool_of_preferred_machines(path).is_none()
+        && pool_of_max_replaced(path).is_none()
 }
 
 fn is_digest(path: &str) -> bool {

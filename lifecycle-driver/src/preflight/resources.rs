@@ -7,6 +7,7 @@ use lifecycle_core::{Code, PoolSpec};
 
 use super::{Check, CheckName};
 use crate::inventory::MaasInventory;
+use crate::inventory::images::incomplete_image_error;
 use crate::problem::{Problem, did_you_mean_hint};
 
 /// The summary of a check that was skipped because MAAS is unknown or unreachable.
@@ -40,7 +41,7 @@ pub(crate) fn check_domain(document: &ClusterDocument, inventory: &MaasInventory
     }
 }
 
-fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
+pub(crate) fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
     const NAME: CheckName = CheckName::Image;
     let Some(wanted) = &document.image else {
         return Check::skipped(
@@ -65,8 +66,15 @@ fn check_image(document: &ClusterDocument, inventory: &MaasInventory) -> Check {
 
     let mut problems = Vec::new();
     for arch in &arches {
-        let known = images.iter().filter(|image| image.arch == *arch);
-        if !known.clone().any(|image| image.has_name(wanted)) {
+        let known = images.available.iter().filter(|image| image.arch == *arch);
+        if known.clone().any(|image| image.has_name(wanted)) {
+            continue;
+        }
+        if images.incomplete.iter().any(|image| image.arch == *arch) {
+            problems.push(
+                incomplete_image_error(wanted, "/image").with_evidence("architecture", *arch),
+            );
+        } else {
             let message = format!("image \"{wanted}\" is not available in MAAS for {arch}");
             let hint = did_you_mean_hint(wanted, known.map(|image| image.name.as_str()));
             problems.push(Problem::new(Code::NotFound, "/image", message).hint(hint));

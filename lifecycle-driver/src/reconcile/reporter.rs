@@ -174,8 +174,14 @@ impl Reporter {
     }
 
     pub(super) fn warn_if_stalled(&self, awaited: impl FnOnce() -> Option<Awaited>) {
-        let is_stalled = self.lock_stall_timer().fire(self.now_ms());
-        if is_stalled && let Some(awaited) = awaited() {
+        let now_ms = self.now_ms();
+        if !self.lock_stall_timer().is_due(now_ms) {
+            return;
+        }
+
+        let awaited = awaited();
+        let is_stalled = self.lock_stall_timer().fire(now_ms, awaited.as_ref());
+        if is_stalled && let Some(awaited) = awaited {
             self.warn(awaited.to_warning());
         }
     }

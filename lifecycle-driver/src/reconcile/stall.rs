@@ -17,6 +17,8 @@ pub(crate) struct Awaited {
     hint: Message,
     /// A known cause of the wait. Its hint replaces any other.
     cause: Option<Problem>,
+    /// The time without progress after which the wait is reported.
+    patience_ms: Millis,
 }
 
 impl Awaited {
@@ -27,11 +29,18 @@ impl Awaited {
             evidence: Vec::new(),
             hint: hint.into(),
             cause: None,
+            patience_ms: STALL_AFTER_MS,
         }
     }
 
     pub(crate) fn with_evidence(mut self, label: &'static str, value: impl Into<String>) -> Self {
         self.evidence.push((label, value.into()));
+        self
+    }
+
+    /// For a step that shows no progress while it runs, and that can take this long without a fault.
+    pub(crate) fn usually_within(mut self, duration_ms: Millis) -> Self {
+        self.patience_ms = self.patience_ms.max(duration_ms);
         self
     }
 
@@ -64,7 +73,7 @@ impl Awaited {
     }
 
     pub(super) fn to_warning(&self) -> Problem {
-        let minutes = STALL_AFTER_MS / 60_000;
+        let minutes = self.patience_ms / 60_000;
         let message = format!(
             "no progress for {minutes} minutes: waiting for {}",
             self.description
@@ -106,9 +115,15 @@ impl StallTimer {
         now_ms - *self.progressed_ms.get_or_insert(now_ms)
     }
 
-    /// Returns true once for each stall.
-    pub(super) fn fire(&mut self, now_ms: Millis) -> bool {
-        let is_due = !self.has_fired && self.quiet_ms(now_ms) >= STALL_AFTER_MS;
+    /// Returns whether the time for a warning may have come.
+    pub(super) fn is_due(&mut self, now_ms: Millis) -> bool {
+        !self.has_fired && self.quiet_ms(now_ms) >= STALL_AFTER_MS
+    }
+
+    /// Returns true once for each stall. `awaited` is absent if the wait needs no warning.
+    pub(super) fn fire(&mut self, now_ms: Millis, awaited: Option<&Awaited>) -> bool {
+        let patience_ms = awaited.map_or(STALL_AFTER_MS, |awaited| awaited.patience_ms);
+        let is_due = !self.has_fired && self.quiet_ms(now_ms) >= patience_ms;
         self.has_fired |= is_due;
         is_due
     }

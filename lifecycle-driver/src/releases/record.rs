@@ -132,7 +132,12 @@ impl ReleaseRecord {
     }
 
     /// Returns the warning for the machines of [`list_unverified`](Self::list_unverified), if there are any.
-    pub(crate) fn unverified_warning(&self, name: &str, status: &Status) -> Option<Problem> {
+    pub(crate) fn unverified_warning(
+        &self,
+        name: &str,
+        status: &Status,
+        has_maas: bool,
+    ) -> Option<Problem> {
         let unverified = self.list_unverified(status);
         if unverified.is_empty() {
             return None;
@@ -146,10 +151,15 @@ impl ReleaseRecord {
             ""
         };
         let message = format!("the release of former machines of \"{name}\" was not verified");
-        let list = Suggestion::command(["status", "--machines"]);
+        let example = if has_maas {
+            let list = Suggestion::command(["status", "--machines"]);
+            message![", for example with ", list]
+        } else {
+            message![""]
+        };
         let hint = message![
-            "check them in MAAS as an administrator, for example with ",
-            list,
+            "check them in MAAS as an administrator",
+            example,
             ", and release those that are unused"
         ];
         let warning = Problem::warning(RELEASE_UNVERIFIED, message)

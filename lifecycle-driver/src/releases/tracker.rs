@@ -9,6 +9,7 @@ use sdk_transport::Error;
 use super::record::{RecordedMachine, ReleaseRecord, nodes_by_machine};
 use crate::Holder;
 use crate::inventory::events::{last_event_id, list_released_since};
+use crate::inventory::visibility::user_sees_all_machines;
 use crate::inventory::{MachineSummary, is_being_released, is_free};
 use crate::status::{ObservedMachine, ObservedNode, Status};
 
@@ -96,7 +97,8 @@ impl ReleaseTracker {
                 node: node.uid.clone(),
                 holder,
                 is_vm,
-                last_event,
+                // MAAS also hides the events of a hidden machine, so an earlier release could follow this event.
+                last_event: last_event.filter(|_| listed.is_some()),
             };
             if listed.is_some() {
                 self.witnessed.insert(machine.key().to_owned());
@@ -277,7 +279,7 @@ impl ReleaseTracker {
         departed: &[RecordedMachine],
         status: &mut Status,
     ) -> Result<(), Error> {
-        let mut user = None;
+        let mut caller: Option<(String, bool)> = None;
         for machine in departed {
             let id = machine.key();
             if self.listed.contains_key(id) {
@@ -289,14 +291,15 @@ impl ReleaseTracker {
             }
 
             if machine.is_vm && !self.released.contains(id) {
-                if user.is_none() {
-                    user = Some(maas.whoami().await?);
-                }
-                let owner = machine.holder.owner.as_ref();
-                let would_be_listed = user
-                    .as_ref()
-                    .is_some_and(|user| user.is_superuser || owner == Some(&user.username));
-                if would_be_listed {
+                let (username, sees_all) = match &caller {
+                    Some(known) => known,
+                    None => {
+                        let user = maas.whoami().await?;
+                        let sees_all = user_sees_all_machines(maas, &user).await?;
+                        caller.insert((user.username, sees_all))
+                    }
+                };
+                if *sees_all || machine.holder.owner.as_ref() == Some(username) {
                     self.released.insert(id.to_owned());
                 }
             }

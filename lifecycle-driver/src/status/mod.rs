@@ -3,13 +3,14 @@
 pub(crate) mod canary;
 pub(crate) mod created_resources;
 pub(crate) mod failed_attempts;
+pub(crate) mod hidden_machines;
 pub(crate) mod machine_tracking;
 pub(crate) mod node_attempts;
 pub(crate) mod node_machines;
 pub(crate) mod planning_input;
 pub(crate) mod repairs;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use call_definitions::data;
 use lifecycle_core::repair::State;
@@ -61,6 +62,10 @@ pub struct Status {
     /// The nodes to replace, machines to release, hooks to run and packs to install for the changes that were accepted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub remaining: Vec<RemainingWork>,
+    /// The names of the nodes whose machines are missing from `machines`, because the driver has no MAAS, or because MAAS
+    /// hides them from its API key.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unknown_machines: Vec<String>,
 }
 
 /// A Palette pack that has failed or is being installed.
@@ -188,12 +193,23 @@ impl Status {
         self.machines.iter().filter(|machine| !machine.back)
     }
 
-    /// Counts the machines in use, or else the nodes that have one, which is all that is known without MAAS.
+    /// Returns the names of those nodes whose machine is not in `machines`.
+    pub(crate) fn nodes_without_listed_machine<'a>(
+        &self,
+        nodes: impl Iterator<Item = &'a ObservedNode>,
+    ) -> Vec<String> {
+        let listed: BTreeSet<_> = self.machines.iter().map(|it| &it.system_id).collect();
+        let is_listed = |node: &ObservedNode| node.system_id.iter().any(|id| listed.contains(id));
+        let unlisted = nodes.filter(|node| !is_listed(node));
+        unlisted.map(|node| node.name.clone()).collect()
+    }
+
+    /// Counts the machines in use. If none was read, counts the nodes that have one.
     pub(crate) fn count_machines_in_use(&self) -> u32 {
         if self.machines.is_empty() {
             return count(self.nodes.iter().filter(|node| !node.name.is_empty()));
         }
-        count(self.unreleased_machines())
+        count(self.unreleased_machines()) + count(self.unknown_machines.iter())
     }
 
     /// Describes the state and health for display.

@@ -18,9 +18,20 @@ const FAILURE_EVENT: &str = "Marking node failed";
 /// A new node that has a machine, and has never been ready.
 struct Attempt {
     hostname: String,
+    /// Palette need not report it, so it can be absent for an unknown machine.
+    system_id: Option<String>,
     begun_ms: Millis,
     events_read_ms: Millis,
     allocation: Option<Allocation>,
+}
+
+impl Attempt {
+    fn is_on_machine_of(&self, node: &ObservedNode) -> bool {
+        match self.system_id.as_ref().zip(node.system_id.as_ref()) {
+            Some((own, current)) => own == current,
+            None => self.hostname == node.name,
+        }
+    }
 }
 
 /// The event with which an attempt began. The region's time zone is unknown, so times count from this event.
@@ -35,8 +46,8 @@ pub(crate) struct NodeAttempts {
     maas: Option<Client>,
     /// The UIDs of the nodes that have joined.
     joined: BTreeSet<String>,
-    /// By node UID and system ID.
-    open: BTreeMap<(String, String), Attempt>,
+    /// By node UID.
+    open: BTreeMap<String, Attempt>,
     /// The failures since a new node last became ready.
     failures: FailedAttempts,
     observed_ms: Millis,
@@ -59,39 +70,37 @@ impl NodeAttempts {
 
     pub(crate) async fn observe(&mut self, status: &Status) {
         let mut earlier = std::mem::take(&mut self.open);
+        let mut ended = Vec::new();
         let mut has_new_ready_node = false;
         for node in &status.nodes {
             has_new_ready_node |= node.ready && self.joined.insert(node.uid.clone());
-            // Palette need not report system IDs, so without MAAS the hostname tells the attempts apart.
-            let hostname = Some(&node.name).filter(|name| self.maas.is_none() && !name.is_empty());
-            let Some(system_id) = node
-                .system_id
-                .as_ref()
-                .or(hostname)
-                .filter(|_| !self.joined.contains(&node.uid))
-            else {
+            let has_machine =
+                node.system_id.is_some() || status.unknown_machines.contains(&node.name);
+            if !has_machine || self.joined.contains(&node.uid) {
                 continue;
-            };
+            }
 
-            let key = (node.uid.clone(), system_id.clone());
-            let is_retry = earlier.keys().any(|(uid, _)| *uid == node.uid);
-            let mut attempt = match earlier.remove(&key) {
-                Some(attempt) => attempt,
-                None => Box::pin(self.begin(node, system_id, is_retry)).await,
+            let mut attempt = match earlier.remove(&node.uid) {
+                Some(attempt) if attempt.is_on_machine_of(node) => attempt,
+                previous => {
+                    let is_retry = previous.is_some();
+                    ended.extend(previous);
+                    Box::pin(self.begin(node, is_retry)).await
+                }
             };
             if status.at_ms - attempt.events_read_ms >= EVENT_INTERVAL_MS {
                 attempt.events_read_ms = status.at_ms;
-                let failures = self.read_failures(system_id, &attempt).await;
+                let failures = self.read_failures(&attempt).await;
                 self.failures.extend(failures);
             }
-            self.open.insert(key, attempt);
+            self.open.insert(node.uid.clone(), attempt);
         }
 
         if has_new_ready_node {
             self.forget_failures(status.at_ms);
         } else {
-            for ((_, system_id), attempt) in earlier {
-                self.record_end(&system_id, &attempt).await;
+            for attempt in ended.into_iter().chain(earlier.into_values()) {
+                self.record_end(&attempt).await;
             }
         }
         self.observed_ms = status.at_ms;
@@ -126,21 +135,22 @@ impl NodeAttempts {
         )
     }
 
-    async fn begin(&self, node: &ObservedNode, system_id: &str, is_retry: bool) -> Attempt {
+    async fn begin(&self, node: &ObservedNode, is_retry: bool) -> Attempt {
         let begun_ms = node
             .created_ms
             .filter(|_| !is_retry)
             .unwrap_or(self.observed_ms);
         Attempt {
             hostname: node.name.clone(),
+            system_id: node.system_id.clone(),
             begun_ms,
             events_read_ms: begun_ms,
-            allocation: self.read_allocation(system_id, begun_ms).await,
+            allocation: self.read_allocation(node, begun_ms).await,
         }
     }
 
-    async fn read_allocation(&self, system_id: &str, at_ms: Millis) -> Option<Allocation> {
-        let events = list_machine_events(self.maas.as_ref()?, system_id)
+    async fn read_allocation(&self, node: &ObservedNode, at_ms: Millis) -> Option<Allocation> {
+        let events = list_machine_events(self.maas.as_ref()?, node.system_id.as_ref()?)
             .await
             .ok()?;
         let event = by_allocation(&events).next()?.last()?;
@@ -152,8 +162,8 @@ impl NodeAttempts {
     }
 
     /// Records that the node has disappeared, or has lost its machine.
-    async fn record_end(&mut self, system_id: &str, attempt: &Attempt) {
-        let mut failures = self.read_failures(system_id, attempt).await;
+    async fn record_end(&mut self, attempt: &Attempt) {
+        let mut failures = self.read_failures(attempt).await;
         // Another cluster may have had the machine after the first failure since the last poll.
         failures.retain(|failure| failure.begun_ms <= self.observed_ms.max(attempt.begun_ms));
         if failures.is_empty() {
@@ -170,12 +180,14 @@ impl NodeAttempts {
     }
 
     /// Returns the machine's failed deployments since the attempt began, or none if its events cannot be read.
-    async fn read_failures(&self, system_id: &str, attempt: &Attempt) -> Vec<Failure> {
-        let Some((maas, allocation)) = self.maas.as_ref().zip(attempt.allocation.as_ref()) else {
+    async fn read_failures(&self, attempt: &Attempt) -> Vec<Failure> {
+        let (Some(maas), Some(system_id), Some(allocation)) =
+            (&self.maas, &attempt.system_id, &attempt.allocation)
+        else {
             return Vec::new();
         };
         let filter = EventFilter::new()
-            .system_id([system_id])
+            .system_id([system_id.as_str()])
             .level("ERROR")
             .limit(20);
         let page = Box::pin(maas.events().query(&filter))

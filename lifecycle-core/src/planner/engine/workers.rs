@@ -155,7 +155,9 @@ impl RuleContext<'_, '_> {
         }
         let is_short = |p: &&Pool<'_>| p.avail < p.size;
         let comes = |p: &Pool<'_>| {
-            p.creating > 0 || creatable_node_count(self.fleet, &out.memory, self.cluster, p) > 0
+            p.creating > 0
+                || p.find_unusable_node().is_some()
+                || creatable_node_count(self.fleet, &out.memory, self.cluster, p) > 0
         };
         let leaves = |node: &NodeView<'_>| {
             node.phase.is_draining()
@@ -276,7 +278,7 @@ fn finish_drains_and_scale_down(at: &RuleContext<'_, '_>, out: &mut DecisionDraf
         if !at.update_waits_for_window() {
             at.explain_closed_window(out);
         }
-    } else if waits {
+    } else if waits && !at.explain_unusable_node(at.cluster.workers(), out) {
         let text =
             "the scale-down is waiting until the cluster's other pools can take over the workloads";
         out.explain_waiting(

@@ -73,6 +73,8 @@ impl fmt::Display for CreatedCluster {
 
 pub(crate) struct CreationPlan {
     pub(crate) preflight: Preflight,
+    /// Whether Palette has a cluster with the document's name. This is known even if MAAS is unreachable.
+    pub(crate) has_existing_cluster: bool,
     /// The engine's rejection (if any), its plan and the Palette inventory. An error if MAAS or Palette could not be
     /// read.
     pub(crate) planned: Result<(Option<Error>, Plan, PaletteInventory), Error>,
@@ -224,6 +226,7 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
     let document = source.document;
     let (maas, palette) = fetch_maas_and_palette_inventories(context, document).await;
     let preflight = run_preflight_checks(context, source, &maas, &palette).await;
+    let has_existing_cluster = matches!(&palette, Ok(it) if matches!(it.cluster, Ok(Some(_))));
     let planned = maas.and_then(|maas| {
         let palette = palette?;
         let world = new_cluster_planning_input(context, document, maas, &palette)?;
@@ -250,7 +253,11 @@ pub(crate) async fn plan_creation(context: &Context, source: DocumentRef<'_>) ->
         );
         Ok((rejection, plan, palette))
     });
-    CreationPlan { preflight, planned }
+    CreationPlan {
+        preflight,
+        has_existing_cluster,
+        planned,
+    }
 }
 
 /// What a creation does about a blocker that Palette can wait for.
@@ -600,11 +607,17 @@ pub(crate) async fn wait_for_creation(
     ignores_blockers: bool,
     permit: Permit,
     report: &Reporter,
-) -> Result<(Status, Option<Problem>), Error> {
+) -> Result<(Status, Vec<Problem>), Error> {
     let approval = Approval::for_creation(ignores_blockers);
     let mut reconciler =
         UpdateReconciler::for_creation(context, document.into(), uid, approval, permit);
     reconciler.run(report).await?;
     reconciler.watch.fail_if_packs_failed()?;
-    Ok((reconciler.watch.last, reconciler.concurrent_change))
+
+    let unreported = reconciler.watch.rollout.packs.unreported_warning();
+    if let Some(warning) = &unreported {
+        report.warn(warning.clone());
+    }
+    let warnings = unreported.into_iter().chain(reconciler.concurrent_change);
+    Ok((reconciler.watch.last, warnings.collect()))
 }

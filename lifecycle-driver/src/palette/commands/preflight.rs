@@ -8,7 +8,7 @@ use sdk_transport::{Error, Suggestion, message};
 use crate::DocumentRef;
 use crate::calendar::check_cluster;
 use crate::inventory::MaasInventory;
-use crate::inventory::reservations::check_reservations;
+use crate::inventory::reservations::check_reservations_for_creation;
 use crate::palette::context::Context;
 use crate::palette::counted;
 use crate::palette::observe::inventory::{
@@ -131,7 +131,7 @@ pub(crate) async fn run_preflight_checks(
 
         let machines = check_machines(document, inventory, &context.policy, context.now_ms());
         let warnings = warn_if_maintenance_machines_allocatable(context, document, known);
-        let reserved = check_reservations(&document.plan(), &inventory.reserved);
+        let reserved = check_reservations_for_creation(&document.plan(), inventory);
         let problems = [reserved, machines.problems, warnings].concat();
         checks.push(Check::new(machines.name, machines.summary, problems));
     } else {

@@ -207,14 +207,13 @@ pub(crate) fn preflight_document<'a>(
         let scoped = try_scope_to_cluster_project(context, source.name()).await;
         let creation = plan_creation(&scoped, source).await;
         let mut preflight = creation.preflight.clone();
-        let assessed = match &creation.planned {
-            Ok((.., palette)) if matches!(palette.cluster, Ok(Some(_))) => {
-                // Otherwise, the name that is in use would hide an error of the plan.
-                preflight = preflight.for_existing_cluster();
-                assess_apply(context, source).await
-            }
-            _ => creation.assess(&scoped, source.document),
+        let assessed = if creation.has_existing_cluster {
+            // Otherwise, the name that is in use would hide an error of the plan.
+            preflight = preflight.for_existing_cluster();
+            assess_apply(context, source).await
+        } else {
+            creation.assess(&scoped, source.document)
         };
-        preflight.with_plan_check(assessed.map(|assessed| assessed.preview))
+        preflight.with_plan_check(assessed.map(Assessment::into_checked_preview))
     })
 }

@@ -22,7 +22,7 @@ use crate::palette::observe::watch::{ClusterWatch, poll_status_once};
 use crate::palette::plan::awaited::Expectation;
 use crate::palette::plan::gateway_pool::single_route_warning;
 use crate::palette::plan::goal::awaited_without_document;
-use crate::palette::plan::maintenance::{read_guests, read_protections};
+use crate::palette::plan::maintenance::read_protections;
 use crate::palette::plan::pool_edit::{plan_pool_edit, plan_remaining_work};
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::validation::overridable;
@@ -177,13 +177,9 @@ impl Resize {
 
         if self.size < current {
             let effect = &proposal.effect;
-
-            let (protections, guests) = tokio::try_join!(
-                read_protections(context, effect, &self.status),
-                read_guests(context, effect)
-            )?;
+            proposal.protections = read_protections(context, effect, &self.status).await?;
+            let guests = &proposal.protections.guests;
             proposal.blockers.extend(guests.check_effect(effect, false));
-            proposal.protections = protections;
         }
 
         let remaining = awaited_without_document(&self.status).into_iter();
@@ -362,6 +358,7 @@ impl Resize {
                 sizes: BTreeMap::from([(&*self.pool, (self.size, self.size))]),
                 removed: None,
                 remaining: awaited_without_document(&status),
+                timings: &context.policy.timings,
             };
             let field = expectation
                 .find_awaited(&status)

@@ -73,7 +73,7 @@ pub(crate) fn preview_cluster_update<'a>(
         preview.warnings.extend(problems);
         preview
             .warnings
-            .extend(plan.diff.effect.base.unchecked_warning());
+            .extend(protections.unchecked_warning(&plan.diff.effect));
         Ok(UpdatePreview {
             needs_approval,
             ..preview
@@ -127,10 +127,11 @@ async fn admit_update(
     let mut proposed = ProposedUpdate::new(plan, source);
     let consent = Consent::from(options);
 
+    let mut key_warning = None;
     // Requests whose result could not change the verdict are skipped.
     if !proposed.is_rejected() {
         if proposed.diff.changes.needs_maas() && !consent.ignores_blockers {
-            proposed.check_key(context, source).await;
+            key_warning = proposed.check_key(context, source).await;
         }
         let is_approved = with_plan_approval(context, options).approve_repave;
         if !is_approved && consent.unapproved != ApprovalPolicy::Proceed {
@@ -146,9 +147,8 @@ async fn admit_update(
     let mut verdict = judge(&proposal, &context.limits, consent);
     if let Ok(preview) = &mut outcome {
         preview.warnings.append(&mut verdict.warnings);
-        preview
-            .warnings
-            .extend(proposal.effect.base.unchecked_warning());
+        preview.warnings.extend(key_warning);
+        preview.warnings.extend(proposal.unchecked_warning());
     }
     Ok(AdmittedUpdate {
         permit: verdict.into_permit(proposal)?,
@@ -234,7 +234,7 @@ async fn run_update(
         // The run waited for an earlier operation, which this plan does not describe.
         comparison.differences.clear();
     }
-    if context.maas.is_unknown() {
+    if context.maas.lacks_machines_of(&reconciler.watch.last) {
         // Only MAAS shows how many machines were allocated.
         comparison.observed.peak_machines.clear();
         comparison
@@ -343,11 +343,11 @@ async fn create_or_update_cluster(
     let error = match submit_new_cluster(context, source, on_blockers, report).await {
         Ok((uid, permit)) => {
             let ignores_blockers = options.despite_blockers;
-            let (status, concurrent_change) =
+            let (status, warnings) =
                 wait_for_creation(context, document, &uid, ignores_blockers, permit, report)
                     .await?;
             return Ok(AppliedCluster {
-                warnings: Vec::from_iter(concurrent_change),
+                warnings,
                 ..build_apply_result(&document.name, uid, status)
             });
         }

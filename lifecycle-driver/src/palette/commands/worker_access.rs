@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::describe::fetch_kubeconfig;
 use crate::ObservedNode;
-use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers};
+use crate::cluster_worker_access::{ClusterManager, ManagedWorker, ManagedWorkers, is_unhealthy};
 use crate::gate::Permit;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_cluster;
@@ -122,6 +122,15 @@ impl ClusterManager for Context {
                 .iter()
                 .any(|pool| pool.is_control_plane && pool.name == name)
         };
+        for node in &status.nodes {
+            if is_control_plane(&node.pool) && is_unhealthy(node) {
+                managed.unhealthy_control_plane.push(node.clone());
+            } else if managed.pools.contains_key(&node.pool)
+                && status.unknown_machines.contains(&node.name)
+            {
+                managed.unknown_workers.push(node.name.clone());
+            }
+        }
         for machine in status.machines {
             if is_control_plane(&machine.pool) && !machine.back {
                 managed.control_plane.push(machine.hostname.clone());
@@ -140,6 +149,7 @@ impl ClusterManager for Context {
                     is_joining: !nodes().any(ObservedNode::has_joined),
                     created_ms: nodes().filter_map(|node| node.created_ms).max(),
                     is_cordoned: nodes().any(|node| node.cordoned),
+                    name: machine.hostname.clone(),
                     system_id: machine.system_id,
                     pool: machine.pool,
                     ..ManagedWorker::default()

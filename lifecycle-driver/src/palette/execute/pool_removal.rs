@@ -10,7 +10,7 @@ use crate::palette::store::release_record::{
     label_if_dropped, remove_from_cluster, store_on_cluster,
 };
 use crate::reconcile::Reporter;
-use crate::releases::{record_not_removed_warning, record_not_saved_warning};
+use crate::releases::{ReleaseRecord, record_not_removed_warning, record_not_saved_warning};
 use crate::remaining::{WorkKind, of_kind};
 
 pub(crate) async fn delete_removed_pools(
@@ -73,15 +73,19 @@ pub(crate) async fn finish_pool_removal(
         _ => return None,
     };
 
-    let reported = planned.and_then(|record| record.unverified_warning(&stored.name, &diff.status));
-    let warning = record.unverified_warning(&stored.name, status);
+    let maas = &watch.context.maas;
+    let warn = |record: &ReleaseRecord, status| {
+        record.unverified_warning(&stored.name, status, !maas.is_unknown())
+    };
+    let reported = planned.and_then(|record| warn(record, &diff.status));
+    let warning = warn(&record, status);
     let warning = warning.filter(|warning| reported.as_ref() != Some(warning));
     if let Some(warning) = &warning {
         report.warn(warning.clone());
     }
 
-    // Without MAAS, the record stays for a run that can verify it, and while Palette is still deleting the nodes.
-    let is_still_needed = watch.context.maas.is_unknown()
+    // The record of unknown machines stays for a run that can verify it, and while Palette is still deleting the nodes.
+    let is_still_needed = maas.lacks_machines_of(status)
         && (record.has_maas_evidence() || status.is_deleting_nodes());
     let mut unreleased = of_kind(&status.remaining, WorkKind::ReleaseMachine);
     if is_still_needed || record.deleted_cluster.is_some() || unreleased.next().is_some() {

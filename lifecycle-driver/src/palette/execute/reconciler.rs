@@ -399,7 +399,11 @@ impl<'a> UpdateReconciler<'a> {
             );
         }
 
-        let awaited = self.goal.awaited(self.source.name(), &self.watch.last);
+        let awaited = self.goal.awaited(
+            self.source.name(),
+            &self.watch.last,
+            &self.watch.context.policy.timings,
+        );
         awaited.caused_by(self.watch.rejected_key.as_ref())
     }
 

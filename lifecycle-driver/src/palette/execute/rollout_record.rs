@@ -62,12 +62,18 @@ pub(crate) async fn settle_record(watch: &ClusterWatch<'_>, report: &Reporter) {
     }
 }
 
-/// Ends the record after a successful wait. Reports and returns the warning about nodes that are not verified.
-pub(crate) async fn finish_rollout(watch: &ClusterWatch<'_>, report: &Reporter) -> Option<Problem> {
+/// Ends the record after a successful wait. Reports and returns the warnings about nodes and packs that are not verified.
+pub(crate) async fn finish_rollout(watch: &ClusterWatch<'_>, report: &Reporter) -> Vec<Problem> {
     settle_record(watch, report).await;
-    let warning = kept_nodes_warning(watch)?;
-    report.warn(warning.clone());
-    Some(warning)
+    let warnings = [
+        kept_nodes_warning(watch),
+        watch.rollout.packs.unreported_warning(),
+    ];
+    let warnings: Vec<Problem> = warnings.into_iter().flatten().collect();
+    for warning in &warnings {
+        report.warn(warning.clone());
+    }
+    warnings
 }
 
 /// Names the nodes that a change may have had to replace, but that Palette has kept until their pool was quiet.

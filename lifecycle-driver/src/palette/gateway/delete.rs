@@ -8,7 +8,10 @@ use palette_client::{ClusterSummary, Gateway};
 use sdk_transport::{Error, ErrorKind, Suggestion, Suggestion::Retry, message};
 use tokio::sync::Mutex;
 
-use crate::deletion::{DeletedCluster, list_unrecorded_machines, with_erasure_if_planned};
+use crate::deletion::{
+    DeletedCluster, find_abandoned_machines, list_unrecorded_machines, with_erasure_if_planned,
+};
+use crate::denied_reads::skipped_check_warning;
 use crate::gate::{Consent, Effect, Proposal};
 use crate::palette::commands::delete::record::{list_former_machines, record_machines};
 use crate::palette::commands::delete::wait_for_deletion;
@@ -185,12 +188,13 @@ async fn run_gateway_deletion(
         } else {
             report.warn(machines_kept_warning(name));
         }
-        leftovers = watch.unreleased_machines(&watch.last.nodes);
+        leftovers = watch.unreleased_machines();
+        leftovers.extend(find_abandoned_machines(&watch.last, &watch.last));
         machines = list_former_machines(&watch, name, report);
         hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     } else if !spec.is_self_hosted && !spec.cloud_account_uid.is_empty() {
         // A gateway that was reset looks like one whose installation ended before it had machines.
-        machines = list_unrecorded_machines(name, report);
+        machines = list_unrecorded_machines(name, &context.maas, report);
     }
 
     report
@@ -274,10 +278,19 @@ async fn warn_about_remaining_accounts(context: &Context, gateway_uid: &str, rep
         .into_iter()
         .chain([context.palette.clone()]);
     let mut by_uid = BTreeMap::new();
+    let mut failure = None;
     for palette in scopes {
-        let accounts = list_cloud_accounts(&palette).await.into_iter().flatten();
+        let accounts = list_cloud_accounts(&palette).await.unwrap_or_else(|error| {
+            failure = Some(error);
+            Vec::new()
+        });
+        let accounts = accounts.into_iter();
         let remaining = accounts.filter(|account| account.gateway_uid() == Some(gateway_uid));
         by_uid.extend(remaining.map(|account| (account.metadata.uid.clone(), account.metadata)));
+    }
+    if let Some(error) = failure {
+        let question = "whether cloud accounts still refer to the deleted gateway";
+        report.warn(skipped_check_warning(question, &error));
     }
 
     for (uid, account) in by_uid {

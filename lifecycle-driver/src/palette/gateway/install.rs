@@ -41,7 +41,7 @@ use crate::palette::store::schedules::to_os_patch_policy;
 use crate::plan::text::append_lines;
 use crate::problem::{ignore_error_kinds, problems_to_error};
 use crate::reconcile::{Awaited, Reporter, Supervisor, Wait, poll_until};
-use crate::{Change, Created, Operation, Problem, Resource};
+use crate::{Change, Created, MAAS_UNCHECKED, Operation, Problem, Resource};
 
 /// The result of installing or updating a gateway.
 #[data(exhaustive, Eq)]
@@ -116,6 +116,10 @@ async fn admit_installation(
     if size != document.size {
         let preflight = Box::pin(preflight_gateway(context, document, positions)).await;
         findings.extend(preflight.problems().cloned());
+    }
+    if size > 0 {
+        // The update of the gateway's cluster says what it cannot check.
+        findings.retain(|problem| problem.code != MAAS_UNCHECKED);
     }
     for warning in findings.iter().filter(|problem| !problem.is_error()) {
         report.warn(warning.clone());

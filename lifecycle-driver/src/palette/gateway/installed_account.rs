@@ -6,6 +6,7 @@ use palette_client::{CloudAccount, Reference};
 use sdk_transport::{ErrorKind, Suggestion, message};
 
 use crate::Problem;
+use crate::denied_reads::skipped_check_warning;
 use crate::palette::context::{Context, is_same_url};
 use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::project::select_project_for_new_cluster;
@@ -19,14 +20,18 @@ pub(super) async fn check_installed_account(
     let Some(desired) = &document.maas else {
         return Vec::new();
     };
-    let Ok(account) = context
+    let account = match context
         .palette
         .tenant()
         .cloud_account(account_uid)
         .get()
         .await
-    else {
-        return Vec::new();
+    {
+        Ok(account) => account,
+        Err(error) => {
+            let question = "whether the gateway's cloud account matches `maas`";
+            return vec![skipped_check_warning(question, &error).with_path("/maas")];
+        }
     };
 
     let subnets: Vec<String> = desired

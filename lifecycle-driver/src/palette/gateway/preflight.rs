@@ -19,7 +19,7 @@ use super::{MIN_DISK_GIB, context_for_gateway, gateway_maas_credentials, to_clus
 use crate::gate::masks::find_masks;
 use crate::inventory::MaasInventory;
 use crate::inventory::cluster_moves::predict_moves;
-use crate::inventory::reservations::check_reservations;
+use crate::inventory::reservations::check_reservations_for_creation;
 use crate::palette::commands::preflight::{failed_maas_login_checks, failed_palette_login_checks};
 use crate::palette::context::Context;
 use crate::palette::counted;
@@ -160,7 +160,7 @@ fn check_gateway_machines(
         .forecast
         .propose(|| predict_moves(&sent, &required, &[], machines));
 
-    let reserved = check_reservations(&sent.plan(), &inventory.reserved);
+    let reserved = check_reservations_for_creation(&sent.plan(), inventory);
     let check = check_machines(cluster, inventory, &context.policy, context.now_ms());
     Check::new(
         check.name,

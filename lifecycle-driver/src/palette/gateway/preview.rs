@@ -16,7 +16,7 @@ use crate::palette::observe::cluster::{fetch_cluster, find_gateway};
 use crate::palette::plan::effects::creation_effect;
 use crate::palette::store::gateway_cluster::adapt_problem_to_gateway;
 use crate::problem::problems_to_error;
-use crate::{ClusterPreview, Preflight, Problem, Unfinished};
+use crate::{ClusterPreview, MAAS_UNCHECKED, Preflight, Problem, Unfinished};
 
 /// Returns the proposal to install a gateway. `bootstrap` is set if the installation registers it through that cluster.
 pub(super) fn propose_installation(
@@ -131,7 +131,8 @@ fn add_preflight(
 
     let is_new_warning = |new: &&Problem| {
         let is_same = |known: &Problem| known.code == new.code && known.path == new.path;
-        !new.is_error() && (new.path.is_empty() || !preview.warnings.iter().any(is_same))
+        let may_repeat = new.path.is_empty() && new.code != MAAS_UNCHECKED;
+        !new.is_error() && (may_repeat || !preview.warnings.iter().any(is_same))
     };
     let warnings: Vec<Problem> = preflight
         .problems()

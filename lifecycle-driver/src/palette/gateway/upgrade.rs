@@ -182,7 +182,7 @@ async fn wait_for_nodes(
         report.report_progress(reported, (percent, done, total));
 
         let awaited = goal
-            .awaited(name, &status)
+            .awaited(name, &status, &context.policy.timings)
             .caused_by(watch.rejected_key.as_ref());
         if report.is_timed_out(&context.watch) {
             return Ok(ControlFlow::Break(Err(watch.timeout_error(&awaited))));

@@ -15,7 +15,7 @@ use crate::palette::observe::account_key::check_account_key;
 use crate::palette::observe::cluster::fetch_cluster;
 use crate::palette::observe::watch::poll_status_once;
 use crate::palette::plan::goal::awaited_packs;
-use crate::palette::plan::maintenance::{read_guests, read_protections};
+use crate::palette::plan::maintenance::read_protections;
 use crate::palette::plan::pool_edit::{plan_pool_edit, plan_remaining_work};
 use crate::palette::plan::sections::paused_cluster_problem;
 use crate::palette::plan::update::blocked_plan_error;
@@ -178,8 +178,8 @@ impl GatewayUpgrade {
         }
 
         let effect = &proposal.effect;
-        let guests = read_guests(context, effect).await?;
         proposal.protections = read_protections(context, effect, status).await?;
+        let guests = &proposal.protections.guests;
         proposal.blockers.extend(guests.check_effect(effect, false));
         proposal.blockers.extend(paused_cluster_problem(stored));
         proposal.in_use = status.count_machines_in_use();

@@ -5,6 +5,7 @@ use palette_client::Reference;
 use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use crate::Problem;
+use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::palette::context::Context;
 use crate::palette::optional_routes::not_reported;
 use crate::palette::store::profiles::in_scope_of;
@@ -17,7 +18,11 @@ pub(crate) async fn check_account_key(context: &Context, account: &Reference) ->
 
     let name = if name.is_empty() { uid } else { name };
     if !is_about_credentials(&error) {
-        // Other checks report a gateway that is down, and many roles cannot read accounts.
+        if is_denial(&error) {
+            let question = format!("whether MAAS accepts the API key of cloud account \"{name}\"");
+            return Some(skipped_check_warning(&question, &error));
+        }
+        // Other checks report a gateway that is down.
         let is_broken = matches!(error.kind(), ErrorKind::BadRequest | ErrorKind::ServerError);
         return is_broken.then(|| untested_key_warning(name, &error));
     }

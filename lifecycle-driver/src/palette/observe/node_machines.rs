@@ -116,7 +116,7 @@ impl NodeMachines {
         let renamed = list_machines_by_filter(MachineFilter::system_id, &unlisted, maas).await?;
         self.hostnames
             .extend(renamed.iter().map(|machine| machine.hostname.clone()));
-        // The other machines were deleted from MAAS.
+        // The other machines are deleted or hidden. A node or the record brings a hidden one back at the next poll.
         self.pools.retain(|id, _| {
             listed.contains(id) || renamed.iter().any(|machine| machine.system_id == *id)
         });

@@ -4,11 +4,13 @@ use std::collections::BTreeMap;
 
 use lifecycle_core::Millis;
 use lifecycle_core::spec::fingerprint;
-use palette_client::{Cluster, Pack, PackStatus, ProfileType};
+use palette_client::{Cluster, ClusterState, Pack, PackStatus, ProfileType};
 
-use crate::Status;
 use crate::palette::store::rollout_record::{PackRecord, RolloutRecord};
+use crate::plan::text::format_names;
 use crate::remaining::{UnfinishedPack, WorkState};
+use crate::warning_codes::NOT_VERIFIED;
+use crate::{Problem, Status};
 
 /// An unchanged status is trusted after this time, because Palette may not renew it for every change.
 pub(crate) const PACK_INSTALLATION_MS: Millis = 5 * 60_000;
@@ -23,6 +25,8 @@ struct TrackedPack {
     stale_since_ms: Option<Millis>,
     /// When Palette began to install it, on the driver's clock.
     started_ms: Option<Millis>,
+    /// Whether it was installed or changed under this watch, and Palette reports no status for it.
+    is_unreported: bool,
 }
 
 /// The packs of one cluster, by the names of the profile and the pack.
@@ -52,6 +56,7 @@ impl PackUpdates {
             .filter(|ms| !explains_change(record, *ms));
         self.unexplained_ms = unexplained.map(to_local);
 
+        let is_running = cluster.state() == Some(&ClusterState::Running);
         let earlier = std::mem::take(&mut self.packs);
         for profile in &cluster.spec.profiles {
             for pack in &profile.packs {
@@ -78,9 +83,27 @@ impl PackUpdates {
                 } else if let Some((recorded, changed_ms)) = recorded.zip(record.changed_ms) {
                     tracked.compare_with(recorded, to_local(changed_ms));
                 }
+
+                let is_new = match earlier.get(&key) {
+                    Some(earlier) => earlier.is_unreported,
+                    None => !is_infra && (!earlier.is_empty() || !is_running),
+                };
+                tracked.is_unreported = status.is_none() && (is_new || tracked.is_changed);
                 self.packs.insert(key, tracked);
             }
         }
+    }
+
+    /// Returns the warning about the new and changed packs for which Palette reports no status.
+    pub(crate) fn unreported_warning(&self) -> Option<Problem> {
+        let packs = self.packs.iter().filter(|(_, pack)| pack.is_unreported);
+        let names: Vec<String> = packs.map(|((_, name), _)| name.clone()).collect();
+        let message = "not verified that the packs without a status in Palette are installed";
+        (!names.is_empty()).then(|| {
+            Problem::warning(NOT_VERIFIED, message)
+                .with_evidence("packs", format_names(&names))
+                .hint("check their pods with kubectl")
+        })
     }
 
     pub(crate) const fn has_unexplained_change(&self) -> bool {
@@ -184,6 +207,7 @@ impl TrackedPack {
             is_changed: false,
             stale_since_ms: None,
             started_ms: None,
+            is_unreported: false,
         }
     }
 

@@ -10,13 +10,8 @@ use sdk_transport::{Error, ErrorKind, List};
 
 use super::cluster::{ClusterMatch, is_deleted_since_search};
 use super::inventory::list_gateways;
+use crate::denied_reads::{skipped_check_warning, split_denial};
 use crate::palette::context::{Context, Project, SELECT_PROJECT_HINT};
-use crate::problem::ignore_error_kinds;
-
-fn empty_list_if_forbidden<T>(response: Result<Vec<T>, Error>) -> Result<Vec<T>, Error> {
-    let allowed = ignore_error_kinds(&[ErrorKind::Forbidden, ErrorKind::Scope], response)?;
-    Ok(allowed.unwrap_or_default())
-}
 
 /// Finds a cluster and returns a context for its project or, if there is no cluster, for creating it. Fails if the name
 /// is ambiguous.
@@ -32,6 +27,8 @@ pub(crate) async fn find_cluster_and_project(
 struct OtherScopes {
     projects: Vec<String>,
     has_hidden_tenant_cluster: bool,
+    /// Set if no scope could be searched.
+    denial: Option<Error>,
 }
 
 /// A listed cluster may be in another project, or may have been replaced by a new cluster of its name.
@@ -62,7 +59,10 @@ async fn search_scopes(
         let mut found =
             reject_ambiguous_clusters(list_clusters_by_name(&context.palette, name).await?)?;
         if found.is_none() {
-            let mut outside = search_all_projects(context, name).await?;
+            // A user with only a project role has no cluster outside the project.
+            let mut outside = search_all_projects(context, name)
+                .await?
+                .unwrap_or_default();
             others.projects.extend(
                 outside
                     .iter()
@@ -86,12 +86,31 @@ async fn search_scopes(
         };
         return Ok((scoped, found.map(ClusterMatch::from)));
     }
-    let found = reject_ambiguous_clusters(search_all_projects(context, name).await?)?;
+    let found = match search_all_projects(context, name).await? {
+        Ok(found) => reject_ambiguous_clusters(found)?,
+        Err(denial) => return search_only_project(context, name, denial, others).await,
+    };
     let scoped = match found.as_ref().map(project_uid_and_name) {
         Some(Some((uid, name))) => context.with_project_scope(uid, name),
         Some(None) => context.without_project(),
         None => select_project_for_new_cluster(context).await?,
     };
+    Ok((scoped, found.map(ClusterMatch::from)))
+}
+
+/// Searches for a user who has selected no project, and may not search all of them.
+async fn search_only_project(
+    context: &Context,
+    name: &str,
+    denial: Error,
+    others: &mut OtherScopes,
+) -> Result<(Context, Option<ClusterMatch>), Error> {
+    let scoped = select_project_for_new_cluster(context).await?;
+    if scoped.palette.project_name_or_uid().is_none() {
+        others.denial = Some(denial);
+        return Ok((scoped, None));
+    }
+    let found = reject_ambiguous_clusters(list_clusters_by_name(&scoped.palette, name).await?)?;
     Ok((scoped, found.map(ClusterMatch::from)))
 }
 
@@ -101,6 +120,9 @@ pub(crate) async fn find_cluster_or_fail(
 ) -> Result<(Context, ClusterMatch), Error> {
     let mut others = OtherScopes::default();
     let (scoped, found) = locate_cluster(context, name, &mut others).await?;
+    if let Some(denial) = others.denial {
+        return Err(denial.with_hint(SELECT_PROJECT_HINT));
+    }
     let found = found.ok_or_else(|| {
         let place = scoped.project.format_project_phrase();
         let place = place.map_or_else(String::new, |place| format!(" {place}"));
@@ -135,22 +157,35 @@ pub(crate) async fn fetch_cluster_project_label(
     Ok(scoped.project.format_project_phrase())
 }
 
-/// Lists the clusters with this name in every scope, or none if the API key lacks permission.
-async fn search_all_projects(context: &Context, name: &str) -> Result<Vec<ClusterSummary>, Error> {
-    let found = list_clusters_by_name(&context.palette.tenant(), name).await;
-    let mut found = empty_list_if_forbidden(found)?;
+/// Lists the clusters with this name in every scope. The inner error is a denial.
+async fn search_all_projects(
+    context: &Context,
+    name: &str,
+) -> Result<Result<Vec<ClusterSummary>, Error>, Error> {
+    let mut found =
+        match split_denial(list_clusters_by_name(&context.palette.tenant(), name).await)? {
+            Ok(found) => found,
+            denied => return Ok(denied),
+        };
     if found
         .iter()
         .any(|cluster| project_uid_and_name(cluster).is_none())
     {
         // Ignore the clusters that run gateways.
-        let gateways = empty_list_if_forbidden(list_gateways(&context.palette).await)?;
+        let gateways =
+            split_denial(list_gateways(&context.palette).await)?.unwrap_or_else(|denial| {
+                let question = format!("whether cluster \"{name}\" runs a gateway");
+                sdk_transport::warning::warn(
+                    &skipped_check_warning(&question, &denial).to_string(),
+                );
+                Vec::new()
+            });
         found.retain(|cluster| {
             let mut gateways = gateways.iter();
             !gateways.any(|gateway| gateway.spec.spectro_cluster_uid == cluster.metadata.uid)
         });
     }
-    Ok(found)
+    Ok(Ok(found))
 }
 
 pub(crate) async fn select_project_for_new_cluster(context: &Context) -> Result<Context, Error> {
@@ -160,7 +195,7 @@ pub(crate) async fn select_project_for_new_cluster(context: &Context) -> Result<
         );
     }
     let projects = context.palette.tenant().projects().list().await;
-    let mut projects = empty_list_if_forbidden(projects.and_then(List::complete))?;
+    let mut projects = split_denial(projects.and_then(List::complete))?.unwrap_or_default();
     Ok(match projects.len() {
         0 => context.clone(),
         1 => {

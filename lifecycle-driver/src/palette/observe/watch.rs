@@ -20,16 +20,17 @@ use crate::inventory::{convert_machine_status, is_being_released, is_free, is_in
 use crate::palette::context::Context;
 use crate::palette::optional_routes::none_if_unavailable;
 use crate::palette::store::cluster::{
-    ClusterState, StoredCluster, cluster_to_status, describe_unmet_conditions,
-    is_palette_not_found_error,
+    ClusterState, StoredCluster, cluster_to_status, describe_reported_faults,
+    describe_unmet_conditions, is_palette_not_found_error,
 };
 use crate::palette::store::release_record::{RELEASING_LABEL, read_cluster_record};
 use crate::reconcile::stall::STALL_AFTER_MS;
 use crate::reconcile::{Awaited, Reporter};
 use crate::releases::ReleaseTracker;
+use crate::status::hidden_machines::find_hidden_machines;
 use crate::status::machine_tracking::{AllocationTracker, MachineFailures};
 use crate::status::repairs::add_cluster_repairs;
-use crate::status::{ObservedMachine, ObservedNode, Status, cluster_timeout_error};
+use crate::status::{ObservedMachine, Status, cluster_timeout_error};
 use crate::{Holder, Problem, Resource};
 
 /// While an operation makes no progress, the settings and the cloud account's key are checked at this interval.
@@ -313,17 +314,8 @@ impl<'a> ClusterWatch<'a> {
         AllocationTracker::default().track_allocations(&self.last, resource_of, report);
     }
 
-    /// `abandoned` are the nodes whose machines Palette will not release. They are the only evidence without MAAS.
-    pub(crate) fn unreleased_machines(&self, abandoned: &[ObservedNode]) -> Vec<Leftover> {
-        if self.context.maas.is_unknown() {
-            let named = abandoned.iter().filter(|node| !node.name.is_empty());
-            let leftovers = named.map(|node| Leftover {
-                resource: Resource::machine(&node.name, node.system_id.clone()),
-                detail: "Palette still listed its node; its MAAS status is unknown".to_owned(),
-            });
-            return leftovers.collect();
-        }
-
+    /// Returns the machines that the last poll shows as unreleased.
+    pub(crate) fn unreleased_machines(&self) -> Vec<Leftover> {
         find_unreleased_machines(&self.last, |machine| {
             self.machine_as_created_resource(machine)
         })
@@ -373,6 +365,8 @@ impl<'a> ClusterWatch<'a> {
             .maas
             .read(|maas| self.node_machines.fetch(maas, &mut status.nodes));
         let Some(found) = read.await? else {
+            let allocated = status.nodes.iter().filter(|node| !node.name.is_empty());
+            status.unknown_machines = status.nodes_without_listed_machine(allocated);
             return Ok(());
         };
         add_cluster_repairs(status, &found);
@@ -414,6 +408,10 @@ impl<'a> ClusterWatch<'a> {
                 .push(ObservedMachine::from_summary(machine, pool, back, previous));
         }
 
+        let allocated = status.nodes.iter().filter(|node| !node.name.is_empty());
+        let maas = &self.context.maas;
+        let hidden = maas.read(|maas| find_hidden_machines(maas, allocated, status, &self.last));
+        status.unknown_machines = hidden.await?.unwrap_or_default();
         Ok(())
     }
 
@@ -434,7 +432,8 @@ impl<'a> ClusterWatch<'a> {
             ]
         };
         let elapsed_ms = self.context.now_ms().saturating_sub(self.started_ms);
-        let error = cluster_timeout_error(&self.name, elapsed_ms, &self.last);
+        let error = cluster_timeout_error(&self.name, elapsed_ms, &self.last)
+            .with_evidence("Palette reports", describe_reported_faults(&self.last));
         awaited.add_to_error(self.failures.add_evidence(error).with_hint(hint))
     }
 

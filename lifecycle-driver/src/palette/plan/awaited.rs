@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use lifecycle_core::{Timings, ms_of};
 use sdk_transport::{Suggestion, message};
 
 use crate::deletion::awaited_release;
 use crate::palette::observe::nodes::is_ready_and_staying;
-use crate::palette::store::cluster::describe_unmet_conditions;
+use crate::palette::store::cluster::{describe_reported_faults, describe_unmet_conditions};
 use crate::reconcile::Awaited;
 use crate::remaining::{QUIET_MARGIN_MS, RemainingWork, WorkKind};
 use crate::status::count;
@@ -22,6 +23,7 @@ pub(crate) struct Expectation<'a> {
     /// The first node of a removed pool that Palette still lists.
     pub(crate) removed: Option<&'a ObservedNode>,
     pub(crate) remaining: Vec<&'a RemainingWork>,
+    pub(crate) timings: &'a Timings,
 }
 
 impl Expectation<'_> {
@@ -40,7 +42,7 @@ impl Expectation<'_> {
         let is_awaited = |node: &&ObservedNode| self.sizes.contains_key(&*node.pool);
         let unready = nodes.find(|node| is_awaited(node) && !is_ready_and_staying(node));
         if let Some(node) = unready {
-            return awaited_node(node, status);
+            return awaited_node(node, status, self.timings);
         }
         if !status.is("Running") {
             return Awaited::new("status.state", &cluster, "be Running", CHECK_PALETTE)
@@ -59,7 +61,10 @@ impl Expectation<'_> {
             if !(min..=max).contains(&&listed) {
                 let goal = format!("number {}", listed.clamp(*min, *max));
                 let awaited = Awaited::new("machines", &format!("pool \"{pool}\""), &goal, hint);
-                return Some(awaited.with_evidence("machines", listed.to_string()));
+                let awaited = awaited.with_evidence("machines", listed.to_string());
+                return Some(
+                    awaited.with_evidence("Palette reports", describe_reported_faults(status)),
+                );
             }
         }
 
@@ -105,17 +110,24 @@ impl Expectation<'_> {
     }
 }
 
-fn awaited_node(node: &ObservedNode, status: &Status) -> Awaited {
+fn awaited_node(node: &ObservedNode, status: &Status, timings: &Timings) -> Awaited {
     if node.name.is_empty() {
         let object = format!("a new node of pool \"{}\"", node.pool);
         let hint = "check that MAAS has a free machine for the pool";
-        return Awaited::new("spec.hostname", &object, "be set", hint);
+        return Awaited::new("spec.hostname", &object, "be set", hint)
+            .with_evidence("Palette reports", describe_reported_faults(status));
     }
 
     let object = format!("node \"{}\"", node.name);
     let awaited = if node.is_deleting() {
         let hint = "check whether a PodDisruptionBudget blocks the node's drain";
         Awaited::new("status.instanceState", &object, "be Deleted", hint)
+    } else if status.unknown_machines.contains(&node.name) {
+        // Palette shows nothing between a machine's allocation and its node's readiness.
+        let usual_s = timings.deploy.p90_s.saturating_add(timings.join.p90_s);
+        let usual_ms = if node.has_joined() { 0 } else { ms_of(usual_s) };
+        let hint = "read the cluster's events in the Palette UI, or have a MAAS administrator check the machine";
+        Awaited::new("status.ready", &object, "be true", hint).usually_within(usual_ms)
     } else {
         let hint = message![
             "a deployment can take this long; to look for a fault, use ",

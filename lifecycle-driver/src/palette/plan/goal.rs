@@ -97,7 +97,7 @@ impl UpdateGoal {
         items.collect()
     }
 
-    pub(crate) fn awaited(&self, cluster: &str, status: &Status) -> Awaited {
+    pub(crate) fn awaited(&self, cluster: &str, status: &Status, timings: &Timings) -> Awaited {
         let sizes = self.awaited_sizes();
         let mut nodes = status.nodes.iter();
         let expectation = Expectation {
@@ -107,6 +107,7 @@ impl UpdateGoal {
                 .collect(),
             removed: nodes.find(|node| self.removed_pools.contains(&node.pool)),
             remaining: self.remaining_machines(status),
+            timings,
         };
         expectation.find_awaited(status)
     }

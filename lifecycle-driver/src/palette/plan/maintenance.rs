@@ -7,8 +7,8 @@ use lifecycle_core::{Code, Machine, MachineStatus, arg};
 use sdk_transport::{Error, Suggestion, message};
 
 use crate::gate::{Effect, Protections};
+use crate::inventory::guests::Guests;
 use crate::inventory::system_ids_in_maintenance;
-use crate::inventory::vm_hosts::Guests;
 use crate::palette::context::Context;
 use crate::preflight::constraints::machines_matching_sent_constraints;
 use crate::preflight::resources::pools_with_paths;
@@ -23,8 +23,15 @@ pub(crate) async fn read_protections(
     if effect.machines_at_risk().next().is_none() {
         return Ok(Protections::default());
     }
-    let in_maintenance = read_maintenance(context).await?;
-    Ok(Protections::new(in_maintenance, &status.machines))
+    let hosts = effect.system_ids_at_risk();
+    let guests = context
+        .maas
+        .read(|maas| Guests::list_on_machines(maas, &hosts));
+    let (in_maintenance, guests) = tokio::try_join!(read_maintenance(context), guests)?;
+    Ok(Protections {
+        guests: guests.unwrap_or_default(),
+        ..Protections::new(in_maintenance, status)
+    })
 }
 
 /// Returns the system IDs of the machines that are known to be in maintenance.
@@ -32,15 +39,6 @@ pub(crate) async fn read_maintenance(context: &Context) -> Result<BTreeSet<Strin
     let read = context
         .maas
         .read(|maas| system_ids_in_maintenance(maas, &context.policy));
-    Ok(read.await?.unwrap_or_default())
-}
-
-/// Returns the guest VMs that are known to run on the machines which the effect may take down.
-pub(crate) async fn read_guests(context: &Context, effect: &Effect) -> Result<Guests, Error> {
-    let hosts = effect.system_ids_at_risk();
-    let read = context
-        .maas
-        .read(|maas| Guests::list_on_machines(maas, &hosts));
     Ok(read.await?.unwrap_or_default())
 }
 

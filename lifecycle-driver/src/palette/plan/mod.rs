@@ -11,6 +11,7 @@ pub(crate) mod effects;
 pub(crate) mod estimate;
 pub(crate) mod gateway_pool;
 pub(crate) mod goal;
+mod image;
 pub(crate) mod maintenance;
 pub(crate) mod observation;
 pub(crate) mod placement;

@@ -15,16 +15,18 @@ use super::profiles::requests::check_repave;
 use super::sections::compute_changes;
 use super::sections::node_pools::keep_current_autoscaled_sizes;
 use crate::inventory::MaasInventory;
-use crate::inventory::vm_hosts::Guests;
+use crate::inventory::guests::Guests;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::fetch_repave_reasons;
 use crate::palette::observe::inventory::{fetch_maas_inventory, fetch_maas_inventory_with};
 use crate::palette::observe::placement::KnownPlacements;
 use crate::palette::observe::settings::{ObservedSettings, observe_settings};
 use crate::palette::observe::watch::poll_status_once;
+use crate::palette::optional_routes::not_reported;
 use crate::palette::store::gateway_cluster::is_gateway_cluster;
 use crate::palette::store::profiles::CLUSTER_PROFILE;
 use crate::plan::digest::DigestKey;
+use crate::preflight::resources::check_image;
 use crate::status::pools_by_system_id;
 use crate::{Problem, Status};
 
@@ -46,6 +48,9 @@ pub(super) struct ObservedCluster {
 pub(super) struct ObservedRegion {
     pub(super) machines: Vec<Machine>,
     pub(super) reserved: Vec<Machine>,
+    pub(super) has_hidden_reservations: bool,
+    /// An error for each architecture for which MAAS lacks the document's `image`.
+    pub(super) missing_image: Vec<Problem>,
     pub(super) subnets: Vec<Subnet>,
     pub(super) guests: Guests,
 }
@@ -91,6 +96,14 @@ pub(super) fn compare_settings(
     let mut changes = compute_changes(&sources, &scaled);
     changes.problems.extend(profiles.missing.iter().cloned());
     changes.problems.extend(size_warnings);
+    let mut accounts = document.cloud_account.iter();
+    if accounts.any(|account| account.maas_url.is_some()) && details.account_url.is_none() {
+        let message = "cannot read the cloud account, so `maas_url` is not compared";
+        let warning = not_reported(message, "compare it in the Palette UI");
+        changes
+            .problems
+            .push(warning.with_path("/cloud_account/maas_url"));
+    }
     (scaled, changes)
 }
 
@@ -201,7 +214,9 @@ async fn observe_region(
     let machines = status.unreleased_machines();
     let system_ids = machines.map(|machine| &*machine.system_id).collect();
     Ok(ObservedRegion {
-        guests: Guests::list_on_hosts(maas, &inventory.vm_hosts, &system_ids).await?,
+        guests: Guests::list_with_inventory(maas, &inventory, &system_ids).await?,
+        has_hidden_reservations: !inventory.sees_all_machines,
+        missing_image: check_image(document, &inventory).problems,
         machines: inventory.machines?,
         reserved: inventory.reserved,
         subnets: inventory.subnets?,

@@ -144,9 +144,7 @@ pub(crate) async fn check_placements_of_new_cluster(
 }
 
 fn unchecked_warning(kind: &str, cause: &str) -> Problem {
-    let message = format!(
-        "cannot list the MAAS {kind} through the cloud account, so their names are not checked"
-    );
+    let message = format!("cannot list the MAAS {kind}, so their names are not checked");
     let hint = "check the spelling; with a wrong name, Palette waits for a machine forever";
     not_reported(message, hint).with_evidence("cause", cause)
 }

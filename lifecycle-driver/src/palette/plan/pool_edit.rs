@@ -6,6 +6,7 @@ use sdk_transport::Error;
 use super::estimate::{Rollout, add_remaining_work};
 use crate::gate::Proposal;
 use crate::inventory::reservations::check_reservations;
+use crate::inventory::visibility::sees_all_machines;
 use crate::inventory::{list_candidate_machines, list_resource_pools};
 use crate::palette::context::Context;
 use crate::palette::observe::inventory::list_gateways;
@@ -27,6 +28,10 @@ pub(crate) async fn plan_pool_edit(
     // The paths would refer to a document.
     let reserved = check_reservations(&target, &world.observed.machines).into_iter();
     proposal.protections.reservations = reserved.map(|problem| problem.with_path("")).collect();
+    if proposal.effect.allocates() {
+        let sees_all = context.maas.read(sees_all_machines).await?;
+        proposal.protections.has_hidden_reservations = sees_all == Some(false);
+    }
 
     match admit(&Request::update(target.clone()), &world) {
         Ok(_) => return Ok(plan_update(&world, target)),

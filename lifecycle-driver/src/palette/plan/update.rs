@@ -7,12 +7,13 @@ use lifecycle_core::spec::{ClusterDocument, document_path};
 use lifecycle_core::{
     ClusterSpec, Code, Plan, Refusal, Request, SubjectPath, World, admit, arg, cluster_pool_key,
 };
-use sdk_transport::{Error, Suggestion, message};
+use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use super::binding::{RepaveCause, UpdateBinding};
 use super::diff::{ChangeSet, ClusterDiff, PendingRepave, ReplacedNodes};
 use super::effects::Update;
 use super::gateway_pool::single_route_warning;
+use super::image::{find_new_os_pack, judge_missing_image};
 use super::maintenance::warn_if_maintenance_machines_allocatable;
 use super::observation::{ObservedCluster, compare_settings, observe_cluster};
 use super::placement::{Creation, check_new_placements};
@@ -270,11 +271,11 @@ fn is_shortage_of_growing_pool(refusal: &Refusal, diff: &ClusterDiff) -> bool {
 /// Tests the key of the cluster's cloud account. A rejected key is an error if the changes need it.
 pub(crate) async fn check_key_for_update(context: &Context, diff: &ClusterDiff) -> Option<Problem> {
     let problem = Box::pin(check_account_key(context, &diff.stored.account)).await?;
-    Some(if diff.changes.needs_maas() {
-        overridable(context, problem)
-    } else {
-        problem.into_warning()
-    })
+    if diff.changes.needs_maas() {
+        return Some(overridable(context, problem));
+    }
+    // Many roles cannot read accounts, which is of no interest unless the changes need the key.
+    (problem.code != ErrorKind::Forbidden.code()).then(|| problem.into_warning())
 }
 
 /// Returns the error for blockers of the engine's plan, if there are any. Palette would start, and wait.
@@ -338,7 +339,8 @@ fn diff_cluster(
     }
     warn_of_replacements_in_removed_pools(&mut changes);
     let record = stored.releasing.as_ref();
-    let unverified = record.and_then(|record| record.unverified_warning(&stored.name, &status));
+    let has_maas = !context.maas.is_unknown();
+    let unverified = record.and_then(|it| it.unverified_warning(&stored.name, &status, has_maas));
     changes.problems.extend(unverified);
     record_delayed_pools(document, &mut changes);
     if !is_recorded_repave {
@@ -365,8 +367,15 @@ fn diff_cluster(
     changes.problems.extend(guest_problem);
     let protections = Protections {
         reservations: check_reservations(&target, &region.reserved),
-        ..Protections::new(observed.in_maintenance, &status.machines)
+        has_hidden_reservations: region.has_hidden_reservations,
+        guests: region.guests,
+        ..Protections::new(observed.in_maintenance, &status)
     };
+    if effect.allocates() {
+        let os_pack = find_new_os_pack(&profiles, reasons);
+        let problems = judge_missing_image(context, document, os_pack, region.missing_image);
+        changes.problems.extend(problems);
+    }
 
     let mut pool_warnings = ignored_constraint_warnings(document, &region.machines);
     let allocatable = warn_if_maintenance_machines_allocatable(context, document, &region.machines);
@@ -386,11 +395,11 @@ fn diff_cluster(
     ));
 
     if let Some(known) = &observed.placements {
-        // With MAAS, the engine finds that no machine matches.
-        if context.maas.is_unknown() {
-            let problems = check_new_placements(context, document, &stored.pools, known);
-            changes.problems.extend(problems);
-        }
+        let mut problems = check_new_placements(context, document, &stored.pools, known);
+        // With MAAS, the engine finds that no machine matches a wrong name.
+        problems.retain(|it| context.maas.is_unknown() || it.code == Code::NotReported.as_str());
+        changes.problems.extend(problems);
+
         let creation = Creation {
             document,
             stored: &stored,

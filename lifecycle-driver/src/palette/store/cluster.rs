@@ -253,6 +253,14 @@ fn list_unready_packs(cluster: &Cluster) -> Vec<UnreadyPack> {
     unready
 }
 
+/// Returns the messages of the false conditions, such as that no machine matches a pool.
+pub(crate) fn describe_reported_faults(status: &Status) -> String {
+    let conditions = status.conditions.iter();
+    let unmet = conditions.filter(|it| it.status == "False" && !it.message.is_empty());
+    let messages: Vec<&str> = unmet.map(|condition| &*condition.message).collect();
+    messages.join("; ")
+}
+
 pub(crate) fn describe_unmet_conditions(status: &Status) -> String {
     let open = status
         .conditions

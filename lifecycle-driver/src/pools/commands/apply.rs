@@ -107,7 +107,11 @@ pub(crate) async fn run_apply(
         name: name.clone(),
         duration_s: report.duration_s(),
         look: last.status,
-        warnings: skipped_machine_warnings(&last.decision),
+        warnings: [
+            skipped_machine_warnings(&last.decision),
+            reconciler.into_node_warnings(),
+        ]
+        .concat(),
     })
 }
 

@@ -190,6 +190,9 @@ async fn protection_blockers(
         .protections
         .observe(ctx, &desired, snapshot)
         .await?;
+    if let Some(warning) = &state.observer.protections.unknown_vm_hosts {
+        warn(&warning.to_string());
+    }
 
     let mut members = snapshot.member_machines();
     let keeping = members.find(|member| {

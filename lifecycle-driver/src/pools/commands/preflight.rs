@@ -12,7 +12,7 @@ use super::rights::check_rights;
 use super::service::test_scripts::check_repair_tests;
 use crate::Problem;
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
-use crate::inventory::{self, list_images};
+use crate::inventory::{self, images::list_images};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
@@ -75,7 +75,7 @@ async fn resolve_image_names<'a>(
     if !file.document.pools.iter().any(is_number) {
         return Ok(Cow::Borrowed(file));
     }
-    let known = list_images(&ctx.maas).await?;
+    let known = list_images(&ctx.maas, &[]).await?.available;
     let mut file = file.clone();
     let pools = file.document.pools.iter_mut();
     for pool in pools.filter(|pool| is_number(pool)) {

@@ -8,7 +8,6 @@ use sdk_transport::{Clock, Error, ErrorKind, Suggestion::Retry, deadline, messag
 
 use super::recovery::recover;
 use super::repair::reconciler::{end_own_steps, end_steps_after_deadline};
-use crate::WatchOptions;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::error_codes::{OTHER_CLUSTER, STUCK};
 use crate::pools::context::{Context, is_worth_retrying};
@@ -24,6 +23,7 @@ use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::plan::TickPlan;
 use crate::reconcile::denials::is_missing_right;
 use crate::reconcile::{Next, Reconciler, Reporter, Requeue, reconcile};
+use crate::{Problem, WatchOptions};
 
 /// An operation fails as stuck after this many consecutive ticks without progress.
 const MAX_IDLE_TICKS: u32 = 3;
@@ -152,6 +152,11 @@ impl<'a> PoolsReconciler<'a> {
         let state = &mut self.state;
         Box::pin(execute_plan(ctx, desired, &mut plan, state, report)).await?;
         Ok(plan)
+    }
+
+    /// Returns the warnings about the new Nodes that take no pods.
+    pub(crate) fn into_node_warnings(self) -> Vec<Problem> {
+        self.state.unusable_nodes
     }
 
     pub(crate) async fn repair(mut self, report: &Reporter) -> Result<Repairs, Error> {

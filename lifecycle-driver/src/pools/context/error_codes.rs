@@ -4,11 +4,13 @@ pub(crate) const ADDRESS_RESERVED: &str = "W_ADDRESS_RESERVED";
 pub(crate) const ADOPTION_REPLACES: &str = "E_ADOPTION_REPLACES";
 pub(crate) const ADOPTION_UNVERIFIED: &str = "W_ADOPTION_UNVERIFIED";
 pub(crate) const DATA_NOT_KEPT: &str = "W_DATA_NOT_KEPT";
+pub(crate) const EARLY_HOOK: &str = "W_EARLY_HOOK";
 pub(crate) const ERASING: &str = "W_ERASING";
 pub(crate) const DISKS_EXPOSED: &str = "W_DISKS_EXPOSED";
 pub(crate) const HOOK_FAILED: &str = "E_HOOK_FAILED";
 pub(crate) const LEFT_ALONE: &str = "W_LEFT_ALONE";
 pub(crate) const MOUNT_LOST: &str = "W_MOUNT_LOST";
+pub(crate) const NODE_UNUSABLE: &str = "W_NODE_UNUSABLE";
 pub(crate) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
 pub(crate) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
 pub(crate) const NOT_RELEASABLE: &str = "E_NOT_RELEASABLE";
@@ -30,7 +32,7 @@ pub(crate) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 pub(crate) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 27] = [
+pub const CODES: [(&str, &str); 29] = [
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
@@ -42,6 +44,14 @@ pub const CODES: [(&str, &str); 27] = [
     (
         ADOPTION_UNVERIFIED,
         "MAAS does not show enough about a machine to check that it fits its new pool.",
+    ),
+    (
+        EARLY_HOOK,
+        "A new node has kept a start-up taint until its deadline, so the `after_deploy` hook runs before the node is ready.",
+    ),
+    (
+        NODE_UNUSABLE,
+        "A new node is Ready, but a cordon or one of Kubernetes' own taints keeps pods off it.",
     ),
     (
         NOT_ADOPTABLE,

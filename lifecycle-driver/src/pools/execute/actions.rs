@@ -246,16 +246,17 @@ impl<'a> Executor<'a> {
         let own = self.state.lease.controller_id(self.tick.report).to_string();
         let is_leased = machine.leaving.is_set() && machine.controller.as_ref() == Some(&own);
         self.tick.ctx.hooks.is_registered(Hook::BeforeRelease)
-            && machine.joined.is_set()
+            && machine.may_be_in_use()
             && !is_leased
     }
 
     /// Starts the `before_release` hook if necessary, and returns whether the machine may be released.
     pub(crate) async fn run_before_release_hook(&mut self, system_id: &str) -> bool {
         let snapshot = self.tick.snapshot;
-        // The hook is only for machines that have been in use.
-        let has_joined = |machine: &Member| machine.joined.is_set();
-        if !snapshot.machine(system_id).is_some_and(has_joined) {
+        if !snapshot
+            .machine(system_id)
+            .is_some_and(Member::may_be_in_use)
+        {
             return true;
         }
         let hooks = &mut self.state.hooks;

@@ -1,16 +1,20 @@
 //! Runs a member's hooks, as long as the caller owns the machine.
 
+use lifecycle_core::arg;
 use sdk_transport::Error;
 
 use super::guarded_requests::Guard;
 use super::tick::Tick;
+use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::error_codes::EARLY_HOOK;
 use crate::pools::context::hook_runs::HookRuns;
 use crate::pools::context::hooks::Hook;
 use crate::pools::observe::read_snapshot_with_nodes;
 use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::status::to_node_status;
+use crate::pools::store::member::Member;
 use crate::pools::store::ownership::is_rejoining;
 use crate::pools::store::{annotate_if_owned, reload_if_owned, transitions};
 
@@ -30,6 +34,32 @@ pub(crate) async fn rejoin_if_due(tick: Tick<'_>, runs: &mut HookRuns, system_id
             tick.report.report_poll_failure(&error);
         }
     }
+}
+
+/// Runs `after_deploy` for a new member whose Node keeps a start-up taint, which the hook may be meant to remove.
+/// Returns whether the hook has succeeded.
+pub(crate) async fn run_early_hook(
+    tick: Tick<'_>,
+    runs: &mut HookRuns,
+    machine: &Member,
+    obstacle: &str,
+) -> bool {
+    if !machine.has_early_hook {
+        let updates = transitions::begin_early_hook();
+        if let Err(error) = annotate_if_owned(tick.ctx, &tick.snapshot.name, machine, updates).await
+        {
+            tick.report.report_poll_failure(&error);
+            return false;
+        }
+
+        let hostname = &*machine.hostname;
+        let message = format!("running `after_deploy` for {hostname} although {obstacle}");
+        let warning = Problem::warning(EARLY_HOOK, message).hint(
+            "if the hook removes the taint, lower the pool's `ready.within_s` to run it sooner",
+        );
+        tick.report.warn(warning.with_arg(arg::MACHINE, hostname));
+    }
+    run_hook_if_due(tick, runs, Hook::AfterDeploy, &machine.system_id).await
 }
 
 /// Starts a member's hook if it is due and the caller still owns the machine. Returns whether it has succeeded.

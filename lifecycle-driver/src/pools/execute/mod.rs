@@ -10,6 +10,7 @@ pub(crate) mod hardware_tests;
 pub(crate) mod hooks;
 pub(crate) mod join_attempts;
 pub(crate) mod lease;
+pub(crate) mod new_nodes;
 pub(crate) mod nodes;
 pub(crate) mod progress;
 pub(crate) mod protection;
@@ -67,6 +68,14 @@ pub(crate) async fn persist_state(
     Box::pin(progress.report_changes(&ctx.maas, &plan.status, &plan.decision, report)).await;
 
     state.awaited = waits::describe_waits(&plan.snapshot, &state.drains);
+    state.awaited.extend(state.new_nodes.waiting_reasons());
+    if plan.is_done {
+        state.unusable_nodes = state.new_nodes.warnings(&plan.snapshot);
+        state.new_nodes.forget_added();
+        for warning in state.unusable_nodes.clone() {
+            state.reported.warn(warning, report);
+        }
+    }
     state.join_attempts.observe(plan);
     let fails_fast = ctx.limits.fails_fast && !desired.purpose.is_continuous();
     state.join_attempts.check(fails_fast, report)

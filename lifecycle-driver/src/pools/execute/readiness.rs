@@ -6,7 +6,7 @@ use std::time::Duration;
 use lifecycle_core::repair::Incident;
 use lifecycle_core::{Millis, ms_of};
 
-use super::hooks::{rejoin_if_due, run_hook_if_due};
+use super::hooks::{rejoin_if_due, run_early_hook, run_hook_if_due};
 use super::tick::Tick;
 use crate::pools::context::desired_state::Template;
 use crate::pools::context::hook_runs::HookRuns;
@@ -96,7 +96,17 @@ impl Readiness {
 
             let state = match snapshot.unready.get(id) {
                 Some(observed) if observed.check == CheckOutcome::Pending => observed.clone(),
-                Some(observed) => self.with_deadline(tick, machine, template, observed),
+                Some(observed) => {
+                    let state = self.with_deadline(tick, machine, template, observed);
+                    let awaits_hook = needs_early_hook(tick, machine, &state)
+                        && !run_early_hook(tick, hooks, machine, &state.reason).await;
+                    // The deadline begins again when the hook has succeeded.
+                    if awaits_hook {
+                        await_hook(snapshot.at_ms)
+                    } else {
+                        state
+                    }
+                }
                 None => {
                     rejoin_if_due(tick, hooks, id).await;
                     if machine.joined.is_set()
@@ -104,11 +114,7 @@ impl Readiness {
                     {
                         continue;
                     }
-                    Unready::new(
-                        CheckOutcome::Pending,
-                        AWAITS_HOOK.to_owned(),
-                        snapshot.at_ms,
-                    )
+                    await_hook(snapshot.at_ms)
                 }
             };
             unready.insert(id.clone(), state);
@@ -151,4 +157,19 @@ impl Readiness {
             ..observed.clone()
         }
     }
+}
+
+fn await_hook(now_ms: Millis) -> Unready {
+    Unready::new(CheckOutcome::Pending, AWAITS_HOOK.to_owned(), now_ms)
+}
+
+/// Whether a new machine would be given up only for its Node's start-up taint, without a call of `after_deploy`.
+fn needs_early_hook(tick: Tick<'_>, machine: &Member, state: &Unready) -> bool {
+    let workers = tick.snapshot.workers.as_ref();
+    let obstacle = workers.and_then(|workers| workers.startup_obstacle(&machine.system_id));
+    tick.ctx.hooks.is_registered(Hook::AfterDeploy)
+        && obstacle.as_ref() == Some(&state.reason)
+        && !machine.joined.is_set()
+        && !machine.leaving.is_set()
+        && (machine.has_early_hook || state.is_overdue(tick.snapshot.at_ms))
 }

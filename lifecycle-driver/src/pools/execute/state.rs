@@ -8,6 +8,7 @@ use sdk_transport::Error;
 use super::allocations::Allocations;
 use super::join_attempts::JoinAttempts;
 use super::lease::Lease;
+use super::new_nodes::NewNodes;
 use super::nodes::drain::Drains;
 use super::progress::RolloutProgress;
 use super::readiness::Readiness;
@@ -39,6 +40,9 @@ pub(crate) struct ReconcileState {
     pub(crate) lease: Lease,
     pub(crate) memory: EngineMemory,
     pub(crate) readiness: Readiness,
+    pub(crate) new_nodes: NewNodes,
+    /// The warnings about the new Nodes that took no pods when the pools became up to date.
+    pub(crate) unusable_nodes: Vec<crate::Problem>,
     pub(crate) candidates: Candidates,
     /// The system IDs of the members that must stay off, because MAAS has given their IP address to another machine.
     pub(crate) address_conflicts: BTreeSet<String>,
@@ -133,6 +137,7 @@ impl ReconcileState {
     /// Whether the operation is waiting for something other than a repair that ends without intervention.
     pub(crate) fn has_pending_work(&self, now: Millis) -> bool {
         self.readiness.is_waiting_for_any_machine(now)
+            || self.new_nodes.is_waiting(now)
             || self.lease.may_other_controller_be_allocating(now)
             || self.hooks.has_pending_hooks(now)
             || self.releases.has_pending_retry(now)

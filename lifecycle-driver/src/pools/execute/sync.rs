@@ -155,6 +155,9 @@ impl Sync<'_> {
             .readiness
             .advance_clocks(&mut unready, is_held, snapshot.at_ms);
         snapshot.unready = unready;
+        state
+            .new_nodes
+            .track(Tick::new(self.ctx, self.desired, snapshot, self.report));
     }
 
     /// Stores the members' protection, and hides the kept disks of released machines before any pool can allocate them.

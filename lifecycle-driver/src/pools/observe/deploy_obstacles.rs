@@ -3,7 +3,7 @@
 use lifecycle_core::Code;
 use sdk_transport::Error;
 
-use crate::inventory::list_images;
+use crate::inventory::images::{Images, incomplete_image_error, list_images};
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::problem::Problem;
@@ -15,19 +15,25 @@ pub(crate) async fn find_missing_images(
     ctx: &Context,
     desired: &DesiredState,
 ) -> Result<DeployObstacles, Error> {
-    let known = list_images(&ctx.maas).await?;
+    let pools = desired.document.iter().flat_map(|document| &document.pools);
+    let wanted: Vec<&str> = pools.clone().map(|pool| &*pool.image).collect();
+    let Images {
+        available: known,
+        incomplete,
+    } = list_images(&ctx.maas, &wanted).await?;
     let mut names: Vec<&str> = known.iter().map(|image| &*image.name).collect();
     names.dedup();
 
-    let pools = desired
-        .document
-        .iter()
-        .flat_map(|document| &document.pools)
-        .enumerate();
-    let missing = pools.filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
+    let missing = pools
+        .enumerate()
+        .filter(|(_, pool)| !known.iter().any(|image| image.has_name(&pool.image)));
     let obstacles = missing.map(|(index, pool)| {
+        let path = format!("/pools/{index}/image");
+        if incomplete.iter().any(|image| image.has_name(&pool.image)) {
+            return (pool.name.clone(), incomplete_image_error(&pool.image, path));
+        }
         let message = format!("image \"{}\" not found in MAAS", pool.image);
-        let problem = Problem::new(Code::NotFound, format!("/pools/{index}/image"), message)
+        let problem = Problem::new(Code::NotFound, path, message)
             .with_evidence("available", names.join(", "))
             .hint("set `image` to an available image, or import this image into MAAS");
         (pool.name.clone(), problem)

@@ -64,7 +64,9 @@ impl DeployRequirements {
                 .iter()
                 .map(|(machine, _)| machine.as_machine())
                 .collect();
-            let facts = DeployFacts::gather(&ctx.maas, all).await?;
+            let mut facts = DeployFacts::gather(&ctx.maas, all).await?;
+            let images: Vec<&str> = document.pools.iter().map(|pool| &*pool.image).collect();
+            facts.verify_images(&ctx.maas, &images).await?;
             self.checks = Some(DeployChecks::new(snapshot.at_ms, facts));
         }
 

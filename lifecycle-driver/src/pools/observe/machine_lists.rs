@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use lifecycle_core::{ClusterSpec, Millis};
-use maas_client::{Client, MachineFilter, NodeStatus};
+use maas_client::{Client, MachineFilter, NodeStatus, PowerState};
 use sdk_transport::Error;
 
 use super::member_search::{
@@ -18,7 +18,9 @@ use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::known_members::MemberSource;
 use crate::pools::store::member::Member;
-use crate::pools::store::ownership::{RELEASE_STATUSES, is_modifiable_and_staying_in_pool};
+use crate::pools::store::ownership::{
+    RELEASE_STATUSES, is_modifiable_and_staying_in_pool, is_running,
+};
 use crate::pools::store::sizes::SizeOverrides;
 use crate::pools::store::{list_members, parse_members};
 
@@ -143,7 +145,8 @@ pub(crate) enum Activity {
     Blocked,
 }
 
-/// The lists of the last tick. Of a long list, a tick reads only the machines that are changing or have a new event.
+/// The lists of the last tick. Of a long list, a tick reads only the machines that are changing, have a new event or
+/// have lost power.
 ///
 /// Tags and annotations change without an event, so [`confirm`](Self::confirm) must precede every action.
 #[derive(Default)]
@@ -266,7 +269,11 @@ impl MachineCache {
                 .oldest_stable_member()
                 .map(|machine| machine.system_id.clone()),
         );
-        let only = (is_recent && self.lists.claimed.len() > SHORT_LIST).then_some(&self.changed);
+        let is_partial = is_recent && self.lists.claimed.len() > SHORT_LIST;
+        if is_partial {
+            Box::pin(self.mark_powered_off_members(ctx)).await?;
+        }
+        let only = is_partial.then_some(&self.changed);
 
         let known = ids_of(&self.lists.claimed);
         let found_by_command = ctx.known_members.system_ids(name);
@@ -296,6 +303,17 @@ impl MachineCache {
         if only.is_none() {
             self.members_listed_ms = Some(fresh.at_ms);
         }
+        Ok(())
+    }
+
+    /// MAAS logs no event when its own poll finds a machine off. Every limit on disruptions depends on that state.
+    async fn mark_powered_off_members(&mut self, ctx: &Context) -> Result<(), Error> {
+        let running = self.lists.claimed.iter().filter(|it| is_running(it));
+        let running: Ids = running.map(|it| it.system_id.clone()).collect();
+        let filter = MachineFilter::new().power_state([PowerState::Off]);
+        let listed = list_among(ctx, filter, Some(&(&running - &self.changed))).await?;
+        let off = listed.into_iter().filter(|machine| !is_running(machine));
+        self.changed.extend(off.map(|it| it.system_id.clone()));
         Ok(())
     }
 

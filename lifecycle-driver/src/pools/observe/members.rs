@@ -108,7 +108,8 @@ pub(crate) async fn read_cluster_workers(
             .iter()
             .any(|machine| machine.system_id == system_id)
     };
-    found.workers.retain(|worker| is_known(&worker.system_id));
+    let unlisted = found.workers.extract_if(.., |it| !is_known(&it.system_id));
+    found.unknown_workers.extend(unlisted.map(|it| it.name));
 
     for worker in found.workers.iter().filter(|worker| !worker.is_stranded) {
         let is_match = |machine: &Member| machine.system_id == worker.system_id;

@@ -21,7 +21,7 @@ use crate::pools::store::ownership::is_modifiable_and_staying_in_pool;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disk_list::DiskLists;
 use crate::pools::store::protection::erasure::Erasure;
-use crate::pools::store::protection::obstacles::list_vm_host_ids;
+use crate::pools::store::protection::obstacles::list_vm_hosts;
 
 const VM_HOSTS_TTL_MS: Millis = 300_000;
 #[derive(Default)]
@@ -33,6 +33,8 @@ pub(crate) struct Protections {
     pub(crate) tagged_pools: BTreeSet<String>,
     /// System IDs of the VM hosts, with the time when they were read.
     vm_hosts: Option<(Millis, BTreeSet<String>)>,
+    /// The warning for a user who may not list the VM hosts.
+    pub(crate) unknown_vm_hosts: Option<crate::Problem>,
 }
 
 impl Protections {
@@ -71,7 +73,9 @@ impl Protections {
             .any(|pool| may_release_member(pool, desired, snapshot))
             && self.vm_hosts.as_ref().is_none_or(is_stale)
         {
-            self.vm_hosts = Some((snapshot.at_ms, list_vm_host_ids(ctx).await?));
+            let hosts = list_vm_hosts(ctx).await?;
+            self.vm_hosts = Some((snapshot.at_ms, hosts.system_ids));
+            self.unknown_vm_hosts = hosts.skipped_check;
         }
         Ok(())
     }

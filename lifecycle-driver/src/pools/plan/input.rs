@@ -8,6 +8,7 @@ use super::history::{History, Horizon};
 use super::holds::{Holds, apply_protections};
 use super::memory::EngineMemory;
 use super::node_input::NodeInput;
+use super::successors::find_unusable_successors;
 use crate::inventory::machine_from_maas;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -44,6 +45,7 @@ pub(crate) fn build_planning_input(
     add_memory(&mut world, snapshot, history.memory);
     add_machines(&mut world, desired, snapshot, history.candidates);
 
+    let unusable = find_unusable_successors(desired, snapshot);
     let members = snapshot.members().filter_map(|(machine, owner)| {
         NodeInput {
             desired,
@@ -52,6 +54,7 @@ pub(crate) fn build_planning_input(
             horizon,
             machine,
             has_release_hook: ctx.hooks.is_registered(Hook::BeforeRelease),
+            is_unusable_successor: unusable.contains_key(&machine.system_id),
         }
         .to_node(owner)
     });

@@ -17,6 +17,7 @@ pub(crate) mod release_limit;
 pub(crate) mod repairs;
 pub(crate) mod saved_plan;
 pub(crate) mod skipped_machines;
+pub(crate) mod successors;
 pub(crate) mod user_data;
 pub(crate) mod windows;
 

@@ -6,6 +6,7 @@ use maas_client::NodeStatus;
 use super::drains::has_workloads;
 use super::history::{History, Horizon};
 use super::skipped_machines::has_pending_step;
+use super::successors::may_still_be_starting;
 use crate::inventory::{convert_machine_status, machine_from_maas};
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::hooks::Hook;
@@ -26,6 +27,7 @@ pub(crate) struct NodeInput<'a> {
     pub(crate) machine: &'a Member,
     /// Whether the caller has a `before_release` hook.
     pub(crate) has_release_hook: bool,
+    pub(crate) is_unusable_successor: bool,
 }
 
 impl NodeInput<'_> {
@@ -205,6 +207,11 @@ impl NodeInput<'_> {
         facts.can_boot = Tri::from(power_on_obstacle(machine).is_none());
         // A removal is an explicit request, which overrides a cordon.
         facts.cordoned_by_operator = snapshot.is_cordoned_by_user(id) && !machine.removed.is_set();
+        let is_expected_to_start = || {
+            matches!(self.horizon, Horizon::Preview)
+                && may_still_be_starting(desired, snapshot, machine)
+        };
+        facts.unusable = self.is_unusable_successor && !is_expected_to_start();
 
         let Horizon::Tick(repairs) = self.horizon else {
             return;

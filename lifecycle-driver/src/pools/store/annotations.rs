@@ -27,6 +27,8 @@ pub(crate) const TESTED: &str = "palette-maas.tested";
 pub(super) const STARTED: &str = "palette-maas.started";
 /// When it first became ready.
 pub(super) const JOINED: &str = "palette-maas.joined";
+/// Present if `after_deploy` has been started although its Node still had a start-up taint.
+pub(super) const EARLY_HOOK: &str = "palette-maas.early-hook";
 /// Present from the cancellation of its release until the `after_deploy` hook has run again.
 pub(super) const REJOINING: &str = "palette-maas.rejoining";
 /// Present if it joined a Kubernetes cluster.
@@ -90,6 +92,7 @@ const SNAPSHOT_KEYS: &[&str] = &[
     CREATED,
     DOCUMENT,
     DRAIN_PAUSE,
+    EARLY_HOOK,
     ERASE,
     JOINED,
     LEAVING,

@@ -11,10 +11,11 @@ use maas_client::compatibility::ServerVersion;
 use maas_client::{Machine, NodeStatus, PowerState, reserved_by};
 
 use super::annotations::{
-    ADDRESSES, ADOPTED, BROKEN, BY, COMPLETE, CREATED, DISOWNED, DOCUMENT, ERASE, JOINED, LEAVING,
-    MEMBERS, MEMORY, NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, PROTECTION, READMITTED, REJOINING,
-    REMOVED, RENEWED, REPAIR, RESERVED_ADDRESSES, RESUMED, RETIRING, REVISION, SAVED_PLAN_ID,
-    SIZES, STARTED, TESTED, WORKER, adoption_tag, parse_addresses, parse_owner, pool_tag,
+    ADDRESSES, ADOPTED, BROKEN, BY, COMPLETE, CREATED, DISOWNED, DOCUMENT, EARLY_HOOK, ERASE,
+    JOINED, LEAVING, MEMBERS, MEMORY, NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, PROTECTION,
+    READMITTED, REJOINING, REMOVED, RENEWED, REPAIR, RESERVED_ADDRESSES, RESUMED, RETIRING,
+    REVISION, SAVED_PLAN_ID, SIZES, STARTED, TESTED, WORKER, adoption_tag, parse_addresses,
+    parse_owner, pool_tag,
 };
 use super::incident::merge_incident;
 use super::service_annotation::{self, JobProgress, SERVICE};
@@ -82,6 +83,8 @@ pub(crate) struct Record {
     pub(crate) leaving: Mark,
     pub(crate) removed: Mark,
     pub(crate) has_cancelled_release: bool,
+    /// Whether `after_deploy` has been started before the machine was ready.
+    pub(crate) has_early_hook: bool,
 
     /// The controller that allocated the machine or is draining it.
     pub(crate) controller: Option<String>,
@@ -147,6 +150,7 @@ impl Member {
             created: mark(CREATED),
             adopted: mark(ADOPTED),
             tested: mark(TESTED),
+            has_early_hook: mark(EARLY_HOOK).is_set(),
             started: mark(STARTED),
             joined: mark(JOINED),
             leaving: mark(LEAVING),
@@ -264,6 +268,11 @@ impl Member {
                 .job
                 .as_ref()
                 .is_some_and(|job| job.phase != service_annotation::Phase::Done)
+    }
+
+    /// Whether `after_deploy` may have put the machine into use, so that `before_release` must undo that.
+    pub(crate) fn may_be_in_use(&self) -> bool {
+        self.joined.is_set() || self.has_early_hook
     }
 
     /// Whether maintenance, a rolling restart or a repair step is using the machine.

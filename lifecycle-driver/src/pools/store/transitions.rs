@@ -6,10 +6,10 @@ use lifecycle_core::{Erase, Millis};
 
 use super::addresses::auto_addresses_annotation;
 use super::annotations::{
-    ADOPTED, BROKEN, BY, COMPLETE, CREATED, DRAIN_PAUSE, ERASE, JOINED, LEAVING, MEMBERS, MEMORY,
-    NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED, REJOINING, REMOVED, RENEWED, REPAIR,
-    RESERVED_ADDRESSES, RESUMED, RETIRING, REVISION, SAVED_PLAN_ID, SIZES, STARTED, TESTED, WORKER,
-    erase_annotation,
+    ADOPTED, BROKEN, BY, COMPLETE, CREATED, DRAIN_PAUSE, EARLY_HOOK, ERASE, JOINED, LEAVING,
+    MEMBERS, MEMORY, NEW, NODE_ANNOTATION, NOTHING_KEPT, PAUSED, READMITTED, REJOINING, REMOVED,
+    RENEWED, REPAIR, RESERVED_ADDRESSES, RESUMED, RETIRING, REVISION, SAVED_PLAN_ID, SIZES,
+    STARTED, TESTED, WORKER, erase_annotation,
 };
 use super::lease::LeaseHolder;
 use super::member::Member;
@@ -164,6 +164,11 @@ pub(crate) fn cancel_drain(machine: &Member) -> Updates {
         updates.push(cleared(DRAIN_PAUSE));
     }
     updates
+}
+
+/// Makes `before_release` run even if the machine never joins.
+pub(crate) fn begin_early_hook() -> Updates {
+    vec![flag(EARLY_HOOK)]
 }
 
 /// Makes `after_deploy` run again.

@@ -1,8 +1,11 @@
 //! Features that more than one back end shares.
 
+mod denied_reads;
+mod hidden_machines;
 mod maas_versions;
 mod machine_holders;
 mod machines_in_maintenance;
+mod missing_images;
 mod preflight;
 mod region_load;
 mod regions;

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::support::event_collection::run_with_events;
 use crate::support::fault_injection::{forbid, inject_fault};
-use crate::support::profiles_fixture::{ProfilesFixture, assert_contains};
+use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, nginx};
 use crate::support::request_history::write_summaries;
 
 fn warnings(events: Vec<EventKind>) -> Vec<Problem> {
@@ -177,4 +177,17 @@ async fn value_that_palette_rewrites_in_a_profile_hides_no_later_edit() {
         lab.driver.preview_profile(&profile).await.unwrap().changes,
         []
     );
+}
+
+#[tokio::test]
+async fn new_pack_without_a_status_is_not_verified() {
+    let mut lab = ProfilesFixture::start().await;
+    lab.apply().await.unwrap();
+    lab.publish("ingress@1.0.0", nginx("1.12.3")).await;
+    lab.set_rules(json!({"omits_pack_status": true}));
+
+    lab.fields["addon_profiles"] = json!([{"name": "ingress"}]);
+    assert_contains(lab.apply().await.unwrap(), &["W_NOT_VERIFIED", "nginx"]);
+    lab.fields["description"] = json!("edited");
+    assert_eq!(lab.apply().await.unwrap().warnings, []);
 }

@@ -10,6 +10,8 @@ use palette_client::NodePoolHandle;
 use testbed::Testbed;
 use testbed::maas::MachineSummary;
 
+use crate::support::event_collection::{format_events, run_with_events};
+use crate::support::profiles_fixture::assert_contains;
 use crate::support::request_history::{shut_down_hook, write_requests};
 use crate::support::sample_documents::example_cluster;
 use crate::support::simulated_time::{
@@ -281,4 +283,23 @@ async fn status_follows_a_worker_through_its_repair() {
     let status = lab.status().await;
     assert_eq!(status.repairs, [], "{log}");
     assert_eq!(node_state(&status, name), Some("Running"), "{log}");
+}
+
+#[tokio::test]
+async fn dead_control_plane_node_is_named_and_not_called_healthy() {
+    let lab = ClusterFixture::start().await;
+    let status = lab.status().await;
+    let node = &status.pool("control-plane").next().unwrap().name;
+    lab.testbed.region().shut_down(node).unwrap();
+    lab.testbed.clock().advance(5 * MINUTE).await;
+
+    let options = RepairOptions::new();
+    let preview = lab.workers().preview_repair(&options).await.unwrap();
+    assert!(!preview.to_string().contains("All machines"), "{preview}");
+    assert_contains(preview, &[node, "were examined"]);
+    let (_, events) = run_with_events(lab.workers().repair(&options)).await;
+    assert_contains(
+        format_events(&events),
+        &[node, "examined 2 worker machines"],
+    );
 }

@@ -1,5 +1,7 @@
 //! The Palette back end with only a Palette key.
 
+use std::time::Duration;
+
 use lifecycle_core::{MachineSet, Pct};
 use lifecycle_driver::any::AnyDocument;
 use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
@@ -11,11 +13,11 @@ use serde_json::json;
 use testbed::palette::Trouble;
 use testbed::{Fault, FaultKind};
 
-use crate::support::event_collection::{pause_at_event, run_with_events};
+use crate::support::event_collection::{format_events, pause_at_event, run_with_events};
 use crate::support::fault_injection::inject_fault;
 use crate::support::profiles_fixture::{ProfilesFixture, assert_contains, gateway_with};
 use crate::support::request_history::write_summaries;
-use crate::support::simulated_time::watch_options;
+use crate::support::simulated_time::{testbed_builder, watch_options};
 
 /// Creates the cluster `shop` and its cloud account. Returns the driver that has MAAS, and gives the fixture one without.
 async fn start(without_maas: bool) -> (ProfilesFixture, Driver) {
@@ -110,7 +112,7 @@ async fn main_job_sends_maas_no_request() {
     );
     lab.testbed
         .clock()
-        .advance(std::time::Duration::from_secs(16 * 60))
+        .advance(Duration::from_secs(16 * 60))
         .await;
     assert_eq!(
         driver
@@ -328,4 +330,59 @@ async fn concurrent_set_skips_a_configured_maas() {
     );
     skipping.delete_set(&set, &options).await.unwrap();
     assert_no_maas_request(&lab);
+}
+
+#[tokio::test]
+async fn timeout_repeats_palettes_cause_and_no_hint_needs_maas() {
+    let (mut lab, _) = start(true).await;
+    lab.fields["name"] = json!("edge");
+    lab.fields["control_plane"]["machines"]["min_cpu"] = json!(4000);
+    let driver = lab.driver.clone().timeout(Duration::from_secs(3600));
+
+    let (result, events) =
+        run_with_events(driver.apply(&lab.document(), &ApplyOptions::new())).await;
+    let error = result.unwrap_err();
+    assert_contains(error.report(), &["matching machine"]);
+    let hints = events.iter().filter_map(|event| match event {
+        EventKind::Warning { problem } => Some(format!("{:?}", problem.hint)),
+        _ => None,
+    });
+    for hint in hints.chain([format!("{:?}", error.hint())]) {
+        assert!(!hint.contains("maas."), "{hint}");
+        assert!(!hint.contains("palette-maas maas"), "{hint}");
+    }
+}
+
+#[tokio::test]
+async fn deployment_of_the_usual_length_is_no_stall() {
+    let builder = testbed_builder().timings(testbed::Timings::default());
+    let mut lab = ProfilesFixture::start_with(builder).await;
+    lab.apply().await.unwrap();
+    let driver = Driver::from_palette(lab.palette.clone()).without_maas(true);
+    let region = lab.testbed.region();
+    for machine in region.machines() {
+        region.slow_deploy(&machine.hostname, Duration::from_secs(20 * 60));
+    }
+
+    lab.fields["name"] = json!("edge");
+    let driver = driver.watch(watch_options());
+    let (result, events) =
+        run_with_events(driver.apply(&lab.document(), &ApplyOptions::new())).await;
+    result.unwrap();
+    let log = format_events(&events);
+    assert!(!log.contains("no progress"), "{log}");
+}
+
+#[tokio::test]
+async fn outage_of_maas_does_not_make_a_clusters_own_name_taken() {
+    let (lab, full) = start(false).await;
+    let outage = FaultKind::Status {
+        status: 503,
+        retry_after: None,
+        body: None,
+    };
+    let _fault = inject_fault(&lab.testbed, Fault::new("*", "/MAAS/*", outage));
+    let checked = full.check(&lab.document()).await;
+    assert!(!checked.ok, "{checked}");
+    assert!(!checked.to_string().contains("E_NAME_TAKEN"), "{checked}");
 }

@@ -34,6 +34,8 @@ pub(crate) struct State {
     pub(crate) hung: BTreeSet<String>,
     /// The nodes that no reboot makes ready.
     pub(crate) broken: BTreeSet<String>,
+    /// The fields with which a newly deployed machine registers its Node, such as `taints`.
+    pub(crate) new_node_spec: serde_json::Value,
     pub(crate) is_expired: bool,
     pub(crate) is_down: bool,
     /// Whether it denies every request, as kube-apiserver 1.34 does just after a restart.
@@ -148,6 +150,10 @@ impl FakeKubernetes {
                 let mut state = kubernetes.state();
                 if change.to == "Deployed" {
                     state.register_node(&machine.hostname, &change.system_id);
+                    let fields = state.new_node_spec.as_object().cloned();
+                    for (field, value) in fields.unwrap_or_default() {
+                        state.nodes.get_mut(&machine.hostname).unwrap()["spec"][field] = value;
+                    }
                 } else if change.from == "Deployed" {
                     state.mark_unreachable(&machine.hostname);
                 }

@@ -1,9 +1,9 @@
 //! Removes the cloud accounts that the driver has created for a cluster.
 
-use sdk_transport::{Error, ErrorKind, Suggestion, message};
+use sdk_transport::{Error, Suggestion, message};
 
-use crate::Resource;
 use crate::deletion::Leftover;
+use crate::denied_reads::{skipped_check_warning, split_denial};
 use crate::gate::{Permit, Progress, Proposal};
 use crate::palette::commands::create::CREATED_FOR_LABEL;
 use crate::palette::context::Context;
@@ -11,9 +11,9 @@ use crate::palette::observe::inventory::list_cloud_accounts;
 use crate::palette::observe::project::{has_deleted_cluster, try_scope_to_cluster_project};
 use crate::palette::plan::effects::cleanup_effect;
 use crate::palette::store::cluster::is_palette_not_found_error;
-use crate::problem::ignore_error_kinds;
 use crate::reconcile::Reporter;
 use crate::releases::ReleaseRecord;
+use crate::{Problem, Resource};
 
 /// The cloud accounts that are deleted after a cluster.
 #[derive(Default)]
@@ -22,6 +22,8 @@ pub(super) struct OwnAccounts {
     /// The UID of the account for the deletion's record. A repeated deletion finds this account by the cluster's name.
     pub(super) record_holder: Option<String>,
     pub(super) record: Option<ReleaseRecord>,
+    /// The warning for a role that may not list cloud accounts.
+    pub(super) skipped_check: Option<Problem>,
 }
 
 pub(super) fn propose_cleanup(context: &Context, name: &str, accounts: &[Resource]) -> Proposal {
@@ -41,15 +43,22 @@ pub(super) async fn find_leftover_cloud_accounts(
     if !accounts.resources.is_empty() {
         return Ok((scoped, accounts));
     }
+    if let Some(warning) = accounts.skipped_check {
+        sdk_transport::warning::warn(&warning.to_string());
+    }
 
     let was_deleted = has_deleted_cluster(&scoped.palette, name).await;
     if !was_deleted.unwrap_or(false) {
         return Err(not_found);
     }
-    let evidence = message![
-        "the release of its machines was not verified by this command; see ",
-        Suggestion::command(["status", "--machines"])
-    ];
+    let mut evidence = message!["the release of its machines was not verified by this command"];
+    if !context.maas.is_unknown() {
+        evidence = message![
+            evidence,
+            "; see ",
+            Suggestion::command(["status", "--machines"])
+        ];
+    }
     Err(not_found.with_evidence("deleted earlier", evidence))
 }
 
@@ -60,11 +69,14 @@ pub(super) async fn find_driver_created_cloud_accounts(
     cluster: &str,
     uid: Option<&str>,
 ) -> Result<OwnAccounts, Error> {
-    // A role that cannot list accounts cannot delete them either.
-    let denied = [ErrorKind::Forbidden, ErrorKind::Scope];
-    let accounts = ignore_error_kinds(&denied, list_cloud_accounts(&context.palette).await)?;
-
     let mut own = OwnAccounts::default();
+    // A role that cannot list accounts cannot delete them either.
+    let accounts = split_denial(list_cloud_accounts(&context.palette).await)?;
+    if let Err(denial) = &accounts {
+        let question = format!("whether a cloud account of cluster \"{cluster}\" remains");
+        own.skipped_check = Some(skipped_check_warning(&question, denial));
+    }
+
     for account in accounts.into_iter().flatten().map(|it| it.metadata) {
         let Some(created_for) = account.labels.get(CREATED_FOR_LABEL) else {
             continue;

@@ -24,11 +24,10 @@ use self::stall::{
 use self::start_time::DeletionStart;
 use crate::deletion::{
     DeletedCluster, DeletionBackend, DeletionPreview, DeletionReconciler, Leftover,
-    leftover_dns_names, list_unrecorded_machines, with_erasure_if_planned,
+    find_abandoned_machines, leftover_dns_names, list_unrecorded_machines, with_erasure_if_planned,
 };
 use crate::gate::{Consent, Proposal};
 use crate::inventory::region_erasure::ERASE_ON_RELEASE_SETTING;
-use crate::inventory::vm_hosts::check_no_guest_vms;
 use crate::palette::context::Context;
 use crate::palette::observe::cluster::{ClusterMatch, fetch_cluster, find_cluster};
 use crate::palette::observe::project::find_cluster_or_fail;
@@ -41,7 +40,7 @@ use crate::palette::store::cluster::{ClusterState, StoredCluster, is_palette_not
 use crate::problem::{ignore_error_kinds, plan_rejection_to_error};
 use crate::reconcile::{Awaited, Reporter, Supervisor};
 use crate::status::planning_input::EngineInput;
-use crate::status::{ObservedMachine, Status, count};
+use crate::status::{ObservedMachine, Status};
 use crate::{Operation, Resource, ResourceKind, SavedPlan};
 
 #[derive(Clone, Debug)]
@@ -138,16 +137,15 @@ async fn plan_deletion<'a>(
     // A forced deletion releases no machines.
     if !matches!(mode, DeletionMode::Force { .. }) {
         proposal.protections = read_protections(context, &proposal.effect, status).await?;
-        let hosts = proposal.effect.system_ids_at_risk();
-        let consequence = format!("cluster \"{name}\" cannot be deleted");
-        let checked = context
-            .maas
-            .read(|maas| check_no_guest_vms(maas, &hosts, &consequence, &context.forecast));
-        if let Err(error) = checked.await {
+        let guests = &proposal.protections.guests;
+        if let Err(error) = guests.check_deletion(name, &context.forecast) {
             proposal.reject(error);
         }
     }
 
+    proposal
+        .skipped_checks
+        .extend(accounts.skipped_check.clone());
     let deleted = &mut proposal.effect.base.lost;
     deleted.extend(accounts.resources.iter().map(to_affected_resource));
 
@@ -233,14 +231,20 @@ async fn verify_earlier_deletion(
 ) -> Result<(Vec<ObservedMachine>, Vec<Leftover>), Error> {
     let record = accounts.record.as_ref();
     let Some(uid) = record.and_then(|record| record.deleted_cluster.as_ref()) else {
-        return Ok((list_unrecorded_machines(name, report), Vec::new()));
+        return Ok((
+            list_unrecorded_machines(name, &context.maas, report),
+            Vec::new(),
+        ));
     };
 
     let mut watch = ClusterWatch::new(context, name, uid, Vec::new());
     watch.releases.adopt(record.cloned());
     // The cluster may have been renamed instead.
     if !watch.poll(None).await?.is("Deleted") {
-        return Ok((list_unrecorded_machines(name, report), Vec::new()));
+        return Ok((
+            list_unrecorded_machines(name, &context.maas, report),
+            Vec::new(),
+        ));
     }
 
     if watch.last.unreleased_machines().next().is_some() {
@@ -255,7 +259,7 @@ async fn verify_earlier_deletion(
         .await?;
     }
     let machines = list_former_machines(&watch, name, report);
-    Ok((machines, watch.unreleased_machines(&[])))
+    Ok((machines, watch.unreleased_machines()))
 }
 
 /// Deletes a cluster that exists. `context` must be scoped to its project.
@@ -348,7 +352,10 @@ async fn delete_existing_cluster(
     let mut leftovers = delete_unused_cloud_accounts(context, &accounts, permit, report).await;
     report.report_step(format!("{name} (cluster): checking for leftover resources"));
     leftovers.extend(find_undeleted_cluster(context, name, &found.uid).await?);
-    leftovers.extend(watch.unreleased_machines(if is_forced { &before.nodes } else { &[] }));
+    leftovers.extend(watch.unreleased_machines());
+    if is_forced {
+        leftovers.extend(find_abandoned_machines(&before, &watch.last));
+    }
 
     let hosts = stored.map(|stored| stored.api_hosts).unwrap_or_default();
     Ok(DeletedCluster {
@@ -488,7 +495,7 @@ async fn estimate_deletion_s(context: &Context, status: &Status) -> Option<u32> 
         return None;
     }
     let release = &context.policy.timings.release;
-    let machines = count(status.unreleased_machines());
+    let machines = status.count_machines_in_use();
     // Palette releases all workers together, then the control plane. The slowest machine of each group counts.
     Some(match machines {
         0..=2 => machines * release.p50_s,

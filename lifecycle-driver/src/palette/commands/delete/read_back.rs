@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use sdk_transport::Error;
 
 use super::observe_before_deletion;
+use crate::denied_reads::is_denial;
 use crate::inventory::{is_being_released, is_free};
 use crate::palette::commands::create::find_resource_uid;
 use crate::palette::context::Context;
 use crate::palette::observe::project::{find_cluster_and_project, select_project_for_new_cluster};
-use crate::problem::none_if_not_found;
 use crate::{Created, Resource, ResourceKind};
 
 pub(crate) async fn drop_already_deleted_resources(
@@ -65,9 +65,12 @@ async fn is_machine_released(
     let Some(maas) = context.maas.client() else {
         return Ok(false);
     };
-    // A virtual machine is deleted, not released.
-    let Some(machine) = none_if_not_found(maas.machine(system_id).get().await)? else {
-        return Ok(true);
+    let machine = match maas.machine(system_id).get().await {
+        // A virtual machine is deleted, not released.
+        Err(error) if maas_client::is_gone(&error) => return Ok(true),
+        // The machine is hidden, and its user may still be the cluster.
+        Err(error) if is_denial(&error) => return Ok(false),
+        machine => machine?,
     };
     let status = crate::inventory::convert_machine_status(machine.status);
     let lost = resource.holder.as_ref().is_some_and(|holder| {

@@ -59,7 +59,7 @@ pub(crate) async fn record_machines(
 
 /// Polls once more if a machine is unreleased, so that no machine of another user becomes a leftover.
 pub(super) async fn confirm_unreleased_machines(watch: &mut ClusterWatch<'_>, report: &Reporter) {
-    if watch.unreleased_machines(&[]).is_empty() || report.is_timed_out(&watch.context.watch) {
+    if watch.unreleased_machines().is_empty() || report.is_timed_out(&watch.context.watch) {
         return;
     }
     watch.releases.expire_checks();
@@ -77,7 +77,7 @@ pub(crate) fn list_former_machines(
     let record = watch.releases.unreleased();
     // Without MAAS, the gate's warning has said so.
     if !watch.context.maas.is_unknown()
-        && let Some(warning) = record.unverified_warning(name, &watch.last)
+        && let Some(warning) = record.unverified_warning(name, &watch.last, true)
     {
         report.warn(warning);
     }

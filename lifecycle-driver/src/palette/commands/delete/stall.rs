@@ -5,6 +5,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 
 use crate::inventory::is_being_released;
 use crate::problem::Problem;
+use crate::releases::NOT_VERIFIED;
 use crate::status::Status;
 use crate::{EventKind, Resource, ResourceKind};
 
@@ -80,7 +81,9 @@ pub(super) fn can_force_delete(resource: &Resource, is_forced: bool) -> bool {
 pub(super) fn describe_unreleased_machines(status: &Status) -> String {
     let machines = status.unreleased_machines();
     let machines = machines.map(|machine| format!("{} ({})", machine.hostname, machine.label));
-    machines.collect::<Vec<_>>().join(", ")
+    let unknown = status.unknown_machines.iter();
+    let unknown = unknown.map(|name| format!("{name} ({NOT_VERIFIED})"));
+    machines.chain(unknown).collect::<Vec<_>>().join(", ")
 }
 
 /// Describes a deletion that did not finish in time and, for a cluster, when it can be force-deleted.

@@ -35,7 +35,7 @@ use crate::pools::store::ownership::{RELEASE_STATUSES, runs_other_image};
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::disk_list::DiskLists;
 use crate::pools::store::protection::obstacles::{
-    AfterRelease, Obstacle, has_unreported_hardware, list_vm_host_ids,
+    AfterRelease, Obstacle, has_unreported_hardware, list_vm_hosts,
 };
 use crate::pools::store::transitions;
 
@@ -350,13 +350,13 @@ impl<'a> TargetPool<'a> {
                 .read(ctx, &pool_tag(&self.desired.spec.id, &self.template.name))
                 .await?;
         }
-        let vm_hosts = list_vm_host_ids(ctx).await?;
+        let vm_hosts = list_vm_hosts(ctx).await?;
 
-        let mut problems = Vec::new();
+        let mut problems = Vec::from_iter(vm_hosts.skipped_check);
         for machine in machines {
             let settings = &self.desired.protection;
             let protection = Protection::derive(machine, &self.template.name, settings, &lists);
-            let is_vm_host = vm_hosts.contains(&machine.system_id);
+            let is_vm_host = vm_hosts.system_ids.contains(&machine.system_id);
             let obstacle = Obstacle::find(machine, &protection, is_vm_host, AfterRelease::Redeploy);
 
             match (protection.identify_disks(machine), obstacle) {

@@ -1,9 +1,10 @@
 //! Warnings in previews about the effects and the limits of a drain.
 
 use futures_util::future::try_join_all;
-use sdk_transport::{Error, ErrorKind};
+use sdk_transport::Error;
 
 use crate::Problem;
+use crate::denied_reads::missing_permission_warning;
 use crate::kubernetes::core_v1::Pod;
 use crate::kubernetes::drain::PodAction;
 use crate::plan::join_names_truncated;
@@ -134,15 +135,10 @@ pub(crate) async fn drain_permission_warnings(
 
     if !missing.is_empty() {
         let message = "some drain checks will be skipped, because the Kubernetes user cannot list their resources";
-        let warning = missing_permission_warning(message.to_owned(), GRANT_HINT)
+        let warning = missing_permission_warning(message, GRANT_HINT)
             .with_evidence("kubeconfig", &workers.api.file)
             .with_evidence("cannot list", missing.join(", "));
         warnings.push(warning);
     }
     Ok(warnings)
-}
-
-fn missing_permission_warning(message: String, hint: &str) -> Problem {
-    let error = Error::new(ErrorKind::Forbidden, message).with_hint(hint);
-    Problem::from_error(&error).into_warning()
 }

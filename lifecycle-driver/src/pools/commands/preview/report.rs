@@ -40,6 +40,7 @@ use crate::pools::plan::saved_plan::{add_allocations, effect_on_members, ids_to_
 use crate::pools::plan::skipped_machines::{
     exclusion_warnings, pending_step_warning, skipped_machine_warnings,
 };
+use crate::pools::plan::successors::{find_unusable_successors, unusable_node_warning};
 use crate::pools::plan::user_data::check_user_data;
 use crate::pools::plan::windows::AwaitedWindow;
 use crate::pools::store::lease::ControllerId;
@@ -99,6 +100,9 @@ impl PreviewReport<'_> {
         warnings.extend(problems);
         warnings.extend(unmanaged_pods_warning(snapshot, &releases).await?);
         warnings.extend(local_volume_warnings(snapshot, &file.document, &releases).await?);
+        if !releases.is_empty() {
+            warnings.extend(self.state.observer.protections.unknown_vm_hosts.clone());
+        }
         warnings.extend(manual_power_warnings(&plan, snapshot));
         warnings.extend(erasing_warnings(snapshot));
         let redeployed = snapshot.member_machines().filter(|machine| {
@@ -243,6 +247,10 @@ impl PreviewReport<'_> {
                 .member_machines()
                 .filter_map(|member| pending_step_warning(member, snapshot.at_ms)),
         );
+        let unusable = find_unusable_successors(self.desired, snapshot);
+        warnings.extend(unusable.iter().filter_map(|(id, obstacle)| {
+            Some(unusable_node_warning(snapshot.machine(id)?, obstacle))
+        }));
         warnings.extend(ambiguity_warnings(snapshot));
         warnings.extend(test_duration_warning(file, plan));
 

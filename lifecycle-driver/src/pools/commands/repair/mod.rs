@@ -18,6 +18,7 @@ use super::recovery::give_up_after_recovery;
 use super::watch::run_continuously;
 use crate::calendar::Calendar;
 use crate::gate::{Consent, Proposal};
+use crate::plan::format_count;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::error_codes::STUCK;
@@ -25,6 +26,7 @@ use crate::pools::context::{Context, ReportOnce};
 use crate::pools::execute::repair::actions::DRAIN_TIMED_OUT;
 use crate::pools::execute::repair::state::{Failure, Repairs};
 use crate::pools::execute::state::ReconcileState;
+use crate::pools::observe::snapshot::Snapshot;
 use crate::pools::observe::{Observer, Scope};
 use crate::pools::plan::repairs::{MachinePlan, too_many_unhealthy_warnings};
 use crate::pools::plan::windows::AwaitedWindow;
@@ -86,6 +88,7 @@ pub(crate) async fn run_repair(
             }
         };
 
+    report.report_step(describe_examination(desired, &snapshot));
     let mut reported = ReportOnce::default();
     let preview = to_preview(ctx, desired, &snapshot, &repairs);
     for warning in preview.warnings {
@@ -134,6 +137,18 @@ pub(crate) async fn run_repair(
     }
 
     summarize_repairs_or_fail(desired, &repairs, report)
+}
+
+fn describe_examination(desired: &DesiredState, snapshot: &Snapshot) -> String {
+    let name = &desired.spec.id;
+    let count = snapshot.member_machines().count();
+    match desired.manager {
+        Some(_) => {
+            let workers = format_count(count, "worker machine");
+            format!("{name}: examined {workers}; the control plane is not repaired")
+        }
+        None => format!("{name}: examined {}", format_count(count, "machine")),
+    }
 }
 
 /// Fails if a machine is still unhealthy after a step of this run, or if too many machines are unhealthy.

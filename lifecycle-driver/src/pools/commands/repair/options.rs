@@ -13,6 +13,7 @@ use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
 use crate::pools::context::purpose::Purpose;
+use crate::warning_codes::{MAAS_UNCHECKED, NODE_NOT_READY};
 
 /// Options for repairing unhealthy machines.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, Setters)]
@@ -120,7 +121,13 @@ impl RepairPreview {
         let name = &self.name;
         let mut view = PlanView::new(name, None, shows_all);
         view.kind = "Repair of";
+        let mut warnings = self.warnings.iter();
+        let has_other_faults =
+            warnings.any(|it| [NODE_NOT_READY, MAAS_UNCHECKED].contains(&&*it.code));
         view.intro = Some(match self.machines.len() {
+            0 if has_other_faults => {
+                format!("The worker machines that were examined in {name} are healthy.")
+            }
             0 => format!("All machines in {name} are healthy."),
             1 => format!("1 machine in {name} needs repair."),
             count => format!("{count} machines in {name} need repair."),

@@ -88,6 +88,9 @@ pub(crate) fn to_preview(
     warnings.extend(plans.filter_map(|plan| power_cut_warning(ctx, plan, snapshot)));
     warnings.extend(too_many_unhealthy_warnings(&repairs.latest));
     warnings.extend(early_auto_remediation_warning(snapshot, repairs));
+    warnings.extend(repairs.observer.skipped_check.clone());
+    warnings.extend(snapshot.cluster.unknown_remediation.clone());
+    warnings.extend(snapshot.cluster.unmanaged_node_warnings());
 
     let plans = repairs.latest.machines.iter();
     RepairPreview {

@@ -51,6 +51,10 @@ impl Reconciler for RepairReconciler<'_> {
         mut snapshot: Box<Snapshot>,
         report: &Reporter,
     ) -> Result<Box<Snapshot>, Error> {
+        for warning in snapshot.cluster.unmanaged_node_warnings() {
+            self.reported.warn(warning, report);
+        }
+
         let tick = Tick::new(self.ctx, &self.desired, &snapshot, report);
         if !snapshot.are_nodes_unknown() {
             Box::pin(resume_remediation_of_deleted_workers(tick)).await?;

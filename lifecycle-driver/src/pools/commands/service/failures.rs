@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use lifecycle_core::repair::Phase;
+use lifecycle_core::repair::{Action, ActionReport, Outcome, Phase};
 use maas_client::{NodeStatus, PowerState};
 use sdk_transport::{
     Error, ErrorKind, Message, Suggestion, Suggestion::Retry, WaitOptions, message,
@@ -27,22 +27,26 @@ const TEST_SYSTEM_OFF: Duration = Duration::from_secs(300);
 /// Whether a step has failed because of the result of its own tests.
 pub(crate) fn has_failed_tests(plan: &MachinePlan) -> bool {
     let input = &plan.input;
-    let has_run_tests =
-        input
-            .incident
-            .attempt
-            .as_ref()
-            .is_some_and(|attempt| match attempt.phase {
-                Phase::StartingTests => input.tests_ended_ms >= Some(attempt.phase_ms),
-                _ => attempt.phase == Phase::Testing,
-            });
+    // An abort records no end of the tests.
+    let has_started_tests =
+        |last: &ActionReport| last.action == Action::StartTests && last.outcome == Outcome::Done;
+    let attempt = input.incident.attempt.as_ref();
+    let has_run_tests = attempt.is_some_and(|attempt| match attempt.phase {
+        Phase::StartingTests => {
+            input.tests_ended_ms >= Some(attempt.phase_ms)
+                || input.last_action.as_ref().is_some_and(has_started_tests)
+        }
+        _ => attempt.phase == Phase::Testing,
+    });
     has_run_tests && input.has_failed_latest_tests
 }
 
 /// Returns the error with the last output of the failed tests. Then makes the machine Deployed again, so that it keeps
 /// its automatic addresses when it powers off.
 pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Option<Error> {
-    if machine.status != NodeStatus::FailedTesting {
+    // After an abort, the machine is Deployed again.
+    let has_failed = machine.status == NodeStatus::FailedTesting;
+    if !has_failed && machine.status != NodeStatus::Deployed {
         return None;
     }
 
@@ -51,7 +55,7 @@ pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Opti
         .machine(&machine.system_id)
         .wait_tested(&WaitOptions::new())
         .await;
-    if !machine.auto_addresses.is_empty() {
+    if has_failed && !machine.auto_addresses.is_empty() {
         // If this fails, `reserve_released_ips` protects the addresses.
         drop(Guard::new(ctx).override_failed_testing(machine).await);
     }
@@ -63,11 +67,12 @@ pub(crate) async fn handle_failed_tests(ctx: &Context, machine: &Member) -> Opti
         "state",
         format!("{} remains out of service", machine.hostname),
     );
-    Some(error.with_hint(message![
-        "fix the machine, then repeat ",
-        Retry,
-        " to retest it"
-    ]))
+    let first = if has_failed {
+        "fix the machine, then repeat "
+    } else {
+        "repeat "
+    };
+    Some(error.with_hint(message![first, Retry, " to retest it"]))
 }
 
 /// Prevents MAAS from assigning the automatic addresses of a machine that failed its tests to another machine.

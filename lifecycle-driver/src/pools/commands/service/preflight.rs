@@ -35,7 +35,7 @@ use crate::pools::plan::repairs::RepairPlan;
 use crate::pools::plan::saved_plan::effect_on_members;
 use crate::pools::plan::windows::{AwaitedWindow, schedule_of_rounds};
 use crate::pools::store::member::Member;
-use crate::pools::store::protection::obstacles::list_vm_host_ids;
+use crate::pools::store::protection::obstacles::list_vm_hosts;
 use crate::pools::store::service_annotation::{
     JobSpec, Phase, mask_parameters, parameters_in_plans, secret_parameters,
 };
@@ -216,7 +216,10 @@ impl ServicePlanner<'_> {
             blockers,
             ..
         } = preview;
-        let hosts = list_vm_host_ids(ctx).await?;
+        let hosts = list_vm_hosts(ctx).await?;
+        warnings.extend(hosts.skipped_check);
+        warnings.extend(snapshot.cluster.unknown_workers_warning());
+        let hosts = hosts.system_ids;
 
         let mut members: Vec<_> = snapshot.members().collect();
         let pool_index = |pool: &Option<String>| {

@@ -36,7 +36,9 @@ pub(crate) async fn execute_repairs(
     reported: &mut ReportOnce,
 ) -> Result<(), Error> {
     report_observed_cordons(tick);
-    for warning in too_many_unhealthy_warnings(&repairs.latest) {
+    let mut warnings = too_many_unhealthy_warnings(&repairs.latest);
+    warnings.extend(repairs.observer.skipped_check.clone());
+    for warning in warnings {
         reported.warn(warning, tick.report);
     }
 

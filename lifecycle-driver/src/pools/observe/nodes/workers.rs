@@ -7,7 +7,7 @@ use sdk_transport::Error;
 
 use super::ambiguous_match::Ambiguity;
 use crate::kubernetes::ApiServer;
-use crate::kubernetes::conventions::startup_obstacle;
+use crate::kubernetes::conventions::{find_blocking_taint, startup_obstacle};
 use crate::kubernetes::core_v1::{self, Pod};
 use crate::kubernetes::drain::PodRules;
 use crate::pools::store::member::Member;
@@ -103,6 +103,26 @@ impl Workers {
             Some(ready) if !ready.message.is_empty() => format!("{text}: {}", ready.message),
             _ => text,
         })
+    }
+
+    /// Returns why a Node is not set up yet, although it is Ready.
+    pub(crate) fn startup_obstacle(&self, system_id: &str) -> Option<String> {
+        let node = &self.by_machine.get(system_id)?.node;
+        startup_obstacle(node).filter(|_| node.is_ready().is_true())
+    }
+
+    /// Returns why Kubernetes schedules no pods on a Ready Node. The driver's own cordon does not count.
+    pub(crate) fn scheduling_obstacle(&self, system_id: &str) -> Option<String> {
+        let Worker { node, cordon, .. } = self.by_machine.get(system_id)?;
+        let name = &node.metadata.name;
+        if !node.is_ready().is_true() {
+            None
+        } else if *cordon == Some(Cordon::ByUser) {
+            Some(format!("node {name} is cordoned"))
+        } else {
+            let taint = find_blocking_taint(node)?;
+            Some(format!("node {name} has the taint {}", taint.key))
+        }
     }
 
     /// Whether a member's Node is Ready, although `reason` is that it was not.

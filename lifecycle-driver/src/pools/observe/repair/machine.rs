@@ -1,12 +1,11 @@
 //! The input of the repair state machine for one machine.
 
-use std::collections::BTreeSet;
-
 use lifecycle_core::repair::{self, Blocker, Fence, Label, Membership, Phase, Policy, Step, Tests};
 use lifecycle_core::spec::{Repair, label_of};
-use maas_client::{NodeStatus, PowerState};
+use maas_client::{NodeStatus, PowerState, ScriptStatus};
 use sdk_transport::Error;
 
+use crate::Problem;
 use crate::inventory::machine_from_maas;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
@@ -25,7 +24,7 @@ use crate::pools::observe::unready::CheckOutcome;
 use crate::pools::store::member::Member;
 use crate::pools::store::protection::Protection;
 use crate::pools::store::protection::erasure::region_erases_disks;
-use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle, list_vm_host_ids};
+use crate::pools::store::protection::obstacles::{AfterRelease, Obstacle, VmHosts, list_vm_hosts};
 use crate::pools::store::repair_history::read_repair_history_from_release_event;
 
 pub(crate) fn pool_policy(desired: &DesiredState, pool: &str, repair: Option<Repair>) -> Policy {
@@ -60,7 +59,7 @@ pub(crate) struct MemberObserver<'a> {
     ctx: &'a Context,
     desired: &'a DesiredState,
     snapshot: &'a Snapshot,
-    vm_hosts: Option<BTreeSet<String>>,
+    vm_hosts: Option<VmHosts>,
 }
 
 impl<'a> MemberObserver<'a> {
@@ -75,6 +74,11 @@ impl<'a> MemberObserver<'a> {
             snapshot,
             vm_hosts: None,
         }
+    }
+
+    /// Returns the warning about a read that was denied.
+    pub(crate) fn into_skipped_check(self) -> Option<Problem> {
+        self.vm_hosts?.skipped_check
     }
 
     /// Reads the facts that matter only if a member needs a step. `initial_pods` are those of this controller's drain.
@@ -122,12 +126,12 @@ impl<'a> MemberObserver<'a> {
         // A rolling restart checks once, before it starts, and releases nothing.
         if policy.service_step.is_none() {
             if self.vm_hosts.is_none() {
-                self.vm_hosts = Some(list_vm_host_ids(ctx).await?);
+                self.vm_hosts = Some(list_vm_hosts(ctx).await?);
             }
             if self
                 .vm_hosts
                 .as_ref()
-                .is_some_and(|hosts| hosts.contains(id))
+                .is_some_and(|hosts| hosts.system_ids.contains(id))
             {
                 observed.protection.get_or_insert(Blocker::VmHost);
             }
@@ -155,12 +159,14 @@ impl<'a> MemberObserver<'a> {
         }
 
         if step == Step::Test {
-            let results = test_results(ctx, id).await?.into_iter();
-            let ended = results.filter_map(|set| Some((set.ended?.as_millisecond(), set.status)));
-            let latest = ended.max_by_key(|(ended_ms, _)| *ended_ms);
-            observed.tests_ended_ms = latest.map(|(ended_ms, _)| ended_ms);
+            let mut sets = test_results(ctx, id).await?;
+            // MAAS records no end for the scripts that it aborts.
+            sets.retain(|set| set.ended.is_some() || set.status == ScriptStatus::Aborted);
+            let ended = sets.iter().filter_map(|set| set.ended).max();
+            let latest = sets.iter().max_by_key(|set| set.id);
+            observed.tests_ended_ms = ended.map(jiff::Timestamp::as_millisecond);
             observed.has_failed_latest_tests = observed.tests == Tests::Failed
-                || latest.is_some_and(|(_, status)| !is_test_passed_or_skipped(status));
+                || latest.is_some_and(|set| !is_test_passed_or_skipped(set.status));
         }
 
         let precedes_power_off = matches!(

@@ -16,6 +16,7 @@ use super::nodes::is_kubernetes_error;
 use super::nodes::pods::InitialPods;
 use super::pause::is_paused;
 use super::snapshot::Snapshot;
+use crate::Problem;
 use crate::pools::context::Context;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::store::lease::{ActiveController, ControllerId};
@@ -49,6 +50,8 @@ pub(crate) struct RepairObserver {
     /// The system IDs of the machines whose turn in that rolling restart has come.
     pub(crate) service_requests: BTreeSet<String>,
     pub(crate) retirements: Retirements,
+    /// The warning about a read that the last observation was denied.
+    pub(crate) skipped_check: Option<Problem>,
 }
 
 impl RepairObserver {
@@ -78,7 +81,7 @@ impl RepairObserver {
     }
 
     async fn read_inputs(
-        &self,
+        &mut self,
         ctx: &Context,
         desired: &DesiredState,
         snapshot: &Snapshot,
@@ -107,6 +110,7 @@ impl RepairObserver {
                 input.machines.push(machine);
             }
         }
+        self.skipped_check = observer.into_skipped_check();
 
         let now_ms = ctx.now_ms().max(snapshot.at_ms);
         inputs.values_mut().for_each(|input| input.now_ms = now_ms);

@@ -9,6 +9,7 @@ use sdk_transport::{Error, ErrorKind, Suggestion, message};
 use super::disks::explain_failure;
 use super::{Protection, is_new};
 use crate::Problem;
+use crate::denied_reads::{is_denial, skipped_check_warning};
 use crate::pools::context::Context;
 use crate::pools::context::error_codes::NOT_RELEASABLE;
 use crate::pools::store::member::Member;
@@ -168,14 +169,29 @@ pub(crate) fn is_uncommissioned_vm(machine: &Member) -> bool {
     machine.pod.is_some() && matches!(machine.commissioning_status, ScriptStatus::Unknown)
 }
 
-pub(crate) async fn list_vm_host_ids(ctx: &Context) -> Result<BTreeSet<String>, Error> {
-    let hosts = match ctx.maas.without_removal_warnings().vm_hosts().list().await {
-        // Newer MAAS versions have removed VM hosts, and not every user may list them.
-        Err(error) if matches!(error.kind(), ErrorKind::Gone | ErrorKind::Forbidden) => {
-            return Ok(BTreeSet::new());
+/// The machines that are VM hosts.
+#[derive(Default)]
+pub(crate) struct VmHosts {
+    pub(crate) system_ids: BTreeSet<String>,
+    /// The warning for a user who may not list them.
+    pub(crate) skipped_check: Option<Problem>,
+}
+
+pub(crate) async fn list_vm_hosts(ctx: &Context) -> Result<VmHosts, Error> {
+    let mut found = VmHosts::default();
+    match ctx.maas.without_removal_warnings().vm_hosts().list().await {
+        // Newer MAAS versions have removed VM hosts.
+        Err(error) if error.kind() == ErrorKind::Gone => {}
+        Err(denial) if is_denial(&denial) => {
+            let question = "whether the machines are VM hosts with running guests";
+            found.skipped_check = Some(skipped_check_warning(question, &denial));
         }
-        hosts => hosts?.complete()?,
-    };
-    let ids = hosts.into_iter().filter_map(|host| host.host?.system_id);
-    Ok(ids.collect())
+        hosts => {
+            let hosts = hosts?.complete()?.into_iter();
+            found
+                .system_ids
+                .extend(hosts.filter_map(|host| host.host?.system_id));
+        }
+    }
+    Ok(found)
 }

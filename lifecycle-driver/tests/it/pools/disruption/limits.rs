@@ -1,14 +1,18 @@
 //! `max_parallel` holds across operations, and while a hook runs.
 
+use std::cell::RefCell;
 use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
 use lifecycle_core::MachineSet;
-use lifecycle_driver::pools::{RepairOptions, ServiceOptions};
+use lifecycle_driver::pools::{PoolDriver, RepairOptions, ServiceOptions};
+use maas_client::{MachineFilter, NodeStatus};
 use sdk_transport::{Error, ErrorKind};
 
-use crate::support::event_collection::pause_at_event;
+use crate::support::event_collection::{format_events, pause_at_event, run_with_events};
 use crate::support::member_origin::repeat_with_adopted_members;
-use crate::support::pools_fixture::HOUR;
+use crate::support::pools_fixture::{HOUR, lab_document};
+use crate::support::simulated_time::{maas_client, run_until, testbed_builder, watch_options};
 use crate::support::workers_fixture::WorkersFixture;
 
 #[tokio::test]
@@ -286,3 +290,78 @@ repeat_with_adopted_members!(
     failed_hook_stops_the_run_and_is_repeated_without_another_restart,
     requested_restart_waits_while_an_update_has_the_pool_below_its_size,
 );
+
+/// The machine loses power without an event in MAAS, in a pool that is too large to be read whole at each tick.
+#[tokio::test]
+async fn large_pool_counts_a_member_that_has_lost_power() {
+    let testbed = testbed_builder().machines(110).start().await.unwrap();
+    let (region, clock) = (testbed.region(), testbed.clock());
+    let free = MachineFilter::new().status([NodeStatus::Ready]);
+    for machine in maas_client(&testbed).machines().list(&free).await.unwrap() {
+        if machine.power_type == "manual" {
+            region.allocate(&machine.system_id, "user1", "").unwrap();
+        }
+    }
+    let driver = PoolDriver::new(maas_client(&testbed)).watch(watch_options());
+    let document = |series| {
+        let fields = "machines: {resource_pool: ''}, max_parallel: 2, same_machine: true, rolling_update: contract_first";
+        lab_document(34, series, fields)
+    };
+    let members = driver.apply(&document("jammy")).await.unwrap().look.nodes;
+
+    let released = RefCell::new(Vec::<&String>::new());
+    let dark = RefCell::new(None::<(String, jiff::Timestamp)>);
+    let watch_releases = || {
+        let (mut released, mut dark) = (released.borrow_mut(), dark.borrow_mut());
+        let status = |name: &String| region.machine_named(name).unwrap().status;
+        let mut names = members.iter().map(|it| &it.name);
+        let Some(name) = names.find(|it| status(it) != "Deployed" && !released.contains(it)) else {
+            return false;
+        };
+
+        if let Some((off, since)) = &*dark {
+            let is_overlooked = region.machine_named(off).unwrap().power_state == "off"
+                && clock.now().duration_since(*since).as_secs() > 330;
+            let is_other_down = released.iter().any(|it| status(it) != "Deployed");
+            assert!(
+                !(is_overlooked && is_other_down),
+                "{name} is a third machine"
+            );
+        }
+        released.push(name);
+        // One slow deployment makes the two redeployments end seven minutes apart.
+        let seconds = if released.len() == 2 { 1320 } else { 900 };
+        region.slow_deploy(name, Duration::from_secs(seconds));
+        if released.len() == 3 {
+            let other = members.iter().rfind(|it| !released.contains(&&it.name));
+            let other = other.unwrap().name.clone();
+            region.shut_down(&other).unwrap();
+            *dark = Some((other, clock.now()));
+        }
+        released.len() == 5
+    };
+    let mut update = driver.apply(&document("noble"));
+    let log = run_until(&testbed, &mut update, 2 * HOUR, watch_releases).await;
+    assert_eq!(released.borrow().len(), 5, "{log}");
+}
+
+#[tokio::test]
+async fn aborted_test_does_not_pass_and_is_repeated_by_the_next_run() {
+    let lab = WorkersFixture::start(1, "").await;
+    let name = &lab.names[0];
+    let options = ServiceOptions::new().tests(["memtester"]);
+    let mut service = lab.driver().service(&lab.file, &options);
+    lab.run_until(&mut service, || lab.machine(name).status == "Testing")
+        .await;
+    let machine = lab.maas.machine(name);
+    machine.abort(None).await.unwrap();
+
+    let error = service.await.unwrap_err();
+    assert!(error.to_string().contains("aborted"), "{error}");
+    let (serviced, events) = run_with_events(lab.driver().service(&lab.file, &options)).await;
+    assert_eq!(serviced.unwrap().machines, lab.names);
+    assert!(
+        format_events(&events).contains(": testing ("),
+        "{events:#?}"
+    );
+}

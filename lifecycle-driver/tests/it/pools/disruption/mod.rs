@@ -14,5 +14,6 @@ mod pauses;
 mod races;
 mod refusals;
 mod reports;
+mod successors;
 mod timeouts;
 mod windows;
