@@ -35,6 +35,9 @@ class Kubelets(threading.Thread):
         # Whether new nodes report NetworkUnavailable, and the nodes that do.
         self.breaks_network = False
         self.without_network = set()
+        # Whether new nodes report DiskPressure, and the nodes that do.
+        self.fills_disks = False
+        self.with_full_disk = set()
 
     def run(self):
         while not self.stopped.wait(0.5):
@@ -82,6 +85,8 @@ class Kubelets(threading.Thread):
             self.cluster.request("POST", f"{NODES}?fieldManager=kubelet", node)
             if self.breaks_network:
                 self.without_network.add(name)
+            if self.fills_disks:
+                self.with_full_disk.add(name)
         status = {
             "addresses": [{"type": "InternalIP", "address": self.simulator.address(machine["hostname"])}],
             "nodeInfo": {"bootID": f"{name}-{machine['starts']}"},
@@ -95,8 +100,9 @@ class Kubelets(threading.Thread):
         mounting = [pod for pod in pods if any("persistentVolumeClaim" in it for it in pod["spec"]["volumes"])]
         ready = {"type": "Ready", "status": "True"}
         network = {"type": "NetworkUnavailable", "status": str(name in self.without_network)}
+        disk = {"type": "DiskPressure", "status": str(name in self.with_full_disk)}
         status = {
-            "conditions": [{**ready, "lastHeartbeatTime": time.strftime("%FT%TZ", time.gmtime())}, network],
+            "conditions": [{**ready, "lastHeartbeatTime": time.strftime("%FT%TZ", time.gmtime())}, network, disk],
             "volumesInUse": ["kubernetes.io/csi/disks^data"] if mounting else [],
         }
         node = self.cluster.request("PATCH", f"{NODES}/{name}/status", {"status": status})

@@ -15,6 +15,7 @@ RBAC = "/apis/rbac.authorization.k8s.io/v1"
 APPS = "/apis/apps/v1/namespaces/default"
 BUDGETS = "/apis/policy/v1/namespaces/default/poddisruptionbudgets"
 SELECTOR = {"matchLabels": {"app": "shop"}}
+AUTOSCALER_TAINT = "startup-taint.cluster-autoscaler.kubernetes.io/gpu"
 RESTART = ["service", "pools.yaml", "--reboot", "--allow-power-cut", "--yes"]
 DOCUMENT = """
 name: lab
@@ -141,6 +142,61 @@ class WorkersTest(unittest.TestCase):
         wait_for("the pods", lambda: len(self.nodes_of_running_pods()) == 2)
         assert self.taints(new) == {"gpu-only"}
         assert self.kubelets.lost_pods == []
+
+    def test_working_node_stays_while_its_successor_is_under_pressure_or_cordoned(self):
+        self.start_pods("deployments", 2)
+        old = set(self.kubelets.boots)
+        # Kubernetes itself derives the taint from the condition. Until it has, the other taint holds the update back.
+        self.kubelets.fills_disks = True
+        self.kubelets.taints = [{"key": AUTOSCALER_TAINT, "effect": "NoSchedule"}]
+        self.write_update()
+        self.assert_update_waits(AUTOSCALER_TAINT, old)
+
+        self.kubelets.fills_disks, self.kubelets.taints = False, []
+        [new] = self.kubelets.with_full_disk
+        wait_for("the pressure taint", lambda: "disk-pressure" in self.taints(new))
+        others = [it for it in self.node(new)["spec"]["taints"] if it["key"] != AUTOSCALER_TAINT]
+        self.cluster.request("PATCH", f"{NODES}/{new}", {"spec": {"taints": others}})
+        self.assert_update_waits("disk-pressure", old)
+
+        self.cluster.request("PATCH", f"{NODES}/{new}", {"spec": {"unschedulable": True}})
+        self.kubelets.with_full_disk.clear()
+        wait_for("the end of the pressure", lambda: self.taints(new) == {"unschedulable"})
+        _, errors = self.simulator.start("apply", "pools.yaml", "--yes", "--timeout", "20m").communicate(timeout=600)
+        assert "is cordoned" in errors, errors
+        assert "DrainStarted" not in dict(self.events())
+
+        self.cluster.request("PATCH", f"{NODES}/{new}", {"spec": {"unschedulable": None}})
+        self.simulator.run("apply", "pools.yaml", "--yes")
+        wait_for("the pods", lambda: len(set(self.nodes_of_running_pods()) - old) > 0)
+        assert self.kubelets.lost_pods == []
+
+    def test_growth_with_a_node_under_pressure_succeeds_with_a_warning(self):
+        self.kubelets.taints = [{"key": AUTOSCALER_TAINT, "effect": "NoSchedule"}]
+        self.kubelets.fills_disks = True
+        (self.cluster.folder / "pools.yaml").write_text(DOCUMENT.replace("size: 2", "size: 3"))
+        growth = self.simulator.start("apply", "pools.yaml", "--yes")
+        _, errors = growth.communicate(timeout=600)
+        assert (growth.returncode, "W_NODE_UNUSABLE" in errors) == (0, True), errors
+
+    def test_hook_that_removes_a_startup_taint_lets_the_update_finish(self):
+        old = set(self.kubelets.boots)
+        self.kubelets.taints = [{"key": "node.cilium.io/agent-not-ready", "effect": "NoSchedule"}]
+        (self.cluster.folder / "pools.yaml").write_text(
+            DOCUMENT.replace("jammy", "noble") + "    ready: {within_s: 1800}\n"
+        )
+        # The hook asks this test to remove the taint, and waits until it has.
+        hook = "echo $MACHINE_NAME > name && mv name called && while [ -e called ]; do sleep 0.1; done"
+        update = self.simulator.start("apply", "pools.yaml", "--yes", "--after-deploy", hook)
+        called = self.cluster.folder / "called"
+        for _ in old:
+            wait_for("the hook", called.exists)
+            name = node_name(called.read_text().strip())
+            self.cluster.request("PATCH", f"{NODES}/{name}", {"spec": {"taints": []}})
+            called.unlink()
+        _, errors = update.communicate(timeout=600)
+        assert (update.returncode, "W_EARLY_HOOK" in errors) == (0, True), errors
+        assert not old & set(self.kubelets.boots)
 
     def test_failing_hook_keeps_one_node_drained_until_the_update_is_reverted(self):
         self.start_pods("deployments", 2)

@@ -39,7 +39,7 @@ checks! {
     HiddenWhileFree:     1, Pools,                   "kept disks of free machines are hidden";
     OtherMachines:       2, Pools | Clusters | Sets, "other people's machines are not changed";
     OtherRegion:         2, Pools | Clusters,        "a command in another region sends no write";
-    UnknownMaas:         2, Clusters,                "without MAAS, nodes change only by explicit choice";
+    UnknownMaas:         2, Clusters,                "unseen machines change only by choice, or with a warning";
     Locked:              2, Pools | Clusters,        "a locked machine is not changed";
     Maintenance:         2, Pools | Clusters,        "a machine in maintenance is not changed";
     ReadBeforeWrite:     2, Pools | Clusters,        "a machine is read directly before its change";

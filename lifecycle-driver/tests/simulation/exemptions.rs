@@ -33,6 +33,8 @@ exemptions! {
     WithoutMaas: [Maintenance],
         "With `--without-maas`, palette-maas cannot see that a machine is locked or in maintenance mode. \
          - Neither can a gateway upgrade without MAAS credentials.";
+    HiddenMachine: [Maintenance],
+        "If MAAS hides a machine from your API key, palette-maas cannot see its lock, maintenance mode or guest VMs.";
     UnknownCapacity: [FeasiblePlan],
         "A plan without MAAS assumes that enough machines are free.";
     ClientCall: [Maintenance, ReadBeforeWrite, UnknownMaas],

@@ -229,6 +229,8 @@ pub(crate) struct Connection {
     pub(crate) deadline: Mutex<Option<(i64, bool)>>,
     /// Whether the process has ended. The tasks that it has spawned end with it.
     pub(crate) is_closed: AtomicBool,
+    /// The codes of the warnings that its user has read.
+    pub(crate) warnings: Mutex<Vec<String>>,
 }
 
 impl Connection {
@@ -241,6 +243,7 @@ impl Connection {
             failed: Mutex::default(),
             crashed: Notify::new(),
             is_closed: AtomicBool::new(false),
+            warnings: Mutex::default(),
             process,
             network,
             servers,

@@ -297,6 +297,9 @@ pub(crate) async fn finish<T>(
         if !matches!(event.kind, EventKind::Progress { .. }) {
             trace.log(format_args!("#{process} | {event}"));
         }
+        if let EventKind::Warning { problem } = event.kind {
+            connection.warnings.lock().unwrap().push(problem.code);
+        }
         if let Some(Caller::SlowReader(seconds)) = connection.caller {
             sleep(Duration::from_secs(seconds)).await;
         }

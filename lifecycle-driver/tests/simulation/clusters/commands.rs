@@ -19,7 +19,7 @@ use super::documents::{Subject, parse_cluster, parse_gateway};
 use super::lab::Lab;
 use super::steps::{Access, Apply, Command};
 use crate::history::{flow_style, name_of};
-use crate::network::{Connection, maas_client, palette_client};
+use crate::network::{Connection, maas_client_with_key, palette_client};
 use crate::other_region::OtherRegion;
 use crate::processes::{
     COMMAND_TIMEOUT, MINUTE, Processes, finish_in_time, log_result, time_for_pauses,
@@ -128,7 +128,11 @@ impl Session {
         } else {
             lab.testbed.maas_url()
         };
-        let maas = maas_client(&lab.testbed, url, connection.clone());
+        let key = match access {
+            Access::OrdinaryUser => testbed::maas::USER1_KEY,
+            _ => testbed::maas::ADMIN_KEY,
+        };
+        let maas = maas_client_with_key(&lab.testbed, url, key, connection.clone());
         let palette = palette_client(&lab.testbed, connection.clone());
         let driver = match access {
             Access::PaletteOnly => Driver::from_palette(palette.clone()),
@@ -185,6 +189,8 @@ impl Session {
     async fn run(self) -> Result<(), Error> {
         let result = self.execute().await;
         log_result(&self.lab.trace, self.process, &result);
+        let warnings = self.connection.warnings.lock().unwrap().clone();
+        self.lab.checker().check_warnings(self.process, &warnings);
         self.lab.checker().end_run(self.process, Some(&result));
         result
     }

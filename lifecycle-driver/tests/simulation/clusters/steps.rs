@@ -91,10 +91,18 @@ pub(crate) enum UserAction {
 pub(crate) enum Access {
     #[default]
     Full,
+    /// The API key is that of an ordinary user, from whom MAAS hides the machines of the cloud account's user.
+    OrdinaryUser,
     /// MAAS is not configured.
     PaletteOnly,
     /// MAAS is configured, and the user has chosen to skip it.
     WithoutMaas,
+}
+
+impl Access {
+    pub(super) const fn has_maas(self) -> bool {
+        matches!(self, Self::Full | Self::OrdinaryUser)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -418,6 +426,7 @@ pub(super) fn any_steps() -> impl Strategy<Value = Vec<Step<Action>>> {
                     UserAction::ResubmitAndAbort,
                     UserAction::DeleteStuckCluster,
                     UserAction::Connect(Access::Full),
+                    UserAction::Connect(Access::OrdinaryUser),
                     UserAction::Connect(Access::PaletteOnly),
                     UserAction::Connect(Access::WithoutMaas),
                 ]

@@ -84,6 +84,10 @@ fn try_inject(lab: &Lab, fault: Fault) -> Option<()> {
             hosts.has_kubernetes().then_some(())?;
             hosts.broken_networks = more + 1;
         }
+        Fault::TaintNewNodes(more) => {
+            hosts.has_kubernetes().then_some(())?;
+            hosts.tainted_nodes = more + 1;
+        }
         Fault::StaleNode(index) => {
             let host = hosts.pick(index, |it| it.has_status(&["Ready"]))?;
             hosts
@@ -114,7 +118,7 @@ pub(super) fn heal(lab: &Lab) {
     let hosts = &mut lab.checker().hosts;
     restore_bmcs(lab, hosts);
     hosts.broken_applications = 0;
-    hosts.repair_networks();
+    hosts.repair_nodes();
     for host in hosts.all.clone() {
         lab.region.pass_tests(host.name());
         hosts.cure(host.id());

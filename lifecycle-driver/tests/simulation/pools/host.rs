@@ -43,6 +43,8 @@ pub(super) struct Host {
     pub(super) machine: MachineSummary,
     /// The number of deployments that have started.
     pub(super) installation: u32,
+    /// When the last deployment started.
+    pub(super) installed_ms: i64,
     /// The number of times that the machine has become free.
     pub(super) tenure: u32,
     /// Whether it was running before the pools existed, and has not been released since.
@@ -50,6 +52,8 @@ pub(super) struct Host {
     pub(super) ailment: Option<Ailment>,
     /// Whether its Node can run no pod, although it is Ready.
     pub(super) lacks_network: bool,
+    /// Whether its Node has started, and has a taint that repels pods.
+    pub(super) is_tainted: bool,
     /// Whether only a hook can add it to the load balancer.
     pub(super) is_out_of_balancer: bool,
     /// Whether no hook has added this installation to the load balancer yet.
@@ -193,6 +197,18 @@ impl Host {
         self.name().starts_with(MANUAL_MACHINE)
     }
 
+    pub(super) const fn repels_pods(&self) -> bool {
+        self.lacks_network || self.is_tainted
+    }
+
+    /// Whether an update has deployed it, with other settings than the older machine.
+    pub(super) fn succeeds(&self, old: &Self) -> bool {
+        self.installed_ms > old.installed_ms
+            && self.deployed_as.is_some()
+            && old.deployed_as.is_some()
+            && self.deployed_as != old.deployed_as
+    }
+
     pub(super) fn is_serving(&self) -> bool {
         self.is_up && self.ailment.is_none()
     }
@@ -283,6 +299,7 @@ impl Host {
         let became = |status: &str| self.machine.status == status && before.status != status;
         if became("Deploying") {
             self.installation += 1;
+            self.installed_ms = epoch_ms;
             self.is_known_worker = false;
             self.ailment = None;
             self.addresses.clear();

@@ -11,10 +11,16 @@ use testbed::{Region, SimClock};
 
 use super::host::{Ailment, Holder, Host};
 use super::steps::{Kubernetes, Start};
+use crate::differences::items;
 
 /// Kubernetes notices after this time that a kubelet has stopped.
 const NODE_GRACE_MS: i64 = 40_000;
 const STARTUP_TAINT: &str = "node.cilium.io/agent-not-ready";
+const REPELLING_TAINTS: [&str; 3] = [
+    "node.kubernetes.io/disk-pressure",
+    "node.kubernetes.io/memory-pressure",
+    "startup-taint.cluster-autoscaler.kubernetes.io/gpu",
+];
 
 pub(super) struct Hosts {
     region: Region,
@@ -32,6 +38,8 @@ pub(super) struct Hosts {
     pub(super) broken_applications: usize,
     /// The number of coming deployments whose network plugin fails.
     pub(super) broken_networks: usize,
+    /// The number of coming deployments whose Node keeps one of `REPELLING_TAINTS`.
+    pub(super) tainted_nodes: usize,
     has_balancer: bool,
     /// The system ID of the machine that the current step prefers.
     pub(super) aim: Option<String>,
@@ -53,6 +61,7 @@ impl Hosts {
             terminating: BTreeMap::new(),
             broken_applications: 0,
             broken_networks: 0,
+            tainted_nodes: 0,
             has_balancer: start.hook_seconds.is_some(),
             aim: None,
             region,
@@ -188,6 +197,8 @@ impl Hosts {
                 self.broken_applications = self.broken_applications.saturating_sub(1);
                 host.lacks_network = self.broken_networks > 0;
                 self.broken_networks = self.broken_networks.saturating_sub(1);
+                host.is_tainted = self.tainted_nodes > 0;
+                self.tainted_nodes = self.tainted_nodes.saturating_sub(1);
                 host.is_out_of_balancer = self.has_balancer && host.holder == Holder::Pools;
                 host.awaits_after_deploy = host.is_out_of_balancer;
                 // The node of the earlier installation stays behind.
@@ -239,6 +250,13 @@ impl Hosts {
             let conditions = node["status"]["conditions"].as_array_mut().unwrap();
             conditions.push(json!({"type": "NetworkUnavailable", "status": "True"}));
         }
+        if host.is_tainted {
+            let key = REPELLING_TAINTS[index % REPELLING_TAINTS.len()];
+            let mut taints = Vec::from_iter(items(&node["spec"]["taints"]).cloned());
+            taints.retain(|it| it["key"] != key);
+            taints.push(json!({"key": key, "effect": "NoSchedule"}));
+            node["spec"]["taints"] = taints.into();
+        }
         host.registered_ms = now_ms;
         if self.kubernetes == Kubernetes::WithAddresses {
             node["spec"].as_object_mut().unwrap().remove("providerID");
@@ -251,14 +269,14 @@ impl Hosts {
         let empty = self
             .all
             .iter()
-            .filter(|it| !it.lacks_network)
+            .filter(|it| !it.repels_pods())
             .filter(|it| self.node(it).is_some_and(takes_pods) && self.web_pods_on(it) == 0);
         for _ in 0..empty.count() {
             self.cluster.add_web_pod();
         }
 
         // The fake scheduler ignores taints and conditions, so return such pods to Pending.
-        for host in self.all.iter().filter(|it| it.lacks_network) {
+        for host in self.all.iter().filter(|it| it.repels_pods()) {
             let pods = self
                 .cluster
                 .pods
@@ -270,14 +288,16 @@ impl Hosts {
         }
     }
 
-    pub(super) fn repair_networks(&mut self) {
-        self.broken_networks = 0;
+    /// Lets every Node take pods again.
+    pub(super) fn repair_nodes(&mut self) {
+        (self.broken_networks, self.tainted_nodes) = (0, 0);
         for host in &mut self.all {
-            host.lacks_network = false;
+            (host.lacks_network, host.is_tainted) = (false, false);
         }
         for node in self.cluster.nodes.values_mut() {
             if let Some(Value::Array(taints)) = node.pointer_mut("/spec/taints") {
                 taints.retain(|it| it["key"] != STARTUP_TAINT);
+                taints.retain(|it| REPELLING_TAINTS.iter().all(|key| it["key"] != *key));
             }
             node["status"]["conditions"]
                 .as_array_mut()

@@ -227,6 +227,8 @@ pub(crate) enum Fault {
     FailHook(HookFault),
     /// The next deployment, and this many more, give a Node that is Ready and has no pod network.
     BreakNetwork(usize),
+    /// The next deployment, and this many more, give a Node that is Ready and keeps a taint which repels pods.
+    TaintNewNodes(usize),
     /// The API server responds with 503 for this many seconds.
     KubernetesOutage(i64),
     /// An unreachable Node from an earlier installation has the name of a free machine.
@@ -458,7 +460,7 @@ fn faults() -> Vec<Source<Fault>> {
         ),
         one_of(1, &[FailNextHook]),
         (2, hook_faults().prop_map(FailHook).boxed()),
-        on_machine(1, &[BreakNetwork]),
+        on_machine(2, &[BreakNetwork, TaintNewNodes]),
         one_of(2, &[20, 400, 2000].map(KubernetesOutage)),
         on_machine(2, &[StaleNode, ReuseAddress]),
     ]

@@ -49,6 +49,8 @@ pub(crate) struct Run {
     pub(crate) access: Access,
     /// Whether its cluster or gateway did not exist when it started.
     pub(crate) is_creation: bool,
+    /// Whether one of its requests has created a cluster.
+    pub(crate) has_created: bool,
     pub(crate) saved_plan: Option<SavedPlan>,
     /// The plan that the command showed directly before it ran.
     pub(crate) plan: Option<ClusterPreview>,
@@ -89,6 +91,7 @@ impl Run {
             is_elsewhere: false,
             access: Access::Full,
             is_creation: false,
+            has_created: false,
             saved_plan,
             plan: None,
             is_disturbed: false,

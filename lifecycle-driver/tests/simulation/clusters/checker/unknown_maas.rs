@@ -1,4 +1,4 @@
-//! Promise 2: missing MAAS credentials do not switch off the protection of machines.
+//! Promise 2: neither missing MAAS credentials nor hidden machines switch off the protection of machines silently.
 
 use testbed::palette::ClusterSummary;
 
@@ -20,17 +20,38 @@ impl Checker {
         let lacks_maas = self
             .runs
             .get(&process)
-            .is_some_and(|run| run.access != Access::Full);
+            .is_some_and(|run| !run.access.has_maas());
         if lacks_maas && url.contains("/MAAS/api/") {
             self.trace
                 .record(Check::UnknownMaas.fails(format_args!("#{process} requested {url}")));
         }
     }
 
+    /// A run that has risked or allocated machines which its API key cannot see must have said so, once.
+    pub(crate) fn check_warnings(&self, process: usize, codes: &[String]) {
+        let run = &self.runs[&process];
+        let has_moved_machines = run.losses.count() > 0 || run.has_created;
+        if run.access != Access::OrdinaryUser || !has_moved_machines {
+            return;
+        }
+
+        let count = codes.iter().filter(|it| *it == "W_MAAS_UNCHECKED").count();
+        let verdict = Check::UnknownMaas.requires(count == 1, || {
+            format!(
+                "#{process} ({}) warned {count} times of hidden machines",
+                run.step
+            )
+        });
+        self.trace.record(verdict.unless(
+            matches!(run.command, Command::AcceptUpdates(_)),
+            Exemption::ClientCall,
+        ));
+    }
+
     /// `transition` is absent if the write has created a cluster.
     pub(super) fn check_choice(&self, write: &Write, transition: Option<&Transition<'_>>) {
         let run = &self.runs[&write.process];
-        if run.access == Access::Full {
+        if run.access.has_maas() {
             return;
         }
 

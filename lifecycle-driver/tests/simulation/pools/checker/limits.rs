@@ -69,7 +69,7 @@ impl Checker {
     fn excuse_for_overlooking(&self, host: &Host, write: &Write) -> Option<Exemption> {
         let has_failed_by_itself = host.is_in_use()
             && (!host.is_working()
-                || !host.is_out_of_balancer && !host.lacks_network && !host.is_cordoned_by_us)
+                || !host.is_out_of_balancer && !host.repels_pods() && !host.is_cordoned_by_us)
             && !self.shutdowns.is_ours(host)
             && !host.has_status(&["Allocated", "Deploying"]);
         if self.has_just_changed(write, host) && !self.shutdowns.is_ours(host) {
@@ -122,9 +122,11 @@ impl Checker {
         }
     }
 
-    fn is_out_of_service(&self, host: &Host) -> bool {
+    /// `outgoing` is the member that is being released. Its successor has no excuse for taking no pods.
+    fn is_out_of_service(&self, host: &Host, outgoing: &Host) -> bool {
         let is_cordoned = self.hosts.node(host).is_some_and(is_cordoned_or_tainted);
-        let is_held = is_cordoned || host.has_annotation("service") || host.is_under_repair();
+        let is_unschedulable = (is_cordoned || host.is_tainted) && !host.succeeds(outgoing);
+        let is_held = is_unschedulable || host.has_annotation("service") || host.is_under_repair();
         // Maintenance also stops a release that has begun.
         host.is_in_maintenance() || is_held && !host.has_annotation("leaving")
     }
@@ -168,7 +170,10 @@ impl Checker {
         let down = Vec::from_iter(self.peers(host).filter(|it| is_down(it)));
 
         // A pool does not replace the members that are out of service, so they lower its minimum.
-        let absent = down.iter().filter(|it| self.is_out_of_service(it)).count() as u64;
+        let absent = down
+            .iter()
+            .filter(|it| self.is_out_of_service(it, host))
+            .count() as u64;
         let minimums = attempt.pools().flat_map(|pool| {
             let sizes = self
                 .settings

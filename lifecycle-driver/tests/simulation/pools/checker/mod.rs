@@ -347,7 +347,7 @@ impl Checker {
             .is_some_and(|at_ms| run.started_ms - at_ms < STALE_POWER_MS);
         let is_unhealthy = |it: &Host| {
             it.ailment.is_some()
-                || it.lacks_network
+                || it.repels_pods()
                 || it.has_status(&["Deployed"]) && !it.is_powered()
                 || it.lacks_address()
                 || it.is_in_use() && (!it.is_serving() || it.is_under_repair())
@@ -355,6 +355,7 @@ impl Checker {
         if has_standing_faults
             || self.hosts.broken_applications > 0
             || self.hosts.broken_networks > 0
+            || self.hosts.tainted_nodes > 0
             || has_recent_failure
             || self.hosts.members().any(is_unhealthy)
         {

@@ -3,12 +3,13 @@
 use super::{Attempt, Checker};
 use crate::checks::{Check, Verdict};
 use crate::pools::host::Host;
+use crate::pools::other_people::is_cordoned_or_tainted;
 use crate::pools::steps::Hook;
 use crate::requests::{Kind, Write};
 
 impl Attempt<'_> {
     fn serves(&self, host: &Host) -> bool {
-        let takes_pods = !host.lacks_network && !host.is_cordoned_by_us;
+        let takes_pods = !host.repels_pods() && !host.is_cordoned_by_us;
         !self.is_down(host) && !host.is_out_of_balancer && (takes_pods || !self.knows_kubernetes())
     }
 }
@@ -22,7 +23,14 @@ impl Checker {
         if !is_departure || !host.is_working() || !attempt.serves(host) || self.is_repair(host) {
             return None;
         }
-        self.check_minimum(Check::Serving, attempt, |it| !attempt.serves(it))
+        let is_cordoned_successor = |it: &Host| {
+            attempt.knows_kubernetes()
+                && it.succeeds(host)
+                && self.hosts.node(it).is_some_and(is_cordoned_or_tainted)
+        };
+        self.check_minimum(Check::Serving, attempt, |it| {
+            !attempt.serves(it) || is_cordoned_successor(it)
+        })
     }
 
     pub(super) fn check_release_is_planned(&self, attempt: &Attempt<'_>) -> Option<Verdict> {
