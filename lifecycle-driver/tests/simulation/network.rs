@@ -229,7 +229,7 @@ pub(crate) struct Connection {
     pub(crate) deadline: Mutex<Option<(i64, bool)>>,
     /// Whether the process has ended. The tasks that it has spawned end with it.
     pub(crate) is_closed: AtomicBool,
-    /// The codes of the warnings that its user has read.
+    /// The warnings that its user has read.
     pub(crate) warnings: Mutex<Vec<String>>,
 }
 

@@ -298,7 +298,11 @@ pub(crate) async fn finish<T>(
             trace.log(format_args!("#{process} | {event}"));
         }
         if let EventKind::Warning { problem } = event.kind {
-            connection.warnings.lock().unwrap().push(problem.code);
+            connection
+                .warnings
+                .lock()
+                .unwrap()
+                .push(problem.to_string());
         }
         if let Some(Caller::SlowReader(seconds)) = connection.caller {
             sleep(Duration::from_secs(seconds)).await;

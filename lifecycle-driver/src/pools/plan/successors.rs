@@ -45,10 +45,14 @@ fn succeeds(desired: &DesiredState, new: &Member, old: &Member) -> bool {
     let is_newer_than = |at_ms: Option<Millis>| at_ms.is_some() && new.created.at_ms() >= at_ms;
 
     if new.pool_name() == old.pool_name() {
-        let has_other_revision =
-            effective_revision(new, desired) != effective_revision(old, desired);
+        // All members with another image than the document's have one effective revision.
+        let has_other_revision = effective_revision(new, desired)
+            != effective_revision(old, desired)
+            || !has_desired_revision(new, desired) && new.revision != old.revision;
+        // A member that was already leaving when its update was reverted has the desired revision again.
+        let is_outgoing = !has_desired_revision(old, desired) || old.leaving.is_set();
         let is_update = has_other_revision
-            && !has_desired_revision(old, desired)
+            && is_outgoing
             && (has_desired_revision(new, desired) || is_newer_than(old.created.at_ms()));
         return is_update || is_newer_than(old.removed.at_ms());
     }

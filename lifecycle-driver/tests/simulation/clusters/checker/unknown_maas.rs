@@ -1,5 +1,7 @@
 //! Promise 2: neither missing MAAS credentials nor hidden machines switch off the protection of machines silently.
 
+use std::collections::BTreeSet;
+
 use testbed::palette::ClusterSummary;
 
 use super::{Checker, Transition};
@@ -27,20 +29,18 @@ impl Checker {
         }
     }
 
-    /// A run that has risked or allocated machines which its API key cannot see must have said so, once.
-    pub(crate) fn check_warnings(&self, process: usize, codes: &[String]) {
+    /// A run that has risked or allocated machines which its API key cannot see must have said so, and never twice.
+    pub(crate) fn check_warnings(&self, process: usize, warnings: &[String]) {
         let run = &self.runs[&process];
         let has_moved_machines = run.losses.count() > 0 || run.has_created;
         if run.access != Access::OrdinaryUser || !has_moved_machines {
             return;
         }
 
-        let count = codes.iter().filter(|it| *it == "W_MAAS_UNCHECKED").count();
-        let verdict = Check::UnknownMaas.requires(count == 1, || {
-            format!(
-                "#{process} ({}) warned {count} times of hidden machines",
-                run.step
-            )
+        let said = Vec::from_iter(warnings.iter().filter(|it| it.contains("W_MAAS_UNCHECKED")));
+        let is_said_once = !said.is_empty() && BTreeSet::from_iter(&said).len() == said.len();
+        let verdict = Check::UnknownMaas.requires(is_said_once, || {
+            format!("#{process} ({}) warned with {said:?}", run.step)
         });
         self.trace.record(verdict.unless(
             matches!(run.command, Command::AcceptUpdates(_)),

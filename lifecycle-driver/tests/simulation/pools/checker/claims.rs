@@ -10,10 +10,10 @@ use crate::remaining_work::{discloses, stays_allocated};
 use crate::requests::Kind;
 
 impl Run {
-    /// Whether the machine had its installation when the command started, or has got it from the command.
+    /// Whether the machine had its owner and its installation when the command started, or has got it from the command.
     fn answers_for(&self, host: &Host) -> bool {
         let mut deployed = self.changed(Kind::Deploy);
-        self.first_installations.get(host.id()) == Some(&host.installation)
+        self.first_installations.get(host.id()) == Some(&(host.tenure, host.installation))
             || deployed.any(|it| it.id() == host.id() && it.installation + 1 == host.installation)
     }
 

@@ -340,7 +340,7 @@ impl Checker {
             .all
             .iter()
             .filter(|it| it.pool().is_some())
-            .map(|it| (it.id().to_owned(), it.installation))
+            .map(|it| (it.id().to_owned(), (it.tenure, it.installation)))
             .collect();
         let has_recent_failure = self
             .failure_ms

@@ -49,8 +49,8 @@ pub(crate) struct Run {
     pub(crate) lost: u64,
     /// The largest number of members during the run.
     pub(crate) peak_members: u64,
-    /// The installation of each machine that was in a pool at the start, by system ID.
-    pub(crate) first_installations: BTreeMap<String, u32>,
+    /// The tenure and the installation of each machine that was in a pool at the start, by system ID.
+    pub(crate) first_installations: BTreeMap<String, (u32, u32)>,
     /// Its result, as the user reads it.
     pub(crate) report: String,
 }

@@ -3,13 +3,17 @@
 use super::{Attempt, Checker};
 use crate::checks::{Check, Verdict};
 use crate::pools::host::Host;
+use crate::pools::hosts::Hosts;
 use crate::pools::other_people::is_cordoned_or_tainted;
 use crate::pools::steps::Hook;
 use crate::requests::{Kind, Write};
 
 impl Attempt<'_> {
-    fn serves(&self, host: &Host) -> bool {
-        let takes_pods = !host.repels_pods() && !host.is_cordoned_by_us;
+    fn serves(&self, hosts: &Hosts, host: &Host) -> bool {
+        // A person may have removed our cordon.
+        let has_our_cordon =
+            host.is_cordoned_by_us && hosts.node(host).is_none_or(is_cordoned_or_tainted);
+        let takes_pods = !host.repels_pods() && !has_our_cordon;
         !self.is_down(host) && !host.is_out_of_balancer && (takes_pods || !self.knows_kubernetes())
     }
 }
@@ -20,7 +24,11 @@ impl Checker {
         let Attempt { write, host, .. } = attempt;
         let is_departure = write.kind == Kind::Release
             || write.kind == Kind::Cordon && host.has_annotation("leaving");
-        if !is_departure || !host.is_working() || !attempt.serves(host) || self.is_repair(host) {
+        if !is_departure
+            || !host.is_working()
+            || !attempt.serves(&self.hosts, host)
+            || self.is_repair(host)
+        {
             return None;
         }
         let is_cordoned_successor = |it: &Host| {
@@ -29,7 +37,7 @@ impl Checker {
                 && self.hosts.node(it).is_some_and(is_cordoned_or_tainted)
         };
         self.check_minimum(Check::Serving, attempt, |it| {
-            !attempt.serves(it) || is_cordoned_successor(it)
+            !attempt.serves(&self.hosts, it) || is_cordoned_successor(it)
         })
     }
 
