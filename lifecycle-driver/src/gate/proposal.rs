@@ -8,12 +8,9 @@ use sdk_transport::Error;
 use super::effect::Effect;
 use super::protections::Protections;
 use super::repave::Repave;
-use super::verdict::Permit;
 use crate::plan::approval::ApprovalPolicy;
 use crate::plan::loss_limit::PoolSize;
-use crate::plan::safety_limits::OperationLimits;
 use crate::problem::problems_from_error;
-use crate::reconcile::Reporter;
 use crate::status::{Status, count};
 use crate::{ApplyOptions, Endpoints, Problem, Purpose, SavedPlan};
 
@@ -147,22 +144,6 @@ impl Proposal {
     /// Returns the warning about the checks for which MAAS has not provided the facts.
     pub(crate) fn unchecked_warning(&self) -> Option<Problem> {
         self.protections.unchecked_warning(&self.effect)
-    }
-
-    /// Asks the gate, and reports what it could not check.
-    pub(crate) fn admit_and_warn(
-        self,
-        limits: &OperationLimits,
-        consent: Consent,
-        report: &Reporter,
-    ) -> Result<Permit, Error> {
-        let mut warnings = self.skipped_checks.clone();
-        warnings.extend(self.unchecked_warning());
-        let permit = self.admit(limits, consent)?;
-        for warning in warnings {
-            report.warn(warning);
-        }
-        Ok(permit)
     }
 
     pub(crate) fn has_blockers(&self) -> bool {

@@ -8,6 +8,7 @@ use crate::plan::safety_limits::OperationLimits;
 use crate::plan::saved_plan::{SavedPlan, plan_changed_error};
 use crate::plan::text::outcome_so_far;
 use crate::problem::{problems_from_error, problems_to_error};
+use crate::reconcile::Reporter;
 
 /// Proof that the gate has let an operation start. Only this module can create it.
 #[derive(Clone, Copy, Debug)]
@@ -222,6 +223,22 @@ impl Proposal {
     /// `PLAN_CHANGED` and `APPROVAL_NEEDED`.
     pub(crate) fn admit(self, limits: &OperationLimits, consent: Consent) -> Result<Permit, Error> {
         judge(&self, limits, consent).into_permit(self)
+    }
+
+    /// Like [`Self::admit`], and reports what the gate could not check.
+    pub(crate) fn admit_and_warn(
+        self,
+        limits: &OperationLimits,
+        consent: Consent,
+        report: &Reporter,
+    ) -> Result<Permit, Error> {
+        let mut warnings = self.skipped_checks.clone();
+        warnings.extend(self.unchecked_warning());
+        let permit = self.admit(limits, consent)?;
+        for warning in warnings {
+            report.warn(warning);
+        }
+        Ok(permit)
     }
 
     /// Like [`Self::admit`], for machine pools. Their steps need a run to finish them, whatever the saved plan says.
