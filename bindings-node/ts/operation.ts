@@ -10,6 +10,7 @@ import type { Event, ObservedNode, Resource } from './lifecycle-types.js';
 import { environment, type NativeDriver, NativeOperation } from './native.js';
 import { type ApplyLimits, checked, limitsOf } from './operation-options.js';
 import { optionsOf } from './plain-data.js';
+import { WatchedPromise } from './watched-promise.js';
 import { inWordsToo } from './words.js';
 
 /** Thrown when an operation is stopped by its signal or by {@link Operation.stop}. `cause` is the signal's reason. */
@@ -65,10 +66,10 @@ process.on('exit', () => {
  * Iterate over it with `for await` to receive progress events, `await` it to get the result, or do both. Like a
  * promise, it starts immediately.
  *
- * Aborting the signal or calling {@link Operation.stop} stops the operation. So does leaving the loop while no other
- * code awaits or reads it. Nothing is rolled back,
- * and the error or a warning lists the resources left behind. After a failure, they are in the error's
- * `details.created`. To resume, repeat the call; to resume `create()`, call `update()`.
+ * Aborting the signal or calling {@link Operation.stop} stops the operation. So does leaving the loop, unless other code
+ * already awaits or reads it. Nothing is rolled back, and the error or a warning lists the resources left behind. After
+ * a failure, they are in the error's `details.created`. To resume, repeat the call; to resume `create()`, call
+ * `update()`.
  *
  * ```ts
  * import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
@@ -175,6 +176,23 @@ export class Operation<T> extends Awaitable<T> implements AsyncIterableIterator<
   stop(): void {
     void this.#markHandled();
     this.#stopper.abort();
+  }
+
+  /** Handles a failure, as `Promise.catch` does. The handler does not keep the operation running after a `break`. */
+  override catch<B = never>(rejected?: ((reason: unknown) => B | PromiseLike<B>) | null): Promise<T | B> {
+    return this.#watch(this.#markHandled().catch(rejected));
+  }
+
+  /** Runs a callback at the end, as `Promise.finally` does. The callback does not keep the operation running after a `break`. */
+  override finally(settled?: (() => void) | null): Promise<T> {
+    return this.#watch(this.#markHandled().finally(settled));
+  }
+
+  /** Makes a wait for a handler's promise count as a wait for the operation. */
+  #watch<Result>(handled: Promise<Result>): Promise<Result> {
+    return WatchedPromise.watch(handled, () => {
+      this.#isAwaited = true;
+    });
   }
 
   /** Returns the next progress event. If the operation failed, throws its error after the last event. */
