@@ -76,7 +76,7 @@ impl ApplyRun {
         mut self,
         reviewer: &mut R,
     ) -> Result<Vec<Result<AnyOutcome, Error>>, R::Exit> {
-        self.pin_versions();
+        self.bind_options();
         let planned = self.plan().await;
         let estimate = planned.estimate(self.schedule).await;
         let (previews, mut planned) = planned.split();
@@ -97,12 +97,19 @@ impl ApplyRun {
 
     /// Applies the documents without a review. Returns the result of each.
     pub(crate) async fn run(mut self, observer: &mut dyn RunObserver) -> Vec<DocumentResult> {
-        self.pin_versions();
+        self.bind_options();
         self.judge_and_run(None, observer).await
     }
 
-    fn pin_versions(&mut self) {
+    /// Gives every driver the options of the run. A plan keeps its own copies of the drivers, so this comes first.
+    fn bind_options(&mut self) {
+        let request = RunRequest {
+            ignores_blockers: self.options.despite_blockers,
+            fails_fast: self.schedule.fail_fast,
+            ..RunRequest::default()
+        };
         for member in &mut self.members {
+            member.driver = request.clone().bind(member.driver.clone());
             member.driver.limits_mut().versions.enable();
         }
     }
@@ -115,19 +122,10 @@ impl ApplyRun {
     }
 
     fn judge_and_run(
-        mut self,
+        self,
         planned: Option<PlannedSet>,
         observer: &mut dyn RunObserver,
     ) -> BoxFuture<'_, Vec<DocumentResult>> {
-        let request = RunRequest {
-            ignores_blockers: self.options.despite_blockers,
-            fails_fast: self.schedule.fail_fast,
-            ..RunRequest::default()
-        };
-        for member in &mut self.members {
-            member.driver = request.clone().bind(member.driver.clone());
-        }
-
         Box::pin(async move {
             let mut members = match self.judge(planned).await {
                 Ok(members) => members,
