@@ -8,6 +8,7 @@
 import { types } from 'node:util';
 
 import { invalidInput } from './error.js';
+import { Expansion } from './expansion.js';
 import { isSecret } from './secret.js';
 
 /**
@@ -36,8 +37,10 @@ type Path = (string | number)[];
 export function plain(given: unknown, note = (fields: object, _original: object): object => fields): unknown {
   const path: Path = [];
   const around: object[] = [];
+  const expansion = new Expansion();
 
   function read(value: unknown): unknown {
+    expansion.count(value);
     switch (typeof value) {
       case 'number':
         return Number.isFinite(value) ? value : refuse(path, String(value));
@@ -58,7 +61,7 @@ export function plain(given: unknown, note = (fields: object, _original: object)
   function readObject(value: object): unknown {
     if (around.includes(value)) refuse(path, 'a circular reference');
     around.push(value);
-    const found = Array.isArray(value) ? readList(value) : readFields(value);
+    const found = expansion.enter(value, () => (Array.isArray(value) ? readList(value) : readFields(value)));
     around.pop();
     return found;
   }

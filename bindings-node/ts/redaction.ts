@@ -7,12 +7,18 @@ import { lifecycle } from './native.js';
 
 let sensitiveFields: string[] | undefined;
 
-function redact(value: unknown, key = ''): unknown {
+/** `copies` has the result for each object so far, so that a shared reference stays shared. */
+function redact(value: unknown, key = '', copies = new Map<object, unknown>()): unknown {
   sensitiveFields ??= open(lifecycle('sensitive_fields', ['{}'])) as string[];
-  if (Array.isArray(value)) return value.map((element) => redact(element));
-  if (value && sensitiveFields.includes(key)) return '***';
+  if (value && !Array.isArray(value) && sensitiveFields.includes(key)) return '***';
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, redact(field, name)]));
+  if (!copies.has(value)) {
+    const copy = Array.isArray(value)
+      ? value.map((element) => redact(element, '', copies))
+      : Object.fromEntries(Object.entries(value).map(([name, field]) => [name, redact(field, name, copies)]));
+    copies.set(value, copy);
+  }
+  return copies.get(value);
 }
 
 /** @internal Makes `console.log` hide the sensitive fields of every object with this prototype. */

@@ -16,6 +16,7 @@ use sdk_transport::{
 use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Map, Value, json};
 
+use crate::expansion::{MAX_DEPTH, check_expansion, is_builtin_container};
 use crate::{error::to_py_err, model::Model, secret::Secret};
 
 /// A value that can be converted to a Python object.
@@ -65,9 +66,6 @@ impl Unsaid {
     }
 }
 
-/// Maximum nesting depth of user input. The limit also catches cyclic values.
-const MAX_DEPTH: usize = 100;
-
 /// Converts a Python value to JSON without coercing types. `place` names the value in errors.
 ///
 /// Bytes become `{"base64": …}`, timestamps become strings, and durations become seconds.
@@ -77,6 +75,17 @@ pub(crate) fn python_to_json(value: &Bound<'_, PyAny>, place: &str) -> PyResult<
 
 /// Like `python_to_json`, but converts models with the `model` function.
 fn convert_to_json(
+    value: &Bound<'_, PyAny>,
+    place: &str,
+    depth: usize,
+    model: fn(&Model) -> PyResult<Value>,
+) -> PyResult<Value> {
+    check_expansion(value)?;
+    convert_checked(value, place, depth, model)
+}
+
+/// Converts a value that has passed [`check_expansion`].
+fn convert_checked(
     value: &Bound<'_, PyAny>,
     place: &str,
     depth: usize,
@@ -123,6 +132,11 @@ fn convert_to_json(
         return convert_to_json(secret.get().value(value.py()), place, depth + 1, model);
     }
 
+    let convert_part = if is_builtin_container(value) {
+        convert_checked
+    } else {
+        convert_to_json
+    };
     if let Ok(mapping) = value.cast::<PyMapping>() {
         let mut object = Map::new();
         for pair in mapping.items()? {
@@ -142,7 +156,7 @@ fn convert_to_json(
             } else {
                 format!("{place}.{name}")
             };
-            let value = convert_to_json(&value, &within, depth + 1, model)?;
+            let value = convert_part(&value, &within, depth + 1, model)?;
             object.insert(name, value);
         }
         return Ok(object.into());
@@ -153,7 +167,7 @@ fn convert_to_json(
         let mut list = Vec::new();
         for (index, element) in elements.enumerate() {
             let within = format!("{place}[{index}]");
-            list.push(convert_to_json(&element?, &within, depth + 1, model)?);
+            list.push(convert_part(&element?, &within, depth + 1, model)?);
         }
         return Ok(list.into());
     }

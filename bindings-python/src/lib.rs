@@ -4,7 +4,7 @@
 //!
 //! - [`client`], [`pages`]: dispatch API calls by name.
 //! - [`model`], [`places`], [`list`], [`secret`]: expose responses as Python objects.
-//! - [`data`]: converts plain values between Python and Rust.
+//! - [`data`], [`expansion`]: convert plain values between Python and Rust.
 //! - [`call`], [`runtime`]: handle blocking and asyncio calls, cancellation and forks.
 //! - [`error`], [`method_hints`], [`logging`], [`response`]: report errors, hints, logs and response metadata.
 //! - [`lifecycle`], [`driver`], [`testbed`]: bind the engine, the driver and the simulator.
@@ -14,6 +14,7 @@ mod client;
 mod data;
 mod driver;
 mod error;
+mod expansion;
 mod lifecycle;
 mod list;
 mod logging;
@@ -63,6 +64,7 @@ fn _native(module: &Bound<'_, PyModule>) -> PyResult<()> {
 
     module.add_function(wrap_pyfunction!(run_command, module)?)?;
     module.add_function(wrap_pyfunction!(driver::document_text, module)?)?;
+    module.add_function(wrap_pyfunction!(expansion::check_expansion, module)?)?;
     module.add_function(wrap_pyfunction!(driver::read_document, module)?)?;
     module.add_function(wrap_pyfunction!(driver::write_document, module)?)?;
     module.add_function(wrap_pyfunction!(driver::cluster_api, module)?)?;

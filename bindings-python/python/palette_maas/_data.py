@@ -62,6 +62,7 @@ class Data(dict[str, Any]):
             super().__init__(*given)
             for name, value in fields.items():
                 setattr(self, name, value)
+            _native.check_expansion(self)
             for key, value in self.items():
                 self[key] = shaped(_hints(type(self)).get(key, Any), value) if _has_plain_dict(value) else value
 
@@ -149,14 +150,6 @@ class Data(dict[str, Any]):
             return _html.plan(cast(Any, self))
         words = _native.in_words(self._of, self)
         return words and f'<pre style="font-family: monospace">{html.escape(words)}</pre>'
-
-
-class WorldDict(dict[str, Any]):
-    """A `World` with the `to_dict()` of other results. A `TypedDict` cannot have methods."""
-
-    def to_dict(self) -> dict[str, Any]:
-        """Returns a copy that consists of plain dicts and lists."""
-        return cast("dict[str, Any]", plain(self))
 
 
 METHODS = (types.FunctionType, classmethod, staticmethod, property, types.MemberDescriptorType)
@@ -312,3 +305,12 @@ def resolve(names: dict[str, Any]) -> None:
     """
     unions = {name: value for name, value in names.items() if get_origin(value) is Union}
     names |= typing.get_type_hints(type("Unions", (), {"__annotations__": unions}), names)
+
+
+def __getattr__(name: str) -> object:
+    """Finds the class of a world that an earlier release has pickled."""
+    if name != "WorldDict":
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    from ._world import WorldDict
+
+    return WorldDict

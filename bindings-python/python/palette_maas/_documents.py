@@ -16,6 +16,10 @@ from .lifecycle_types import Problem
 _MAX_FILE_BYTES = 32 * 1024 * 1024
 
 
+def _without_source(fields: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in fields.items() if name != "$file"}
+
+
 class _Document:
     """Base class of the cluster, gateway and machine pool documents."""
 
@@ -58,7 +62,19 @@ class _Document:
 
         The fields are not validated here. Call `validate()`, or the driver's `check()`.
         """
-        return cast("Self", cls._shaped(dict(fields)))  # type: ignore[attr-defined]
+        copy = dict(fields)
+        _native.check_expansion(copy)
+        return cast("Self", cls._shaped(copy))  # type: ignore[attr-defined]
+
+    def __eq__(self, other: object) -> bool:
+        """Compares the fields, except for the path of the file that the document was read from."""
+        if not isinstance(other, dict):
+            return NotImplemented
+        return _without_source(cast("dict[str, Any]", self)) == _without_source(other)
+
+    def __ne__(self, other: object) -> bool:
+        is_equal = self.__eq__(other)
+        return is_equal if is_equal is NotImplemented else not is_equal
 
     def validate(self) -> None:
         """Validates the fields without a server, as `read()` does. Line numbers refer to the text of `to_yaml()`."""

@@ -248,6 +248,9 @@ class Operation:
 def run_command(program: Sequence[str], arguments: Sequence[str]) -> int:
     """Runs the `palette-maas` CLI and returns its exit code. `program` is the command that relaunches the CLI."""
 
+def check_expansion(value: object) -> None:
+    """Raises `InvalidInputError` if a value would be far larger with its shared references expanded."""
+
 def document_text(bytes: bytes, file: str) -> str:
     """Decodes the bytes of a document file, detecting the text encodings that editors commonly use."""
 

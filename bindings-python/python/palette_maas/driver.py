@@ -29,7 +29,7 @@ from . import _native, errors, maas, palette
 from ._arguments import _ALL, Agreed as Agreed
 from ._arguments import _DEFAULT_INTERVAL, _limits, _machines, _repair, _service, _watch_options
 from ._calls import checked, decisive
-from ._data import WorldDict, given
+from ._data import given
 from ._deprecated import deprecated
 from ._document_set import DocumentSet, SetPlan, _set_argument
 from ._documents import ClusterDocument, GatewayDocument, ProfileDocument, _kind, _target, _written
@@ -43,6 +43,7 @@ from ._native import ANY, Secret
 from ._operation import Operation
 from ._operation import T as T
 from ._typing import Self
+from ._world import WorldDict
 from .errors import *  # noqa: F403
 from .lifecycle_types import (
     AddonProfile,

@@ -90,7 +90,7 @@ pub(crate) fn driver_schemas() -> Vec<(&'static str, Schema)> {
 pub(crate) fn generate_files(schemas: &[(&str, Schema)]) -> serde_json::Result<Vec<GeneratedFile>> {
     let file = |(name, schema): &(&str, Schema)| {
         let path = format!("lifecycle-core/schemas/{name}.json");
-        Ok(GeneratedFile::new(path, render_schema(schema)?))
+        Ok(GeneratedFile::new(path, render_schema(name, schema)?))
     };
     schemas.iter().map(file).collect()
 }
@@ -106,15 +106,27 @@ pub(crate) fn generate_package_copies(
     {
         for package in ["bindings-node", "bindings-python/python/palette_maas"] {
             let path = format!("{package}/schemas/{name}.json");
-            shipped.push(GeneratedFile::new(path, render_schema(schema)?));
+            shipped.push(GeneratedFile::new(path, render_schema(name, schema)?));
         }
     }
     Ok(shipped)
 }
 
-fn render_schema(schema: &Schema) -> serde_json::Result<String> {
+fn render_schema(name: &str, schema: &Schema) -> serde_json::Result<String> {
+    let mut schema = schema.clone();
+    if name.ends_with("-document")
+        && let Some(properties) = schema.get_mut("properties")
+    {
+        // The document types have no such field, because only the bindings add it.
+        properties[lifecycle_core::spec::SOURCE_FILE_FIELD] = serde_json::json!({
+            "description": "Path of the file that the Python or Node.js SDK has read. It has no effect in a file.",
+            "type": "string",
+            "doNotSuggest": true,
+        });
+    }
+
     let comment = r#"{"$comment": "Made by `make generate` from the types of lifecycle-core.","#;
-    let text = serde_json::to_string_pretty(schema)?;
+    let text = serde_json::to_string_pretty(&schema)?;
     Ok(text.replacen('{', comment, 1) + "\n")
 }
 

@@ -400,7 +400,7 @@ mod tests {
             for field in schema["properties"].as_object().unwrap().keys() {
                 let is_known =
                     DISTINCTIVE_FIELDS.contains(&&**field) || COMMON_FIELDS.contains(&&**field);
-                assert!(is_known || field == "$schema", "{kind}: {field}");
+                assert!(is_known || field.starts_with('$'), "{kind}: {field}");
             }
         }
     }
