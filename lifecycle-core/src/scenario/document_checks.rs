@@ -147,7 +147,7 @@ fn check_user_data(plan: &mut Plan, document: &PoolsDocument) {
             .user_data
             .as_deref()
             .filter(|text| text.contains('\n'))
-            .map(crate::spec::user_data)
+            .map(|text| pool.insert_stand_ins(&crate::spec::user_data(text)))
         else {
             continue;
         };

@@ -93,6 +93,7 @@ pub struct MachinePool {
     /// Default: none.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[cfg_attr(feature = "schema", schemars(!skip_serializing_if))]
+    #[sensitive]
     pub user_data_secrets: BTreeMap<String, SecretSource>,
     /// Deploy the image to memory (ephemeral deployment) without writing to the disks. In-memory deployment requires at
     /// least 16 GiB of memory. The minimum MAAS version is 3.5.10, 3.6.3 or 3.7.1, depending on the release series.
@@ -449,6 +450,16 @@ impl MachinePool {
     #[must_use]
     pub fn bounds(&self) -> Option<(u32, u32)> {
         self.min_size.zip(self.max_size)
+    }
+
+    /// Replaces the placeholders in the pool's user data with a plain word, for a check that cannot read the secrets.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn insert_stand_ins(&self, user_data: &str) -> String {
+        let names = self.user_data_secrets.keys();
+        names.fold(user_data.to_owned(), |text, name| {
+            text.replace(&format!("${{{name}}}"), "secret")
+        })
     }
 
     /// Validates `user_data_secrets`. Returns the message and hint of the error.

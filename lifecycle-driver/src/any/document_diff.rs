@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lifecycle_core::Code;
 use lifecycle_core::ManagedBy;
-use lifecycle_core::spec::{EditEffect, PoolsDocument};
+use lifecycle_core::spec::{EditEffect, PoolsDocument, SecretSource};
 use sdk_transport::Error;
 use serde_json::{Value, json};
 
 use super::document::{AnyDocument, Described};
 use crate::Problem;
+use crate::document::secrets::printable_location;
 use crate::palette::ProfileEntry;
 use crate::plan::diff::{FieldDiff, diff_fields};
 use crate::plan::digest::normalize_line_ends;
@@ -294,12 +295,30 @@ fn describe_field(diff: &FieldDiff, entries: &BTreeSet<&str>) -> Option<(String,
         ]
         .contains(&segment)
     });
+    let key = diff.path.rsplit('/').next().unwrap_or_default();
+    let mut values = [&diff.current, &diff.desired].into_iter();
     Some((
         diff.name(),
-        if may_be_secret {
+        if may_be_secret || values.any(|value| has_unprintable_source(key, value)) {
             "changed".to_owned()
         } else {
             diff.describe_change()
         },
     ))
+}
+
+/// Whether the field `key` is or contains the source of a secret, and the source may be the secret itself.
+fn has_unprintable_source(key: &str, value: &Value) -> bool {
+    let source = match (key, value) {
+        ("env", Value::String(name)) => SecretSource::Env(name.clone()),
+        ("file", Value::String(path)) => SecretSource::File(path.clone()),
+        (_, Value::Array(items)) => return items.iter().any(|it| has_unprintable_source("", it)),
+        (_, Value::Object(fields)) => {
+            return fields
+                .iter()
+                .any(|(key, it)| has_unprintable_source(key, it));
+        }
+        _ => return false,
+    };
+    printable_location(&source).is_none()
 }

@@ -16,24 +16,18 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
     let (text, origin) = match source {
         SecretSource::Env(variable) => (
             environment::text(variable).ok_or_else(|| "the variable is not set".to_owned()),
-            // Do not print a name that may be the secret itself, given by mistake.
-            if variable
-                .chars()
-                .all(|letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_'))
-            {
-                format!("environment variable {variable}")
-            } else {
-                "the given environment variable".to_owned()
+            match printable_location(source) {
+                Some(name) => format!("environment variable {name}"),
+                None => "the given environment variable".to_owned(),
             },
         ),
         SecretSource::File(path) => (
             file::read(path)
                 .map_err(|error| error.to_string())
                 .and_then(|text| decode(&text, path).map_err(|error| error.message().to_owned())),
-            if looks_like_path(path) || Path::new(path).exists() {
-                format!("file {path}")
-            } else {
-                "the given file".to_owned()
+            match printable_location(source) {
+                Some(path) => format!("file {path}"),
+                None => "the given file".to_owned(),
             },
         ),
         SecretSource::Prompt => {
@@ -53,5 +47,23 @@ pub fn read_secret(name: &str, source: &SecretSource) -> Result<Secret, Error> {
             Error::invalid_input(format!("cannot read {name} from {origin}"))
                 .with_evidence("cause", reason),
         ),
+    }
+}
+
+/// Returns the name of a source's variable or file, unless it may be the secret itself, which was given by mistake.
+pub(crate) fn printable_location(source: &SecretSource) -> Option<&str> {
+    /// From this length on, a word with digits is more likely a key than a name.
+    const SHORTEST_KEY: usize = 16;
+    let is_key = |word: &str| word.len() >= SHORTEST_KEY && word.contains(char::is_numeric);
+    let is_in_name = |letter| matches!(letter, 'A'..='Z' | '0'..='9' | '_');
+
+    match source {
+        SecretSource::Env(name) => {
+            (name.chars().all(is_in_name) && !name.split('_').any(is_key)).then_some(name)
+        }
+        SecretSource::File(path) => {
+            (looks_like_path(path) || Path::new(path).exists()).then_some(path)
+        }
+        SecretSource::Prompt => None,
     }
 }

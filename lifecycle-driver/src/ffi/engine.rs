@@ -27,7 +27,7 @@ use crate::{ClusterPreview, ProfilePreview, pools::PoolsPreview};
 use std::path::PathBuf;
 
 /// The JSON names of the `#[sensitive]` fields of documents and options, for Python's `repr` and Node's `inspect`.
-const SENSITIVE_FIELDS: [&str; 12] = [
+const SENSITIVE_FIELDS: [&str; 13] = [
     "append",
     "appends",
     "content",
@@ -38,6 +38,7 @@ const SENSITIVE_FIELDS: [&str; 12] = [
     "patch",
     "patches",
     "user_data",
+    "user_data_secrets",
     "values",
     "variables",
 ];

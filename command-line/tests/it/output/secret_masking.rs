@@ -179,3 +179,39 @@ async fn only_credentials_are_masked_in_responses() {
     let (_, out, _) = run(cli_for(&testbed, folder.path(), &get)).await;
     assert_eq!(out, "http://eve:***@proxy.lab:3128\n");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn offline_plan_hides_a_secret_in_place_of_its_source() {
+    let shell = crate::support::Shell::start().await;
+    let pools = "name: lab\npools: [{name: web, size: 1, image: ubuntu/jammy, \
+        user_data: \"#cloud-config\\nruncmd: [[join, ${A}]]\\n\", user_data_secrets: {A: SOURCE}}]\n";
+    let machines = "machines: {resource_pool: default, min_cpu: 4, min_memory_mib: 8192}";
+    let cluster = format!(
+        "name: lab\ndomain: lab.test\ncloud_account: {{name: lab, gateway: north}}\n\
+         cluster_profile: {{name: infra, version: 1.0.0, secret_variables: {{a: SOURCE}}}}\n\
+         control_plane: {{size: 1, allow_workloads: true, {machines}}}\n"
+    );
+    let gateway = format!(
+        "name: lab\ndomain: lab.test\nsize: 1\nmaas: {{url: 'http://maas.test/MAAS', api_key: SOURCE}}\n{machines}\n"
+    );
+
+    for document in [pools, &cluster, &gateway] {
+        shell.write("old.yaml", &document.replace("SOURCE", "{env: OLD_TOKEN}"));
+        for (kind, location, is_shown) in [
+            ("env", "NEW_TOKEN", true),
+            ("env", "abcdef.zq81kx0mmw93jd7a", false),
+            ("env", "ZQ81KX0MMW93JD7A55", false),
+            ("file", "abcdef.zq81kx0mmw93jd7a", false),
+        ] {
+            let source = format!("{{{kind}: {location}}}");
+            shell.write("new.yaml", &document.replace("SOURCE", &source));
+            for format in ["table", "markdown", "json"] {
+                let line = format!("plan --from old.yaml new.yaml -o {format}");
+                // A cluster document with such a name is invalid.
+                let (_, out, err) = run(shell.command(&line)).await;
+                assert_eq!(out.contains(location), is_shown, "{out}{err}");
+                assert!(!err.contains(location), "{err}");
+            }
+        }
+    }
+}

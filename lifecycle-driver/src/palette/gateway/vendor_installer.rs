@@ -5,6 +5,8 @@ use std::fmt;
 use lifecycle_core::spec::{GatewayDocument, SecretSource};
 use sdk_transport::write_line;
 
+use crate::document::secrets::printable_location;
+
 /// The commands and answers for one of the vendor's installers.
 ///
 /// The installer writes its own configuration file, because the format is unpublished and contains encrypted secrets.
@@ -58,10 +60,10 @@ impl VendorInstaller {
     }
 
     fn secret(&mut self, prompt: &'static str, source: Option<&SecretSource>) {
-        let answer = source.map(|source| match source {
-            SecretSource::Env(name) => format!("(the value of ${name})"),
-            SecretSource::File(path) => format!("(the contents of {path})"),
-            SecretSource::Prompt => "(enter the secret)".to_owned(),
+        let answer = source.map(|source| match (source, printable_location(source)) {
+            (SecretSource::Env(_), Some(name)) => format!("(the value of ${name})"),
+            (SecretSource::File(_), Some(path)) => format!("(the contents of {path})"),
+            _ => "(enter the secret)".to_owned(),
         });
         self.optional(prompt, answer);
     }

@@ -5,7 +5,6 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use lifecycle_core::spec::MachinePool;
-use maas_client::user_data_problems;
 use sdk_transport::{Clock, Error, ErrorKind, deadline};
 
 use super::outage::restore_service_after;
@@ -19,7 +18,7 @@ use super::recovery::{is_refusal, recover_once};
 use crate::gate::Proposal;
 use crate::plan::format_count;
 use crate::pools::context::Context;
-use crate::pools::context::desired_state::DesiredState;
+use crate::pools::context::desired_state::{DesiredState, Template};
 use crate::pools::context::document::PoolsFile;
 use crate::pools::context::purpose::Purpose;
 use crate::pools::execute::progress::FULL_POLL_INTERVAL;
@@ -521,11 +520,12 @@ async fn deployment_blockers(
     file: &PoolsFile,
     desired: &DesiredState,
 ) -> Result<Vec<Problem>, Error> {
-    let texts = file.user_data()?;
-    let is_valid = |text: &String| user_data_problems(text).is_empty();
+    let templates = desired.templates.values();
+    let mut user_data = templates.filter_map(Template::read_final_user_data);
+    let is_valid = user_data.all(|it| it.problems().is_empty());
     let has_obstacle = !find_missing_images(ctx, desired).await?.is_empty()
-        || !find_unusable_secrets(desired).is_empty();
-    if texts.values().all(is_valid) && !has_obstacle {
+        || !find_unusable_secrets(ctx, desired).is_empty();
+    if is_valid && !has_obstacle {
         return Ok(Vec::new());
     }
     let mut blockers = preview_apply(ctx, file).await?.blockers;

@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use super::document::{DocumentSizes, PoolsFile};
 use super::protection_settings::Settings;
 use super::purpose::Purpose;
-use super::user_data_secrets::UserDataSecrets;
+use super::user_data_secrets::{FinalUserData, UserDataSecrets};
 use crate::cluster_worker_access::ClusterManager;
 use crate::kubernetes::ApiServer;
 
@@ -152,11 +152,25 @@ pub(crate) struct Template {
 
 impl Template {
     /// Reads the secrets of the user data, which may have changed since the last deployment.
-    pub(crate) fn read_deploy_options(&self) -> Result<DeployOptions, Error> {
-        Ok(match &self.user_data {
-            Some(text) => deploy_options(self).user_data(self.secrets.insert_into(text)?.as_str()),
-            None => deploy_options(self),
-        })
+    ///
+    /// From then on, the client masks them in everything that MAAS says.
+    pub(crate) fn read_deploy_options(
+        &self,
+        maas: &maas_client::Client,
+    ) -> Result<DeployOptions, Error> {
+        let Some(text) = &self.user_data else {
+            return Ok(deploy_options(self));
+        };
+        let text = self.secrets.insert_into(text, |secret| maas.mask(secret))?;
+        Ok(deploy_options(self).user_data(text.as_str()))
+    }
+
+    pub(crate) fn read_final_user_data(&self) -> Option<FinalUserData> {
+        Some(FinalUserData::new(
+            self,
+            &self.secrets,
+            self.user_data.as_ref()?,
+        ))
     }
 }
 

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::path::Path;
 
 use lifecycle_core::spec::{MachinePool, SecretSource};
-use sdk_transport::Error;
+use maas_client::{user_data_error, user_data_problems, user_data_size_error};
+use sdk_transport::{Error, Redactor};
 
 use crate::document::looks_like_path;
 use crate::document::secrets::read_secret;
@@ -36,8 +37,12 @@ impl UserDataSecrets {
         }
     }
 
-    /// Reads the current value of each secret, and replaces its placeholders.
-    pub(crate) fn insert_into(&self, user_data: &str) -> Result<String, Error> {
+    /// Reads the current value of each secret, passes it to `mask`, and replaces its placeholders.
+    pub(crate) fn insert_into(
+        &self,
+        user_data: &str,
+        mask: impl Fn(&str),
+    ) -> Result<String, Error> {
         let mut text = user_data.to_owned();
         for (name, source) in &self.sources {
             let label = format!("secret {name} of pool \"{}\"", self.pool);
@@ -53,6 +58,7 @@ impl UserDataSecrets {
             let secret = read_secret(&label, source).map_err(|error| {
                 error.with_hint("provide the secret, or correct its source in `user_data_secrets`")
             })?;
+            mask(secret.expose());
             if !needs_no_escaping(secret.expose()) {
                 let message =
                     format!("{label} has characters that could change the meaning of `user_data`");
@@ -68,6 +74,38 @@ impl UserDataSecrets {
             text = text.replace(&placeholder, secret.expose());
         }
         Ok(text)
+    }
+}
+
+/// User data as a deployment will send it. Its findings continue the phrase "the user data", and have no secret.
+pub(crate) struct FinalUserData {
+    text: String,
+    redactor: Redactor,
+}
+
+impl FinalUserData {
+    /// Uses stand-ins if a secret is unusable, which is a finding of its own.
+    pub(crate) fn new(pool: &MachinePool, secrets: &UserDataSecrets, user_data: &str) -> Self {
+        let redactor = Redactor::new();
+        let text = secrets.insert_into(user_data, |secret| redactor.learn(secret));
+        let text = text.unwrap_or_else(|_| pool.insert_stand_ins(user_data));
+        Self { text, redactor }
+    }
+
+    pub(crate) fn problems(&self) -> Vec<String> {
+        let problems = user_data_problems(&self.text).into_iter();
+        problems
+            .map(|it| self.redactor.clean(&it).into_owned())
+            .collect()
+    }
+
+    /// Returns why no machine may be deployed with it.
+    pub(crate) fn error(&self) -> Option<String> {
+        user_data_error(&self.text).map(|it| self.redactor.clean(&it).into_owned())
+    }
+
+    pub(crate) fn size_error(&self) -> Option<String> {
+        user_data_size_error(self.text.as_bytes())
     }
 }
 

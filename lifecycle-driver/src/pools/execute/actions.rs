@@ -542,7 +542,7 @@ impl<'a> Executor<'a> {
         };
         // If the machine has just been released, MAAS allocates it again. The agent name lets these pools find it.
         let options = template
-            .read_deploy_options()?
+            .read_deploy_options(&ctx.maas)?
             .agent_name(agent_name(&snapshot.name))
             .comment(record.to_comment());
         Guard::new(ctx).deploy(&now, &options).await?;

@@ -41,7 +41,8 @@ pub(crate) async fn find_missing_images(
     Ok(obstacles.collect())
 }
 
-pub(crate) fn find_unusable_secrets(desired: &DesiredState) -> DeployObstacles {
+/// Also makes the client mask the secrets that can be read.
+pub(crate) fn find_unusable_secrets(ctx: &Context, desired: &DesiredState) -> DeployObstacles {
     let pools = desired
         .document
         .iter()
@@ -52,7 +53,7 @@ pub(crate) fn find_unusable_secrets(desired: &DesiredState) -> DeployObstacles {
         let error = desired
             .templates
             .get(&pool.name)?
-            .read_deploy_options()
+            .read_deploy_options(&ctx.maas)
             .err()?;
         let mut problem =
             Problem::from_error(&error).with_path(format!("/pools/{index}/user_data_secrets"));

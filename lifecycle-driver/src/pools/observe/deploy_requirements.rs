@@ -70,7 +70,7 @@ impl DeployRequirements {
             self.checks = Some(DeployChecks::new(snapshot.at_ms, facts));
         }
 
-        self.unusable_secrets = find_unusable_secrets(desired);
+        self.unusable_secrets = find_unusable_secrets(ctx, desired);
         let checks = self.checks.as_ref().filter(|checks| !is_stale(checks));
         let images: BTreeSet<&str> = document.pools.iter().map(|pool| &*pool.image).collect();
         let are_images_stale = self

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use lifecycle_core::spec::MachinePool;
 use lifecycle_core::spec::change_rules::user_data_finding;
 use lifecycle_core::{Plan, World};
-use maas_client::{user_data_error, user_data_problems, user_data_size_error};
 use sdk_transport::Error;
 
 use super::deployability::may_deploy;
 use crate::pools::context::desired_state::DesiredState;
 use crate::pools::context::document::{PoolsFile, is_inline_user_data};
+use crate::pools::context::user_data_secrets::{FinalUserData, UserDataSecrets};
 use crate::problem::{Problem, problems_to_error};
 
 /// Returns the problems in each pool's user data. Unusable data is an error if a machine may be deployed with it.
@@ -22,12 +22,12 @@ pub(crate) fn check_user_data(
 ) -> Vec<Problem> {
     let mut problems = Vec::new();
     for (index, pool) in file.document.pools.iter().enumerate() {
-        let Some(text) = texts.get(&pool.name) else {
+        let Some(user_data) = read_final_user_data(file, texts, pool) else {
             continue;
         };
 
-        let is_fatal = may_deploy(plan, world, &pool.name) && user_data_error(text).is_some();
-        problems.extend(user_data_problems(text).iter().map(|detail| {
+        let is_fatal = may_deploy(plan, world, &pool.name) && user_data.error().is_some();
+        problems.extend(user_data.problems().iter().map(|detail| {
             if is_fatal {
                 user_data_error_with_file_position(file, index, detail)
             } else {
@@ -49,7 +49,7 @@ pub(crate) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
     let problems = pools
         .filter(|(_, pool)| pool.size > 0)
         .filter_map(|(index, pool)| {
-            let detail = user_data_size_error(texts.get(&pool.name)?.as_bytes())?;
+            let detail = read_final_user_data(file, &texts, pool)?.size_error()?;
             Some(user_data_error_with_file_position(file, index, &detail))
         });
     match &*problems.collect::<Vec<_>>() {
@@ -61,7 +61,7 @@ pub(crate) fn check_user_data_size(file: &PoolsFile) -> Result<(), Error> {
 /// Returns the error in a pool's user data, if it is unusable.
 pub(crate) fn find_user_data_error(desired: &DesiredState, pool: &str) -> Option<Problem> {
     let template = desired.templates.get(pool)?;
-    let detail = user_data_error(template.user_data.as_deref()?)?;
+    let detail = template.read_final_user_data()?.error()?;
     let index = desired
         .document
         .as_ref()?
@@ -69,6 +69,15 @@ pub(crate) fn find_user_data_error(desired: &DesiredState, pool: &str) -> Option
         .iter()
         .position(|listed| listed.name == pool)?;
     Some(user_data_problem(template, index, &detail))
+}
+
+fn read_final_user_data(
+    file: &PoolsFile,
+    texts: &BTreeMap<String, String>,
+    pool: &MachinePool,
+) -> Option<FinalUserData> {
+    let secrets = UserDataSecrets::new(pool, &file.folder);
+    Some(FinalUserData::new(pool, &secrets, texts.get(&pool.name)?))
 }
 
 fn user_data_error_with_file_position(file: &PoolsFile, index: usize, detail: &str) -> Problem {

@@ -1,9 +1,14 @@
 //! A missing image or secret blocks only a deployment.
 
 use std::fs;
+use std::path::Path;
 
 use lifecycle_driver::pools::PoolsFile;
+use serde_json::json;
+use testbed::{Fault, FaultKind};
 
+use crate::support::event_collection::{format_events, run_with_events};
+use crate::support::fault_injection::inject_fault;
 use crate::support::pools_fixture::{PoolsFixture, lab_document};
 
 #[tokio::test]
@@ -87,4 +92,67 @@ async fn secret_is_needed_only_to_deploy_and_is_never_printed() {
             .len(),
         1
     );
+}
+
+/// Returns a document whose user data has this line, with the secret `TOKEN`.
+fn document_with_secret(folder: &Path, line: &str, secret: &str) -> PoolsFile {
+    fs::write(folder.join("token"), secret).unwrap();
+    let pool = json!({
+        "name": "web", "size": 1, "image": "ubuntu/jammy",
+        "user_data": format!("#cloud-config\n{line}\n"), "user_data_secrets": {"TOKEN": {"file": "token"}},
+    });
+    let text = json!({"name": "lab", "pools": [pool]}).to_string();
+    PoolsFile::parse(&text, folder.join("pools.yaml").to_str().unwrap()).unwrap()
+}
+
+#[tokio::test]
+async fn secret_is_masked_in_everything_that_maas_says() {
+    const SECRET: &str = "abcdef.s3cret0123456789";
+    let (lab, folder) = (PoolsFixture::start().await, tempfile::tempdir().unwrap());
+    let file = document_with_secret(folder.path(), "runcmd: [[join, ${TOKEN}]]", SECRET);
+    let quote = format!("rejected line: join {SECRET}");
+
+    let rejection = FaultKind::Status {
+        status: 400,
+        retry_after: None,
+        body: Some(quote.clone()),
+    };
+    let mut fault = Fault::new("POST", "*", rejection).times(1);
+    fault.op = Some("deploy".to_owned());
+    let _fault = inject_fault(&lab.testbed, fault);
+    let region = lab.testbed.region();
+    for machine in region.machines() {
+        region.fail_next_deploy(&machine.hostname, &quote);
+    }
+
+    let (result, events) = run_with_events(lab.admin.apply(&file)).await;
+    let output = format!("{result:?}\n{}", format_events(&events));
+    for source in ["BAD_REQUEST", "Failed deployment"] {
+        let is_masked = |line: &str| line.contains(source) && line.contains("join ***");
+        assert!(output.lines().any(is_masked), "{source}: {output}");
+    }
+    assert!(!output.contains("s3cret"), "{output}");
+}
+
+#[tokio::test]
+async fn user_data_is_checked_with_its_secrets_inserted() {
+    let (lab, folder) = (PoolsFixture::start().await, tempfile::tempdir().unwrap());
+    let many_times = format!("# {}", "${TOKEN}".repeat(100));
+    for (line, secret, error) in [
+        ("runcmd: [[join, --token, ${TOKEN}]]", "a.s3cret", None),
+        (
+            "runcmd: [[join, ${TOKEN}]",
+            "a.s3cret",
+            Some("invalid YAML"),
+        ),
+        ("hostname: ${TOKEN} a", "-", Some("invalid YAML")),
+        (&many_times, &"s3cret".repeat(20_000), Some("MiB")),
+    ] {
+        let file = document_with_secret(folder.path(), line, secret);
+        let plan = lab.admin.preview(&file).await.unwrap();
+        let text = plan.to_string();
+        assert_eq!(plan.feasible, error.is_none(), "{text}");
+        assert!(text.contains(error.unwrap_or("1 machine")), "{text}");
+        assert!(!text.contains("s3cret"), "{text}");
+    }
 }

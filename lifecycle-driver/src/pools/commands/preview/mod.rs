@@ -81,7 +81,7 @@ pub(crate) fn assess_with_options<'a>(
         let desired = &DesiredState::from_file(file, purpose)?;
 
         let mut obstacles = find_missing_images(ctx, desired).await?;
-        obstacles.extend(find_unusable_secrets(desired));
+        obstacles.extend(find_unusable_secrets(ctx, desired));
 
         let mut state = Box::<ReconcileState>::default();
         state.observer = *Observer::new(Scope::Preview);
