@@ -1,10 +1,11 @@
 // The caller's loops, hooks, selections and timeouts cannot derail a run.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { inspect } from 'node:util';
 
-import { maas, testbed } from 'palette-maas';
+import { lifecycle, maas, testbed } from 'palette-maas';
 import { Driver } from 'palette-maas/driver';
-import { PoolDriver } from 'palette-maas/pools';
+import { PoolDriver, PoolsDocument } from 'palette-maas/pools';
 
 const pools = { name: 'lab', pools: [{ name: 'web', size: 1, image: 'ubuntu/jammy' }] };
 
@@ -32,6 +33,41 @@ test('a viewer that leaves stops only an operation that nobody awaits', async (t
   await first.return();
   for await (const event of second) assert.ok(event);
   assert.equal((await deletion).machines.length, 1);
+});
+
+test('a catch or finally handler alone does not keep an operation running after a break', async (t) => {
+  const driver = new PoolDriver(await start(t, 1));
+  const toName = (error) => error.name;
+  const nothing = () => undefined;
+  for (const handle of [(it) => it.catch(toName), (it) => it.finally(nothing).catch(toName), (it) => it.catch(toName).finally(nothing)]) {
+    const stopped = driver.apply(pools);
+    const ended = handle(stopped);
+    assert.ok(ended instanceof Promise);
+    for await (const event of stopped) if (event) break;
+    assert.equal(await ended, 'AbortError');
+
+    const awaited = driver.apply(pools);
+    const leave = async () => {
+      for await (const event of awaited) if (event) break;
+    };
+    const wait = async () => await handle(awaited);
+    const [result] = await Promise.all([wait(), leave()]);
+    assert.equal(result.name, 'lab');
+    await driver.delete('lab');
+  }
+});
+
+test('shared lists are refused before they expand, unless they are small', async () => {
+  let tags = ['x'];
+  for (let level = 0; level < 9; level++) tags = Array(9).fill(tags);
+  const withTags = (list) => ({ ...pools, pools: [{ ...pools.pools[0], machines: { tags: list } }] });
+  assert.throws(() => new PoolsDocument(withTags(tags)).toYaml(), { code: 'INVALID_INPUT', message: /shared references/ });
+  assert.ok(inspect(new PoolsDocument(withTags(tags))).length < 10_000);
+  assert.throws(() => new PoolsDocument(withTags(Array(100_000).fill('x'.repeat(1_000_000)))).toYaml(), /shared references/);
+
+  const shared = Array.from({ length: 30 }, (_, index) => `tag${index}`);
+  const machines = Array.from({ length: 50_000 }, (_, index) => ({ system_id: `m${index}`, status: 'ready', tags: shared }));
+  assert.ok(lifecycle.decide({ now_ms: 1, observed: { as_of_ms: 1, machines } }));
 });
 
 test('loops and hooks can call the same client and driver', async (t) => {
@@ -80,9 +116,14 @@ test('an empty list selects nothing', async (t) => {
   await driver.apply(pools);
   assert.equal((await driver.previewService(pools, { allowPowerCut: true })).machines.length, 1);
   for (const selection of [{ machines: [] }, { pools: [] }]) {
-    assert.deepEqual((await driver.service(pools, { allowPowerCut: true, ...selection })).machines, []);
+    const service = driver.service(pools, { allowPowerCut: true, ...selection });
+    const codes = [];
+    for await (const event of service) if (event.kind === 'warning') codes.push(event.problem.code);
+    assert.deepEqual([codes, (await service).machines], [['W_NOTHING_SELECTED'], []]);
   }
-  await assert.rejects(driver.adopt(pools, { machines: [], zone: 'default' }), /no machines were selected/);
+  await assert.rejects(driver.adopt(pools, { machines: [] }), /no machines were selected/);
+  const byZone = await driver.previewAdopt(pools, { zone: 'default' });
+  assert.deepEqual((await driver.previewAdopt(pools, { machines: [], zone: 'default' })).machines, byZone.machines);
 });
 
 test('a timeout ends an operation and a wait on a silent server', async (t) => {

@@ -7,25 +7,12 @@ from pathlib import Path
 import pytest
 from driver_methods import DOCUMENTS
 from polling import RARE_POLLS
+from run_options import APPROVED, CLUSTER, CLUSTER_CASES, POOLS, TOO_LARGE, UPGRADE
 
 from palette_maas import Error, maas, testbed
 from palette_maas.driver import ClusterDocument, DocumentSet, Driver, GatewayDocument
 from palette_maas.pools import PoolDriver, PoolsDocument
 
-CLUSTER = DOCUMENTS["cluster"]
-POOLS = DOCUMENTS["pools"]
-UPGRADE = CLUSTER | {"cluster_profile": {"name": "maas-infra", "version": "1.1.0"}}
-TOO_LARGE = CLUSTER | {"workers": [{"name": "web", "size": 99, "machines": CLUSTER["control_plane"]["machines"]}]}
-APPROVED = {"approve_repave": True}
-# The document, the options and the result. Without its option, each has another result.
-CLUSTER_CASES = {
-    "approve_repave": (UPGRADE, APPROVED, "ok"),
-    "wait_for_approval": (UPGRADE, {"wait_for_approval": True}, "TIMEOUT"),
-    "max_lost": (UPGRADE, APPROVED | {"max_lost": 0}, "TOO_MANY_LOST"),
-    "timeout": (UPGRADE, APPROVED | {"timeout": 60}, "TIMEOUT"),
-    "ignore_blockers": (TOO_LARGE, {"ignore_blockers": True}, "TIMEOUT"),
-    "despite_blockers": (TOO_LARGE, {"despite_blockers": True}, "TIMEOUT"),
-}
 TESTED_BELOW = {"plan", "agreed", "fail_fast", "ignore_windows", "manifest", "bootstrap_kubeconfig"}
 
 
@@ -119,14 +106,33 @@ def test_empty_selection_selects_nothing(client, empty):
     driver.apply(POOLS).result()
     assert len(driver.preview_service(POOLS, allow_power_cut=True).machines) == 1
     for selection in ({"machines": empty}, {"pools": empty}):
-        assert driver.preview_service(POOLS, allow_power_cut=True, **selection).machines == []
-        assert driver.service(POOLS, allow_power_cut=True, **selection).result().machines == []
+        preview = driver.preview_service(POOLS, allow_power_cut=True, **selection)
+        assert (preview.machines, [it.code for it in preview.warnings]) == ([], ["W_NOTHING_SELECTED"])
+        service = driver.service(POOLS, allow_power_cut=True, **selection)
+        assert [event.problem.code for event in service if event.kind == "warning"] == ["W_NOTHING_SELECTED"]
+        assert service.result().machines == []
     assert driver.repair(POOLS, machines=empty).result().machines == []
     for adopt in (driver.preview_adopt, driver.adopt):
         with pytest.raises(Error, match="no machines were selected"):
-            adopt(POOLS, machines=empty, zone="default")
+            adopt(POOLS, machines=empty)
     with pytest.raises(Error, match="INVALID_INPUT"):
         driver.disown(POOLS, empty)
+
+
+@pytest.mark.parametrize("empty", [[], ()])
+def test_adoption_takes_an_empty_list_beside_another_selector(client, empty):
+    machine = client.machines.allocate(pool="default", zone="zone-a")
+    client.machine(machine).deploy(distro_series="jammy", wait=True)
+    adopted = PoolDriver(client).adopt(POOLS, "web", empty, zone="zone-a", resource_pool="default")
+    assert adopted.machines == [machine.hostname]
+
+
+def test_empty_selection_of_a_clusters_workers_warns_too(driver):
+    workers = [{"name": "web", "size": 1, "machines": CLUSTER["control_plane"]["machines"]}]
+    driver.apply(CLUSTER | {"workers": workers}).result()
+    service = driver.service("lab", machines=[], allow_power_cut=True)
+    assert "W_NOTHING_SELECTED" in [event.problem.code for event in service if event.kind == "warning"]
+    assert service.result().machines == []
 
 
 @pytest.mark.parametrize("method", ["service", "preview_service", "repair", "preview_repair"])

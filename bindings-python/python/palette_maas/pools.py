@@ -607,7 +607,7 @@ class PoolDriver(_PoolDriver):
         Args:
             document: The document that describes the machine pools.
             pool: The pool that the machines join. Optional if the document has only one pool.
-            machines: Hostnames or system IDs.
+            machines: Hostnames or system IDs. If there are none, the other arguments select the machines.
             tags: Select the deployed machines with all of these MAAS tags.
             zone: Select the deployed machines in this availability zone.
             resource_pool: Select the deployed machines in this MAAS resource pool.

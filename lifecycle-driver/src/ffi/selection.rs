@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-const CALLS: [&str; 4] = ["service", "preview_service", "adopt", "preview_adopt"];
+const CALLS: [&str; 2] = ["service", "preview_service"];
 
 /// Records the empty lists in the options of a call, as their Rust setters do.
 pub(super) fn mark_empty_selections(call: &str, mut arguments: Value) -> Value {

@@ -11,6 +11,7 @@ pub(crate) const HOOK_FAILED: &str = "E_HOOK_FAILED";
 pub(crate) const LEFT_ALONE: &str = "W_LEFT_ALONE";
 pub(crate) const MOUNT_LOST: &str = "W_MOUNT_LOST";
 pub(crate) const NODE_UNUSABLE: &str = "W_NODE_UNUSABLE";
+pub(crate) const NOTHING_SELECTED: &str = "W_NOTHING_SELECTED";
 pub(crate) const NOT_ADOPTABLE: &str = "E_NOT_ADOPTABLE";
 pub(crate) const NOT_MENTIONED: &str = "E_NOT_MENTIONED";
 pub(crate) const NOT_RELEASABLE: &str = "E_NOT_RELEASABLE";
@@ -32,7 +33,7 @@ pub(crate) const UNCLEAR_MACHINE: &str = "W_UNCLEAR_MACHINE";
 pub(crate) const UPDATE_BLOCKED: &str = "W_UPDATE_BLOCKED";
 
 /// The error and warning codes that are specific to machine pools, each with its description.
-pub const CODES: [(&str, &str); 29] = [
+pub const CODES: [(&str, &str); 30] = [
     (
         ADDRESS_RESERVED,
         "MAAS released an automatic IP address after a machine failed its tests. The address was reserved, because the installed system still uses it.",
@@ -92,6 +93,10 @@ pub const CODES: [(&str, &str); 29] = [
     (
         LEFT_ALONE,
         "A machine was skipped or its change is delayed, for example because it is locked or in maintenance.",
+    ),
+    (
+        NOTHING_SELECTED,
+        "A list of machines or pools is empty, so the operation selects no machine.",
     ),
     (
         NOT_MENTIONED,

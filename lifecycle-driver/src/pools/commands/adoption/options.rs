@@ -1,6 +1,5 @@
 //! The options and results of adoption.
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use call_definitions::{Setters, data};
@@ -21,8 +20,7 @@ use crate::pools::commands::preview::view::PoolsPreview;
 pub struct AdoptOptions {
     /// The pool that the machines join. Optional if the document has only one pool.
     pub pool: Option<String>,
-    /// Hostnames or system IDs. An empty list that is passed to the setter selects none, whatever the filters are.
-    #[selection]
+    /// Hostnames or system IDs. If the list is empty, the other filters select the machines.
     pub machines: Vec<String>,
     /// Only machines with all of these MAAS tags.
     pub tags: Vec<String>,
@@ -34,9 +32,6 @@ pub struct AdoptOptions {
     pub allow_replacement: bool,
     /// Whether to adopt machines that have an agent name, which usually means that another tool manages them.
     pub ignore_agent_name: bool,
-    /// The lists that were set to be empty, which therefore select nothing.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub(crate) empty_selections: BTreeSet<String>,
 }
 
 /// The plan for an adoption.

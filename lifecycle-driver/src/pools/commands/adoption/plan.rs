@@ -168,8 +168,7 @@ pub(crate) fn plan_adoption<'a>(
 async fn check_selection_and_rights(ctx: &Context, options: &AdoptOptions) -> Result<(), Error> {
     let has_filter =
         !options.tags.is_empty() || options.zone.is_some() || options.resource_pool.is_some();
-    if options.machines.is_empty() && (!has_filter || options.empty_selections.contains("machines"))
-    {
+    if options.machines.is_empty() && !has_filter {
         return Err(Error::invalid_input("no machines were selected")
             .with_hint("name the machines, or select them by tag, zone or resource pool"));
     }

@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::plan::format_count;
 use crate::plan::line::LineKind;
 use crate::plan::render::{PlanView, display_as_plan};
+use crate::pools::context::error_codes::NOTHING_SELECTED;
 use crate::pools::observe::repair::ServiceSettings;
 use crate::pools::store::member::Member;
 use crate::pools::store::service_annotation::JobSpec;
@@ -78,6 +79,17 @@ impl ServiceOptions {
     /// Requires that the names have been resolved to hostnames.
     pub(crate) fn names(&self, machine: &Member) -> bool {
         self.machines.contains(&machine.hostname)
+    }
+
+    /// Returns the warning for an empty list, which a caller may have meant as all machines.
+    pub(super) fn empty_selection_warning(&self) -> Option<Problem> {
+        let field = self.empty_selections.iter().find(|field| match &***field {
+            "pools" => self.pools.is_empty(),
+            _ => self.machines.is_empty(),
+        })?;
+        let message = format!("no machine is selected, because `{field}` is an empty list");
+        let hint = format!("omit `{field}` to select all machines");
+        Some(Problem::warning(NOTHING_SELECTED, message).hint(hint))
     }
 
     fn selects_all(&self, field: &str, names: &[String]) -> bool {

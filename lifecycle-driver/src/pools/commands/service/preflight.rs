@@ -217,6 +217,7 @@ impl ServicePlanner<'_> {
             ..
         } = preview;
         let hosts = list_vm_hosts(ctx).await?;
+        warnings.extend(options.empty_selection_warning());
         warnings.extend(hosts.skipped_check);
         warnings.extend(snapshot.cluster.unknown_workers_warning());
         let hosts = hosts.system_ids;
