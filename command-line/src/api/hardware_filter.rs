@@ -101,7 +101,7 @@ impl HardwareFilter {
     }
 
     /// Finds the matching rows, or returns `None` without filters. Adds their system IDs to `given`, so that MAAS
-    /// returns no other machines.
+    /// returns no other machines, unless the user has given system IDs.
     pub(super) async fn find_matching_rows(
         &self,
         maas: &Client,
@@ -149,7 +149,8 @@ impl HardwareFilter {
 
         // More IDs would make the URL too long.
         if let Some(found) = found.as_ref().filter(|found| found.len() <= 200) {
-            given.insert("system_id".to_owned(), found.keys().cloned().collect());
+            let ids = || found.keys().cloned().collect();
+            given.entry("system_id").or_insert_with(ids);
         }
         Ok(found.map(|rows| RowFilter {
             key: "system_id",

@@ -80,11 +80,8 @@ const NODE_RESOURCES: [&str; 10] = [
 ];
 
 /// Words that are never completed, because the longer call would disrupt something else than they say.
-const NEVER_COMPLETED: [&str; 10] = [
-    "add_node",
+const NEVER_COMPLETED: [&str; 7] = [
     "apply_profile",
-    "create",
-    "create_node",
     "delete_node",
     "force",
     "remove_backup",
@@ -570,7 +567,8 @@ mod tests {
         found
     }
 
-    /// Review a new entry: the call must act on the object that the words name. Otherwise, extend `NEVER_COMPLETED`.
+    /// Review a new entry: the call must only add something, or act on the object that the words name.
+    /// Otherwise, extend `NEVER_COMPLETED`.
     #[test]
     fn completion_reaches_only_reviewed_disruptive_calls() {
         let maas = api::group_api_calls_by_resource::<maas_client::Client>();
@@ -587,8 +585,11 @@ mod tests {
             "machine restore_networking: restore_networking_configuration",
             "machine restore_storage: restore_storage_configuration",
             "machine set_storage: set_storage_layout",
+            "cloudconfig create: create_node_pool",
+            "cloudconfig create_node: create_node_pool",
             "cloudconfig set_ntp: set_ntp_servers",
             "cloudconfig set_ssh: set_ssh_keys",
+            "cluster add_node: add_node_pool",
             "cluster approve: approve_repave",
             "cluster renew: renew_certificates",
             "cluster scale: scale_node_pool",

@@ -1,6 +1,8 @@
 //! Client-side filters for machines and images.
 
-use crate::support::{cli_for, run, testbed_builder};
+use std::collections::BTreeSet;
+
+use crate::support::{Shell, cli_for, run, testbed_builder};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn hardware_and_age_filters_select_machines_and_images() {
@@ -46,4 +48,42 @@ async fn hardware_and_age_filters_select_machines_and_images() {
     assert_eq!(old, all);
     let (_, old, _) = maas("images list --older-than 5000d -o name").await;
     assert_eq!(old, "");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn each_pair_of_filters_lists_the_intersection() {
+    let shell = Shell::start().await;
+    let deploy = "maas machine deploy node03 --distro-series jammy --wait";
+    shell.succeed(deploy).await;
+    let region = shell.testbed.region();
+    let [first, third] = ["node01", "node03"].map(|name| region.machine_named(name).unwrap());
+    let filters = [
+        format!(
+            "--system-id {} --system-id {}",
+            first.system_id, third.system_id
+        ),
+        "--hostname node02 --hostname node03".to_owned(),
+        "--mac-address 52:54:00:00:03:01".to_owned(),
+        "--status Ready".to_owned(),
+        "--serial SN-4711".to_owned(),
+        "--ip 10.10.0.22".to_owned(),
+        "--bmc 10.0.0.1".to_owned(),
+        "--older-than 0s".to_owned(),
+    ];
+    let list = async |filters: &str| {
+        let line = format!("maas machines list {filters} -o name");
+        let (code, out, err) = run(shell.command(&line)).await;
+        assert_eq!(code, 0, "{line}: {err}");
+        BTreeSet::from_iter(out.lines().map(str::to_owned))
+    };
+
+    let mut earlier = Vec::new();
+    for filter in &filters {
+        let names = list(filter).await;
+        for (other, other_names) in &earlier {
+            let both = format!("{other} {filter}");
+            assert_eq!(list(&both).await, &names & other_names, "{both}");
+        }
+        earlier.push((filter, names));
+    }
 }
