@@ -2,7 +2,7 @@
 
 Usage: make compatibility [RELEASE=COMMIT]
 
-Fails if a program fails that RELEASE.txt does not list, or if a listed one no longer fails.
+Adapts the assertions that RELEASE.txt lists, and fails if any program fails.
 """
 
 from __future__ import annotations
@@ -15,27 +15,15 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from xml.etree import ElementTree
 
+from differences import read_differences
+
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
-REASONS = ("unstable wording", "private name", "corrected wrong result")
 CODES_PAGE = "docs/reference/error-codes.md"
 TIME_LIMIT_S = int(os.environ.get("TEST_TIME_LIMIT", "1200"))
 
 # Whether each test or example has passed, by its name.
 Results = dict[str, bool]
-
-
-def read_expected(path: Path) -> set[str]:
-    names = set()
-    for number, line in enumerate(path.read_text().splitlines() if path.exists() else [], start=1):
-        if not line or line.startswith("#"):
-            continue
-        name, _, explanation = line.partition(" | ")
-        reason, _, detail = explanation.partition(": ")
-        if reason not in REASONS or not detail:
-            raise SystemExit(f"{path}:{number}: expected `NAME | REASON: DETAIL`, with one of: {', '.join(REASONS)}")
-        names.add(name)
-    return names
 
 
 def extract(release: str, folder: Path) -> None:
@@ -139,7 +127,7 @@ def main(arguments: list[str]) -> int:
     release = arguments[0] if arguments else releases[-1]
     if release not in releases:
         raise SystemExit(f"unknown release {release}; use one of: {', '.join(releases)}")
-    expected = read_expected(HERE / f"{release}.txt")
+    differences = read_differences(HERE / f"{release}.txt")
 
     work = ROOT / "target/compatibility" / release
     shutil.rmtree(work, ignore_errors=True)
@@ -147,19 +135,18 @@ def main(arguments: list[str]) -> int:
     extract(f"v{release}" if "." in release else release, work / "source")
     # A test looks up every code of the installed package on this page.
     shutil.copy(ROOT / CODES_PAGE, work / "source" / CODES_PAGE)
+    for difference in differences:
+        difference.apply(work / "source")
     print(f"Running the programs of {release}, with logs in {work.relative_to(ROOT)}/*/output.log", flush=True)
     with ThreadPoolExecutor() as pool:
         python = pool.submit(run_python, work / "source", work / "python")
         results = run_node(work / "source", work / "node") | python.result()
 
     failed = {name for name, has_passed in results.items() if not has_passed}
-    for name in sorted(failed - expected):
+    for name in sorted(failed):
         print(f"broken: {name}")
-    for name in sorted(expected - failed):
-        print(f"listed in {release}.txt, but did not fail: {name}")
-    passed = len(results) - len(failed)
-    print(f"{passed} passed, {len(failed & expected)} differ as expected, {len(failed - expected)} broken")
-    return int(failed != expected)
+    print(f"{len(results) - len(failed)} passed with {len(differences)} adapted assertions, {len(failed)} broken")
+    return int(bool(failed))
 
 
 if __name__ == "__main__":
