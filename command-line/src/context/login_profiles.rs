@@ -33,8 +33,8 @@ pub(crate) struct Profiles {
 impl Profiles {
     pub(crate) fn read() -> Result<Self, Error> {
         let file = profiles_path()?;
-        let entries = match sdk_transport::file::read(&file) {
-            Ok(text) => serde_json::from_slice(&text).map_err(|error| {
+        let entries = match sdk_transport::file::read_to_string(&file) {
+            Ok(text) => serde_json::from_str(&text).map_err(|error| {
                 let message = format!(
                     "cannot read login profiles from {}: {error}",
                     file.display()

@@ -77,9 +77,11 @@ impl<'a> RunLog<'a> {
         progress.add_bar(&self.screen);
         *self.progress(index) = progress;
         if self.names_documents {
-            let width = self.labels.iter().map(|label| label.chars().count()).max();
+            let width = sdk_transport::text::column_width(
+                self.labels.iter().map(|label| label.chars().count()),
+            );
             for (progress, label) in self.documents.iter().zip(&self.labels) {
-                progress.label_bar(label, width.unwrap_or(0));
+                progress.label_bar(label, width);
             }
         }
     }

@@ -358,7 +358,7 @@ pub(crate) fn align_columns(lines: &[Vec<String>], widths: &mut Vec<usize>) -> S
     for line in &lines {
         widths.resize(widths.len().max(line.len()), 0);
         for (width, cell) in widths.iter_mut().zip(line) {
-            *width = measure_text_width(cell).max(*width);
+            *width = sdk_transport::text::column_width([*width, measure_text_width(cell)]);
         }
     }
     let text = lines.iter().map(|line| {

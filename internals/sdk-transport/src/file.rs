@@ -4,6 +4,8 @@ use std::fs::File;
 use std::io::{self, ErrorKind, Read};
 use std::path::Path;
 
+use untrusted_text::encoding::to_utf8;
+
 /// Maximum size of a configuration file, such as a document, a plan, a kubeconfig, a key or user data: 32 MiB.
 pub const MAX_FILE_BYTES: usize = 32 << 20;
 
@@ -15,12 +17,12 @@ pub fn read(path: impl AsRef<Path>) -> io::Result<Vec<u8>> {
     read_at_most(path, MAX_FILE_BYTES)
 }
 
-/// Reads a UTF-8 file of at most [`MAX_FILE_BYTES`].
+/// Reads a text file of at most [`MAX_FILE_BYTES`], in UTF-8, or in UTF-16 with a byte order mark.
 ///
 /// # Errors
 /// As [`read_at_most`], and [`ErrorKind::InvalidData`] for another encoding.
 pub fn read_to_string(path: impl AsRef<Path>) -> io::Result<String> {
-    io::read_to_string(read(path)?.as_slice())
+    io::read_to_string(&*to_utf8(&read(path)?))
 }
 
 /// Reads a file of at most `limit` bytes. The file may be a pipe or a device.

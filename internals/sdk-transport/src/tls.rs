@@ -27,6 +27,7 @@ use rustls::{
 };
 
 pub use crate::TlsOptions;
+use crate::text::encoding::to_utf8;
 use crate::{Error, ErrorKind, Secret, environment, tls_options::Identity};
 
 /// Installs a process-wide rustls crypto provider (`ring` by default), unless a provider is already installed.
@@ -113,7 +114,7 @@ impl TlsOptions {
         let mut given = Vec::new();
         for pem in &self.ca_pem {
             let before = given.len();
-            given.extend(CertificateDer::pem_slice_iter(strip_bom(pem)).flatten());
+            given.extend(CertificateDer::pem_slice_iter(&to_utf8(pem)).flatten());
             if given.len() == before {
                 return Err(
                     Error::invalid_input("the CA certificate is not in PEM format").with_hint(
@@ -198,7 +199,7 @@ impl ClientIdentity {
     /// [`Tls`](crate::ErrorKind::Tls) if the key does not match the certificate.
     pub fn renew(&self, pem: &Secret) -> Result<(), Error> {
         let renewed = crate::client_certificate::load(
-            strip_bom(pem.expose().as_bytes()),
+            &to_utf8(pem.expose().as_bytes()),
             &*crypto_provider()?,
         )?;
         let mut current = self.0.write().unwrap_or_else(PoisonError::into_inner);
@@ -296,17 +297,12 @@ fn load_certificates(path: &Path) -> std::io::Result<Vec<CertificateDer<'static>
             RootCertStore::empty().add(certificate.clone()).is_ok()
         };
         found.extend(
-            CertificateDer::pem_slice_iter(strip_bom(&pem))
+            CertificateDer::pem_slice_iter(&to_utf8(&pem))
                 .flatten()
                 .filter(readable),
         );
     }
     Ok(found)
-}
-
-/// Strips the UTF-8 byte order mark that some editors add.
-fn strip_bom(pem: &[u8]) -> &[u8] {
-    pem.strip_prefix(b"\xef\xbb\xbf").unwrap_or(pem)
 }
 
 /// Returns the application's crypto provider, if it has installed one.

@@ -5,12 +5,24 @@
 extern crate alloc;
 
 #[doc(hidden)]
+pub mod encoding;
+#[doc(hidden)]
 pub mod secret_names;
 #[doc(hidden)]
 pub mod spelling;
 
 use alloc::{borrow::Cow, format, string::String, string::ToString};
 use core::fmt::{self, Display, Write};
+
+/// Returns the width of a table's column, for cells of these widths.
+///
+/// A very long cell overflows its column. Otherwise it would be repeated as padding in every row.
+#[doc(hidden)]
+pub fn column_width(cell_widths: impl IntoIterator<Item = usize>) -> usize {
+    const MAX_WIDTH: usize = 200;
+    let widths = cell_widths.into_iter().filter(|width| *width <= MAX_WIDTH);
+    widths.max().unwrap_or(0)
+}
 
 /// Returns whether a character can start a new line, control a terminal or reorder the displayed text.
 #[must_use]

@@ -89,8 +89,7 @@ pub struct CapacityReport {
 /// machines out.
 impl fmt::Display for CapacityReport {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let widest = self.pools.iter().map(|p| p.pool.len()).max();
-        let width = widest.unwrap_or(0).max(4);
+        let width = untrusted_text::column_width(self.pools.iter().map(|p| p.pool.len())).max(4);
         write!(f, "{:width$}  need  available  spare", "pool")?;
         for p in &self.pools {
             let need = p.need;

@@ -50,7 +50,7 @@ impl fmt::Display for Table {
                 if widths.len() <= column {
                     widths.push(0);
                 }
-                widths[column] = widths[column].max(width(cell));
+                widths[column] = untrusted_text::column_width([widths[column], width(cell)]);
             }
         }
         for row in &self.0 {

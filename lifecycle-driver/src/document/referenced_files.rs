@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use sdk_transport::text::encoding::to_utf8;
 use sdk_transport::{Error, file};
 
 /// Returns the text of a file, and its name for messages.
@@ -84,17 +85,10 @@ pub fn decode(bytes: &[u8], file: &str) -> Result<String, Error> {
         );
     }
 
-    let decode_utf16 = |from: fn([u8; 2]) -> u16| {
-        let to_unit = |pair: &[u8]| from([pair[0], pair.get(1).copied().unwrap_or_default()]);
-        String::from_utf16(&bytes[2..].chunks(2).map(to_unit).collect::<Vec<_>>()).ok()
-    };
-    let text = match bytes {
-        [0xff, 0xfe, ..] => decode_utf16(u16::from_le_bytes),
-        [0xfe, 0xff, ..] => decode_utf16(u16::from_be_bytes),
-        // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
-        _ if bytes.contains(&0) => None,
-        _ => String::from_utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).into()).ok(),
-    };
+    // UTF-16 without a byte order mark would otherwise decode as UTF-8 with a NUL after each letter.
+    let is_marked = matches!(bytes, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
+    let text = String::from_utf8(to_utf8(bytes).into_owned()).ok();
+    let text = text.filter(|_| is_marked || !bytes.contains(&0));
 
     text.ok_or_else(|| {
         let valid = std::str::from_utf8(bytes).map_or_else(|error| error.valid_up_to(), |_| 0);

@@ -273,6 +273,14 @@ users:
         };
         let operator = open();
         assert_eq!(token(&operator).await, "Bearer written");
+
+        let marked = "\u{feff}saved\r\n";
+        let utf16 = marked.encode_utf16().flat_map(u16::to_le_bytes);
+        for content in [marked.into(), Vec::from_iter(utf16)] {
+            std::fs::write(folder.path().join("token"), content).unwrap();
+            assert_eq!(token(&open()).await, "Bearer saved");
+        }
+        std::fs::remove_file(folder.path().join("token")).unwrap();
         for renewed in ["first", "second"] {
             std::fs::write(folder.path().join("token"), renewed).unwrap();
             assert_eq!(token(&operator).await, format!("Bearer {renewed}"));

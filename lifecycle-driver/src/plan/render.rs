@@ -383,10 +383,9 @@ impl PlanView {
 
         let width = |column: usize| {
             let cells = self.rows.iter().map(|(_, cells)| &cells[column]);
-            cells
-                .map(|cell| OneLine(cell).to_string().chars().count())
-                .max()
-                .unwrap_or(0)
+            sdk_transport::text::column_width(
+                cells.map(|cell| OneLine(cell).to_string().chars().count()),
+            )
         };
         let count = self.rows.first().map_or(0, |(_, cells)| cells.len() - 1);
         let widths: Vec<usize> = (0..count).map(width).collect();

@@ -95,6 +95,7 @@ impl SavedRegion {
             #[serde(default)]
             version: u64,
         }
+        let text = &*untrusted_text::encoding::to_utf8(text);
         // Check the version first, because a later release may change the rest of the format.
         let Head { version } = serde_json::from_slice(text).map_err(TestbedError::Region)?;
         if version > Self::VERSION {

@@ -100,7 +100,8 @@ async fn main() -> ExitCode {
     if let Some(file) = &arguments.objects {
         let objects = read_objects(file).map_err(|error| error.to_string());
         let objects = objects.and_then(|text| {
-            serde_json::from_slice::<Map<String, Value>>(&text).map_err(|error| error.to_string())
+            serde_json::from_slice::<Map<String, Value>>(&untrusted_text::encoding::to_utf8(&text))
+                .map_err(|error| error.to_string())
         });
         match objects {
             Ok(objects) => {

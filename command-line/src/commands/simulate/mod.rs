@@ -180,6 +180,7 @@ fn read_region_snapshot(file: &Path) -> Result<SavedRegion, Error> {
     let text = sdk_transport::file::read_at_most(file, MAX_SNAPSHOT_BYTES);
     let hint = "check the path, or create a snapshot with `palette-maas twin save FILE`";
     let text = text.map_err(|error| unreadable(error.to_string()).with_hint(hint))?;
+    let text = sdk_transport::text::encoding::to_utf8(&text);
     // A snapshot consists of lists from MAAS, so it has their limits.
     let check = |text: &[u8], elements| {
         let checked = ListSize::default().add_page(text, elements, false, &Limits::default());

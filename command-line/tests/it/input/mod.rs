@@ -2,6 +2,7 @@
 
 mod advice;
 mod documents;
+mod encodings;
 mod file_io;
 mod mistyped_names;
 mod saved_plan;

@@ -3,7 +3,7 @@
 use serde_json::Value;
 use testbed::Testbed;
 
-use crate::support::{cli_for, run};
+use crate::support::{Shell, cli_for, run};
 
 #[tokio::test(flavor = "multi_thread")]
 async fn lists_have_resource_specific_default_columns() {
@@ -103,4 +103,20 @@ async fn custom_columns_and_sort_by_accept_kubectl_syntax() {
         testbed.history().requests().is_empty(),
         "no request is sent"
     );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn long_cell_does_not_pad_the_other_rows() {
+    let shell = Shell::start().await;
+    let long = "x".repeat(100_000);
+    shell.write("description.txt", &long);
+    let update = "maas machine update node01 description@=description.txt -o name";
+    shell.succeed(update).await;
+
+    let columns = "custom-columns=TEXT:.description,NAME:.hostname";
+    let table = shell
+        .succeed(&format!("maas machines list -o {columns}"))
+        .await;
+    assert!(table.contains(&long) && table.contains("node02"));
+    assert!(table.len() < long.len() * 11 / 10, "{}", table.len());
 }
