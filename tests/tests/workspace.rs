@@ -63,8 +63,11 @@ const ALLOWED_DEPENDENCIES: &[(&str, &[&str])] = &[
     ),
     ("response-output", &["maas-client", "sdk-transport"]),
     ("machine-conversion", &["lifecycle-core", "maas-client"]),
-    ("testbed-maas", &[]),
-    ("testbed", &["lifecycle-core", "testbed-maas"]),
+    ("testbed-maas", &["untrusted-text"]),
+    (
+        "testbed",
+        &["lifecycle-core", "testbed-maas", "untrusted-text"],
+    ),
     (
         "palette-maas",
         &[

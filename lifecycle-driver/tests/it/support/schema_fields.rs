@@ -8,6 +8,8 @@ pub(crate) fn schema_field_paths(schema: &str) -> BTreeSet<String> {
     let schema: Value = serde_json::from_str(schema).unwrap();
     let mut found = BTreeSet::new();
     collect_field_paths(&schema, &schema, "", &mut found);
+    // The loader records where a document came from. That is no setting of the document.
+    found.remove("/$file");
     found
 }
 
